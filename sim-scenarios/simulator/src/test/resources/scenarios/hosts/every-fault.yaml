@@ -31,5 +31,7 @@ timeline:
   - { after: previous, wait: 20s, fault: lose-disk, node: n4 }
   - { after: previous, wait: 10s, do: replace, dead: n4, retry: 5s }
   - { with: previous, fault: corrupt-message, rate: 10%, for: 20s }
+  - { at: 3m30s, fault: bandwidth, node: n1, rate: 10KiB/s, for: 2s }
+  - { after: previous, fault: reset, between: [n1, n2] }
   - { at: 4m, fault: partition, between: [n3, all], for: 90s } # n3 downs itself and restarts
   - { at: 7m, fault: corrupt-file, node: n1 }

@@ -115,7 +115,9 @@ final class Pipe {
                 long now = world.clock.nanos();
                 lastArrival =
                         Math.max(lastArrival, now + network.transit(writer.host(), reader.host(), segment.length));
-                world.events.schedule(lastArrival - now, () -> arrive(segment));
+                world.events.schedule(
+                        lastArrival - now,
+                        () -> network.deliver(writer.host(), reader, segment.length, () -> arrive(segment)));
             }
         }
     }

@@ -110,6 +110,13 @@ final class Processes {
                 BootstrapSetup.create().withActorRefProvider(provider.get()));
     }
 
+    List<VirtualSocketChannel> socketsOn(String host) {
+        return known.stream()
+                .filter(process -> process.host().equals(host))
+                .flatMap(process -> process.sockets().stream())
+                .toList();
+    }
+
     /** Returns the process with the given number, which is stored in the configuration of its actor system. */
     VirtualProcess withNumber(int number) {
         return known.get(number);

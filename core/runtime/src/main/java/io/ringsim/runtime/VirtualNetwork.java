@@ -5,6 +5,7 @@ import java.net.BindException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
+import java.nio.channels.SocketChannel;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -71,6 +72,17 @@ public final class VirtualNetwork {
          */
         default boolean corrupts(String from, String to, int port) {
             return false;
+        }
+
+        /**
+         * Delivers a packet whose {@linkplain #transit latency} has passed. By default, runs {@code arrival} at once. A
+         * model that limits bandwidth may run it later, but must keep the order of the packets for each socket.
+         *
+         * @param receiver the socket that receives the packet
+         * @param bytes the size of the payload
+         */
+        default void deliver(String from, String to, SocketChannel receiver, int bytes, Runnable arrival) {
+            arrival.run();
         }
     }
 
@@ -192,6 +204,19 @@ public final class VirtualNetwork {
         resumeHeld();
     }
 
+    /**
+     * Resets the open connections between two hosts, as a firewall does. Both ends fail at once, and the data in flight
+     * is lost.
+     *
+     * @param one the address of a host
+     * @param other the address of another host
+     */
+    public void reset(String one, String other) {
+        world.recordFault("network", "RESET between " + one + " and " + other);
+        world.processes.socketsOn(one).forEach(socket -> socket.resetIfConnectedTo(other));
+        world.processes.socketsOn(other).forEach(socket -> socket.resetIfConnectedTo(one));
+    }
+
     /** Removes all partitions, cuts and holds. Latency and packet loss settings are not changed. */
     public void heal() {
         world.recordFault("network", "HEALED");
@@ -265,6 +290,15 @@ public final class VirtualNetwork {
             segment[intact.intValue()] ^= (byte) (1 << random.nextInt(Byte.SIZE));
         } else if (intact != null) {
             bytesBeforeCorruption.put(to, intact - segment.length);
+        }
+    }
+
+    /** Applies {@link Links#deliver} to a segment whose latency has passed. */
+    void deliver(String from, VirtualSocketChannel reader, int size, Runnable arrival) {
+        if (links == null) {
+            arrival.run();
+        } else {
+            links.deliver(from, reader.host(), reader, size, arrival);
         }
     }
 

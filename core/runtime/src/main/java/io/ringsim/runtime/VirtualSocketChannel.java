@@ -290,6 +290,13 @@ final class VirtualSocketChannel extends SocketChannel implements VirtualChannel
         network.send(host(), peer.host(), () -> peer.fail(Pipe.RESET));
     }
 
+    void resetIfConnectedTo(String host) {
+        if (pipes != null && pipes.out.reader().host().equals(host)) {
+            pipes.out.drop();
+            fail(Pipe.RESET);
+        }
+    }
+
     /** Closes the socket of a crashed process. If the host is still up, the peer gets a connection reset. */
     void abort(boolean resetsPeer) throws IOException {
         if (pipes != null) {

@@ -22,6 +22,10 @@ public enum Impact {
     LOSS,
     /** All messages on the links are late, by {@link Fault#delay}. */
     DELAY,
+    /** The links have less bandwidth, so messages queue up until the fault ends. */
+    BANDWIDTH,
+    /** The connections on the links are reset once, and the data in flight is lost. */
+    RESET,
     /** Some messages on the links overtake others, which streams and failure detectors must tolerate. */
     REORDER,
     /** File content arrives corrupt on the links. */

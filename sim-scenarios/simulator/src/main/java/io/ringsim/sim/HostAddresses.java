@@ -2,10 +2,12 @@ package io.ringsim.sim;
 
 import io.ringsim.network.Channel;
 import io.ringsim.network.WireMessage;
+import io.ringsim.network.simulated.LinkSet;
 import io.ringsim.network.simulated.NetworkObserver;
 import io.ringsim.network.simulated.Route;
 import io.ringsim.ring.NodeId;
 import io.ringsim.runtime.VirtualNetwork;
+import java.nio.channels.SocketChannel;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -88,6 +90,25 @@ final class HostAddresses implements VirtualNetwork.Links, NetworkObserver {
     @Override
     public void released() {
         ring.simulation().network().resumeHeld();
+    }
+
+    @Override
+    public void reset(LinkSet links) {
+        nodes.forEach((one, first) -> nodes.forEach((other, second) -> {
+            if (one.compareTo(other) < 0 && links.contains(first, second)) {
+                ring.simulation().network().reset(one, other);
+            }
+        }));
+    }
+
+    @Override
+    public void deliver(String from, String to, SocketChannel receiver, int bytes, Runnable arrival) {
+        var route = route(from, to);
+        if (route == null) {
+            arrival.run();
+        } else {
+            route.limit(receiver, new Segment(HEADERS + bytes), arrival);
+        }
     }
 
     /** Only data channels are corrupted: they carry the files, and their content has checksums. */

@@ -60,6 +60,10 @@ final class ConnectionEnd {
         return connection != NONE;
     }
 
+    boolean isIn(int id) {
+        return connection == id;
+    }
+
     Flow flow() {
         return flow;
     }
@@ -219,6 +223,15 @@ final class ConnectionEnd {
             if (peer().connection == abandoned) {
                 sendReset(abandoned);
             }
+        }
+    }
+
+    /** Closes this end as if it had received a reset. The peer rejects what this end has in flight. */
+    void abort() {
+        if (isOpen()) {
+            peer().newest = Math.max(peer().newest, connection);
+            close();
+            wire.notifyConnectionLost(flow, "connection reset");
         }
     }
 

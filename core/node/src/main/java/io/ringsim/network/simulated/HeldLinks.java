@@ -24,7 +24,7 @@ public final class HeldLinks {
         releasing.accept(this);
         var released = List.copyOf(held);
         held.clear();
-        released.forEach(Packet::run);
+        released.forEach(packet -> packet.flow.wire.arrive(packet));
     }
 
     void take(Packet packet) {

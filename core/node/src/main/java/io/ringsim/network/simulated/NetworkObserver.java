@@ -20,6 +20,9 @@ public interface NetworkObserver {
     /** Called when links no longer hold back messages. */
     default void released() {}
 
+    /** Called when the connections on some links are reset. */
+    default void reset(LinkSet links) {}
+
     /** Called when {@code node} detects that its connection to {@code peer} is broken. */
     default void connectionLost(NodeId node, NodeId peer, Channel<?> channel, String reason) {}
 

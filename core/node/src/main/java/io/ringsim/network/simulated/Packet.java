@@ -36,6 +36,6 @@ final class Packet implements Runnable {
 
     @Override
     public void run() {
-        flow.wire.arrive(this);
+        flow.wire.limit(this);
     }
 }

@@ -2,6 +2,7 @@ package io.ringsim.network.simulated;
 
 import io.ringsim.network.Traffic;
 import io.ringsim.network.WireMessage;
+import java.nio.channels.SocketChannel;
 
 /**
  * A directed link on one channel, for models that simulate very many small datagrams such as heartbeats. The datagrams
@@ -52,6 +53,13 @@ public final class Route<M extends WireMessage> {
             }
             waited += wire.retransmissionTimeout(from, to, losses);
         }
+    }
+
+    /** Runs {@code arrival} when a segment for the given socket has passed the link's bandwidth limits, if any. */
+    public void limit(SocketChannel receiver, M segment, Runnable arrival) {
+        wire.limit(
+                new Bottleneck.Transfer(from.node, to.node, receiver, receiver::isOpen, segment.wireBytes(), arrival),
+                0);
     }
 
     /** Returns whether the link is partitioned. */

@@ -131,7 +131,7 @@ public final class SimulatedNetwork implements Network {
 
     /** Returns whether the network is fault-free, so that every small message arrives within {@code bound}. */
     public boolean isQuiet(Duration bound) {
-        return wire.links.areQuiet(bound.toNanos());
+        return wire.bottlenecks.isEmpty() && wire.links.areQuiet(bound.toNanos());
     }
 
     /** Drops all messages on the given links, including those already in flight. */
@@ -169,6 +169,23 @@ public final class SimulatedNetwork implements Network {
         return () -> wire.links.corruptions.remove(corruption);
     }
 
+    /** Limits the total bandwidth of the given links, also for the messages that are in flight. */
+    public Installed limit(LinkSet links, long bytesPerSecond) {
+        var bottleneck = new Bottleneck(wire, links, Bandwidth.of(bytesPerSecond));
+        wire.bottlenecks.add(bottleneck);
+        return bottleneck::remove;
+    }
+
+    /** Resets the connections on the given links. Both ends are notified now, and the messages in flight are lost. */
+    public void reset(LinkSet links) {
+        nodes.stream()
+                .flatMap(node -> node.ends.stream())
+                .filter(end -> crosses(links, end.flow()))
+                .toList()
+                .forEach(ConnectionEnd::abort);
+        wire.observers.forEach(observer -> observer.reset(links));
+    }
+
     /** Appends a rule to the existing rules. */
     public Installed install(LinkRule rule) {
         wire.links.rules.add(rule);
@@ -181,7 +198,7 @@ public final class SimulatedNetwork implements Network {
         return () -> wire.links.filters.remove(filter);
     }
 
-    /** Clears all partitions, holds, impairments and corruption. Installed rules and filters remain. */
+    /** Clears all partitions, holds, impairments and corruption. Installed rules, filters and limits remain. */
     public void heal() {
         List.copyOf(wire.links.partitions).forEach(CutLinks::heal);
         List.copyOf(wire.links.holds).forEach(HeldLinks::release);

@@ -8,6 +8,7 @@ import io.ringsim.runtime.EventQueue;
 import io.ringsim.runtime.VirtualClock;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** Carries packets between network interfaces. Decides whether each packet is lost, and when it arrives. */
@@ -19,6 +20,7 @@ final class Wire {
     private final LinkRandom random = new LinkRandom();
     final LinkStates links;
     final List<NetworkObserver> observers = new ArrayList<>();
+    final List<Bottleneck> bottlenecks = new ArrayList<>();
 
     @Nullable
     MessageCodec codec;
@@ -84,6 +86,9 @@ final class Wire {
         long latency = verdict instanceof Verdict.DeliverAfter after
                 ? after.delay().toNanos()
                 : link.sampler().sample(random.bits());
+        for (var bottleneck : bottlenecks) {
+            latency += bottleneck.links.contains(from.node, to.node) ? bottleneck.nanosFor(datagram.wireBytes()) : 0;
+        }
         var deliveries = links.evaluateFilters(from, to, datagram);
         return deliveries.isEmpty()
                 ? Route.LOST
@@ -146,6 +151,30 @@ final class Wire {
             packet.flow.lastArrival = arrival;
         }
         schedule(arrival, packet);
+    }
+
+    /** Called when a packet has travelled its link, apart from any bandwidth limits. */
+    void limit(Packet packet) {
+        if (bottlenecks.isEmpty()) {
+            arrive(packet);
+            return;
+        }
+        var flow = packet.flow;
+        BooleanSupplier isOpen = () -> flow.end == null || flow.end.isIn(packet.connection);
+        limit(
+                new Bottleneck.Transfer(flow.from.node, flow.to.node, flow, isOpen, packet.bytes, () -> arrive(packet)),
+                0);
+    }
+
+    /** Passes a transfer through the bottlenecks on its link, in their order, starting at the given index. */
+    void limit(Bottleneck.Transfer transfer, int index) {
+        for (var bottleneck : bottlenecks.subList(index, bottlenecks.size())) {
+            if (bottleneck.links.contains(transfer.from(), transfer.to())) {
+                bottleneck.offer(transfer);
+                return;
+            }
+        }
+        transfer.arrival().run();
     }
 
     /** Called when the last byte of a packet reaches the receiver's network interface. */

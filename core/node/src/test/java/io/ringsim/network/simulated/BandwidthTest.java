@@ -33,6 +33,19 @@ class BandwidthTest {
     }
 
     @Test
+    void connectionsShareALimitUntilItEnds() {
+        var steady = NetworkWorld.steady().attach(N1, N2, NetworkWorld.N3);
+        var limit = steady.network.limit(LinkSet.all(), 1_000);
+
+        steady.network.send(N1, N2, Letter.POST, new Letter("large", 1_000_000));
+        steady.network.send(NetworkWorld.N3, N2, Letter.POST, new Letter("small", 1_000));
+        steady.at(Duration.ofSeconds(5), limit::uninstall);
+        steady.run();
+
+        assertThat(steady.calls).extracting(call -> call.at().toMillis()).containsExactly(2_001L, 5_000L);
+    }
+
+    @Test
     void aSmallMessageWaitsForOneSegmentOfALargeMessageToAnotherNode() {
         world.attach(N1, N2, NetworkWorld.N3);
 

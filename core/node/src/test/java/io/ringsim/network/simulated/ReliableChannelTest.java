@@ -332,4 +332,17 @@ class ReliableChannelTest {
     private static org.assertj.core.groups.Tuple tuple(Object... values) {
         return org.assertj.core.api.Assertions.tuple(values);
     }
+
+    @Test
+    void aResetLosesWhatIsInFlightAndTheNextMessageReconnects() {
+        var steady = NetworkWorld.steady().attach(N1, N2);
+
+        steady.sendReliable(N1, N2, "in flight");
+        steady.network.reset(BOTH_WAYS);
+        steady.sendReliable(N1, N2, "later");
+        steady.run();
+
+        assertThat(steady.received(N2)).containsExactly("later");
+        assertThat(steady.losses(N1)).hasSize(1);
+    }
 }

@@ -3,6 +3,7 @@ package io.ringsim.scenario.check;
 import io.ringsim.ring.NodeId;
 import io.ringsim.scenario.FaultTarget;
 import io.ringsim.scenario.Impact;
+import io.ringsim.scenario.fault.ConnectionReset;
 import io.ringsim.scenario.log.RunResult.FaultRun;
 import io.ringsim.scenario.log.RunResult.SessionRun;
 import io.ringsim.spi.RangeStreamer.FailureCause;
@@ -64,8 +65,9 @@ final class FailedStreams {
                         (causes.contains(FailureCause.CORRUPT_TRANSFER)
                                         || (failure.usedDataChannel() && causes.equals(EnumSet.of(FailureCause.OTHER))))
                                 && isOnLink(target, session);
+                    case RESET -> isOnLink(target, session) && wasOpenAt(fault, failure);
                     case STREAM_MESSAGES -> isOnLink(target, session);
-                    case PARTITION, HOLD, LOSS, DELAY ->
+                    case PARTITION, HOLD, LOSS, DELAY, BANDWIDTH ->
                         isOnLink(target, session) || mayHaveOutdatedView(target, failure);
                     case MEMBERSHIP_MESSAGES -> mayHaveOutdatedView(target, failure);
                 };
@@ -81,6 +83,11 @@ final class FailedStreams {
                 fault.impact() == Impact.PARTITION && lasted.compareTo(DETECTION_DELAY) > 0 ? lasted : DETECTION_DELAY;
         return fault.started().compareTo(session.ended()) <= 0
                 && (fault.impact() == Impact.FILES || fault.ended().plus(delay).compareTo(session.started()) >= 0);
+    }
+
+    private static boolean wasOpenAt(FaultRun reset, Failure failure) {
+        var lag = failure.usedDataChannel() ? ConnectionReset.RECONNECTION_OF_HOSTS : Duration.ZERO;
+        return failure.session().started().compareTo(reset.started().plus(lag)) <= 0;
     }
 
     private static boolean takesPart(Collection<NodeId> nodes, SessionRun session) {

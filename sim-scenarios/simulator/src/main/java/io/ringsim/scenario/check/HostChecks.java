@@ -82,12 +82,12 @@ public final class HostChecks implements RingListener {
     private static boolean mayEndHosts(RunResult.FaultRun fault, Duration since, Duration now) {
         boolean isRecent = fault.ended().compareTo(since) >= 0;
         return switch (fault.impact()) {
-            case NONE, CORRUPTION, STREAM_MESSAGES -> false;
+            case NONE, RESET, CORRUPTION, STREAM_MESSAGES -> false;
             case FILES -> true;
             case STOPPED ->
                 fault.started().compareTo(since) >= 0
                         || (isRecent && fault.ended().compareTo(now) < 0);
-            case DOWN, PAUSED, DISK, PARTITION, HOLD, LOSS, DELAY, REORDER, MEMBERSHIP_MESSAGES -> isRecent;
+            case DOWN, PAUSED, DISK, PARTITION, HOLD, LOSS, DELAY, BANDWIDTH, REORDER, MEMBERSHIP_MESSAGES -> isRecent;
         };
     }
 

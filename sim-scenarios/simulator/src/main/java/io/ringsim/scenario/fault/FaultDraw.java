@@ -156,6 +156,10 @@ public final class FaultDraw {
         return verbs.isEmpty() ? Optional.empty() : Optional.of(random.pick(verbs));
     }
 
+    Links nodeOrLinks() {
+        return nextBoolean() ? new Links(List.of(scenario.ring().sharingProcess(node())), false) : links();
+    }
+
     Links linksOrAll() {
         return random.withProbability(0.5) ? Links.ALL : links();
     }

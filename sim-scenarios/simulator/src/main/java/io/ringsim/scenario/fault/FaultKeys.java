@@ -132,6 +132,22 @@ record FaultKeys(Keys keys, ScenarioSymbols known, Model model) {
         return split.isEmpty();
     }
 
+    /** Parses {@code node:}, {@code between:} or {@code groups:}, one of which is required. */
+    Optional<Links> nodeOrLinks() {
+        var sides = keys.present(List.of("between", "groups", "one_way"));
+        if (keys.has("node") == !sides.isEmpty()) {
+            error(
+                    sides.isEmpty()
+                            ? "the step does not specify the affected links"
+                            : "node and " + sides.get(0) + " are mutually exclusive",
+                    "use node: n3 or between: [n2, n7]");
+            return Optional.empty();
+        }
+        return sides.isEmpty()
+                ? node().map(node -> new Links(List.of(known.ring().sharingProcess(node)), false))
+                : links();
+    }
+
     /** Parses {@code between:} or {@code groups:}, one of which is required. */
     Optional<Links> links() {
         var ways = keys.present(List.of("between", "groups"));

@@ -40,6 +40,8 @@ public final class Faults {
                         MessageFault.Kind.LOSS.withSelector(),
                         MessageFault.Kind.DELAY.withSelector(),
                         MessageFault.Kind.DUPLICATE.withSelector(),
+                        BandwidthLimit.KIND,
+                        ConnectionReset.KIND,
                         Heal.KIND,
                         CorruptTransfer.KIND,
                         SlowDisk.KIND,

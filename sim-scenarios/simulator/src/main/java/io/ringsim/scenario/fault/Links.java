@@ -11,7 +11,8 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * The network links between nodes of different groups. An empty list of groups means all links. The two groups of
+ * The network links between nodes of different groups. An empty list of groups means all links, and a single group
+ * the links of one process. The two groups of
  * one-way links may overlap, and one of them may be empty, which means any node.
  *
  * @param oneWay whether only the direction from the first group to the second is affected
@@ -27,6 +28,13 @@ public record Links(List<List<NodeId>> groups, boolean oneWay) {
     /** The key schema of a fault that requires its links to be specified. */
     static final MappingSchema SOME = KEYS.where(MappingSchema.exactlyOne("between", "groups"));
 
+    /** The key schema of a fault that requires its links or a node to be specified. */
+    static final MappingSchema OF_NODE_OR_SOME = MappingSchema.EMPTY
+            .optionalKey("node", "nodes")
+            .optionalKey("between", "two_groups")
+            .optionalKey("groups", "groups")
+            .where(MappingSchema.exactlyOne("node", "between", "groups"));
+
     /** The key schema of a fault that defaults to all links. */
     static final MappingSchema ANY = KEYS.optionalKey("from", "nodes")
             .optionalKey("to", "nodes")
@@ -36,9 +44,7 @@ public record Links(List<List<NodeId>> groups, boolean oneWay) {
 
     public Links {
         groups = groups.stream().map(List::copyOf).toList();
-        if (groups.size() == 1) {
-            throw new IllegalArgumentException("links need at least two groups");
-        }
+
         if (oneWay && groups.size() != 2) {
             throw new IllegalArgumentException("one-way links need exactly two groups");
         }
@@ -59,7 +65,9 @@ public record Links(List<List<NodeId>> groups, boolean oneWay) {
             FaultKeys.writeNodes(step, "to", groups.get(1));
             return;
         }
-        if (!groups.isEmpty()) {
+        if (groups.size() == 1) {
+            step.text("node", groups.get(0).get(0).value());
+        } else if (!groups.isEmpty()) {
             var lists = groups.stream()
                     .map(group -> YamlText.list(
                             2,
@@ -79,7 +87,24 @@ public record Links(List<List<NodeId>> groups, boolean oneWay) {
         return hasAnyNode() ? FaultTarget.of(target.nodes()) : target;
     }
 
+    /** Returns the links of each direction: out of and into a single group, or from each group to each other group. */
+    List<LinkSet> directions() {
+        if (groups.size() == 1) {
+            var own = groups.get(0);
+            return List.of(
+                    (from, to) -> own.contains(from) && !own.contains(to),
+                    (from, to) -> own.contains(to) && !own.contains(from));
+        }
+        return groups.stream()
+                .limit(oneWay ? 1 : groups.size())
+                .flatMap(from -> groups.stream().filter(to -> !to.equals(from)).map(to -> LinkSet.oneWay(from, to)))
+                .toList();
+    }
+
     LinkSet linkSet() {
+        if (groups.size() == 1) {
+            return LinkSet.around(groups.get(0));
+        }
         return hasAnyNode()
                 ? (from, to) -> groups.get(0).contains(from) || groups.get(1).contains(to)
                 : target().links();

@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * Generates the random faults of a run: a subset of the kinds, their frequency and their maximum duration. A ring is
@@ -33,6 +34,12 @@ final class FaultGenerator {
 
     private static final Duration SHORTEST = RandomSteps.Pace.MIN_DURATION;
 
+    /**
+     * The kinds that replace a share of the generated faults, from random numbers of their own. Adding a kind here leaves
+     * the other faults of a seed as they are, so that seeds which once found a bug keep their timelines.
+     */
+    private static final List<String> SUBSTITUTES = List.of("bandwidth", "reset");
+
     /** A time during or shortly after an operation, and the operation's node. */
     private record During(Duration moment, NodeId node) {}
 
@@ -49,7 +56,14 @@ final class FaultGenerator {
         if (settings.pace().isEmpty() && random.withProbability(NO_FAULT_PROBABILITY)) {
             return List.of();
         }
-        var kinds = FaultChoices.subset(settings.kinds(), random);
+        var regular = settings.kinds().stream()
+                .filter(kind -> !SUBSTITUTES.contains(kind))
+                .toList();
+        var kinds = FaultChoices.subset(regular.isEmpty() ? settings.kinds() : regular, random);
+        var substitution = random.fork("substitutes");
+        var substitutes = settings.kinds().stream()
+                .filter(kind -> SUBSTITUTES.contains(kind) && !regular.isEmpty() && substitution.nextBoolean())
+                .toList();
         var span = settings.until().minus(settings.from());
         double gap = settings.pace()
                 .map(pace -> (double) pace.every().toMillis())
@@ -70,15 +84,15 @@ final class FaultGenerator {
             var begin = during.map(During::moment).orElse(at);
             var left = settings.until().minus(begin);
             var max = longest.compareTo(left) < 0 ? longest : left;
-            var faultDraw = new FaultDraw(
-                    scenario,
-                    begin,
-                    FaultChoices.duration(shortest.compareTo(max) < 0 ? shortest : max, max, random),
-                    left,
-                    during.map(During::node),
-                    random);
-            var moment = new Step.At(begin);
-            Faults.generate(random.pick(kinds), faultDraw).ifPresent(fault -> steps.add(new Step(moment, fault)));
+            var duration = FaultChoices.duration(shortest.compareTo(max) < 0 ? shortest : max, max, random);
+            Function<Randomness, FaultDraw> faultDraw =
+                    source -> new FaultDraw(scenario, begin, duration, left, during.map(During::node), source);
+            var fault = Faults.generate(random.pick(kinds), faultDraw.apply(random));
+            int choice = substitution.nextInt(substitutes.size() + kinds.size());
+            if (choice < substitutes.size()) {
+                fault = Faults.generate(substitutes.get(choice), faultDraw.apply(substitution));
+            }
+            fault.ifPresent(action -> steps.add(new Step(new Step.At(begin), action)));
         }
     }
 

@@ -38,7 +38,9 @@ import io.ringsim.scenario.expectation.ReplicasAgree;
 import io.ringsim.scenario.expectation.Retries;
 import io.ringsim.scenario.expectation.Skew;
 import io.ringsim.scenario.expectation.ViewsAgree;
+import io.ringsim.scenario.fault.BandwidthLimit;
 import io.ringsim.scenario.fault.ClockSkew;
+import io.ringsim.scenario.fault.ConnectionReset;
 import io.ringsim.scenario.fault.CorruptTransfer;
 import io.ringsim.scenario.fault.Crash;
 import io.ringsim.scenario.fault.DiskFull;
@@ -323,7 +325,7 @@ final class AnyScenario {
     private Step.Action action(RingSpec ring) {
         NodeId node = random.pick(nodes);
         Optional<Duration> lasting = random.withProbability(0.5) ? Optional.of(time()) : Optional.empty();
-        return switch (random.nextInt(21)) {
+        return switch (random.nextInt(23)) {
             case 0 -> bootstrap(ring);
             case 1, 10 -> asked(ring, random.pick(RequestForms.ALL), node);
             case 2 -> new Crash(node, lasting);
@@ -338,6 +340,9 @@ final class AnyScenario {
             case 14 -> messageFault(MessageFault.Kind.REORDER, links(), Optional.empty(), lasting);
             case 15 -> messageFault(MessageFault.Kind.DUPLICATE, links(), Optional.empty(), lasting);
             case 16 -> messageFault(MessageFault.Kind.CORRUPT, links(), Optional.empty(), lasting);
+            case 21 ->
+                new BandwidthLimit(new Links(List.of(List.of(node)), false), 1 + random.nextInt(1 << 30), lasting);
+            case 22 -> nodes.size() < 2 ? new Heal() : new ConnectionReset(new Links(some().groups(), false));
             case 20 -> verbFault(node, lasting);
             case 17 -> new StuckDisk(node, time());
             case 19 -> new StuckDiskCrash(node, random.nextInt(50), time());

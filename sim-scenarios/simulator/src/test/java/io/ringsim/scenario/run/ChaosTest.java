@@ -127,6 +127,7 @@ class ChaosTest {
 
         assertThat(faults)
                 .containsExactly(
+                        "bandwidth",
                         "corrupt-message",
                         "crash",
                         "delay",
@@ -140,6 +141,7 @@ class ChaosTest {
                         "partition",
                         "pause",
                         "reorder",
+                        "reset",
                         "slow-disk",
                         "stuck-disk",
                         "stuck-disk-crash",

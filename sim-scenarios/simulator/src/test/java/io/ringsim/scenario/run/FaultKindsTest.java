@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -59,6 +60,30 @@ class FaultKindsTest {
 
         assertThat(run.outcome()).as(run.reason()).isEqualTo(Verdict.PASSED);
         assertThat(retries(run)).isPositive();
+    }
+
+    @Tag("agent")
+    @ParameterizedTest
+    @ValueSource(strings = {"cluster", "akka-cluster"})
+    void aResetFailsOnlyTheSessionOnItsLinkWhileALimitProlongsTheOthers(String membership) {
+        var run = run("""
+            timeline:
+              - { at: 1s, do: bootstrap, node: n5, retry: 5s }
+              - { at: 1s, fault: bandwidth, node: n5, rate: 20KiB/s, for: 1m }
+              - { when: "n5 has received 10%", fault: reset, between: [n1, n5] }
+            """, "membership=" + membership);
+        var sessions = run.operations().stream()
+                .flatMap(operation -> operation.sessions().stream())
+                .toList();
+
+        assertThat(run.outcome()).as(run.reason()).isEqualTo(Verdict.PASSED);
+        assertThat(sessions)
+                .filteredOn(session -> !session.failure().isEmpty())
+                .isNotEmpty()
+                .allMatch(session ->
+                        List.of(session.node().value(), session.peer().value()).contains("n1"));
+        assertThat(sessions)
+                .anyMatch(session -> session.ended().minus(session.started()).toSeconds() >= 3);
     }
 
     @Test

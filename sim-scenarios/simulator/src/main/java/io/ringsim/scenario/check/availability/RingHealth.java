@@ -33,7 +33,7 @@ public final class RingHealth {
 
     /** The impacts that can fail the requests on a link. */
     private static final Set<Impact> ON_LINKS =
-            EnumSet.of(Impact.PARTITION, Impact.HOLD, Impact.LOSS, Impact.DELAY, Impact.REORDER);
+            EnumSet.of(Impact.PARTITION, Impact.HOLD, Impact.LOSS, Impact.DELAY, Impact.BANDWIDTH, Impact.REORDER);
 
     /** A fault, and the time during which it had an impact. */
     private static final class Period {

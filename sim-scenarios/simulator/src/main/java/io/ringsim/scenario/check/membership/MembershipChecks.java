@@ -117,14 +117,15 @@ public final class MembershipChecks implements RingListener {
         var affected = fault.linkSet();
         return switch (fault.impact()) {
             case PARTITION, HOLD -> Optional.of(links.disturb(affected, true, Duration.ZERO, now));
-            case LOSS, MEMBERSHIP_MESSAGES -> Optional.of(links.disturb(affected, false, fault.delay(), now));
+            case LOSS, BANDWIDTH, MEMBERSHIP_MESSAGES ->
+                Optional.of(links.disturb(affected, false, fault.delay(), now));
             case DELAY ->
                 fault.delay().compareTo(rules.harmlessDelay()) > 0
                         ? Optional.of(
                                 links.disturb(affected, false, fault.delay().multipliedBy(HOPS), now))
                         : Optional.empty();
             case STOPPED, DOWN, PAUSED -> Optional.empty(); // onProcessChanged records them
-            case NONE, DISK, FILES, REORDER, CORRUPTION, STREAM_MESSAGES -> Optional.empty();
+            case NONE, RESET, DISK, FILES, REORDER, CORRUPTION, STREAM_MESSAGES -> Optional.empty();
         };
     }
 

@@ -1,0 +1,101 @@
+package io.ringsim.network.simulated;
+
+import io.ringsim.ring.NodeId;
+import io.ringsim.runtime.EventQueue;
+import java.util.ArrayDeque;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A bandwidth limit that some links share. The connections that have data queued get equal shares, as with TCP, so a
+ * bulk transfer does not hold up the small messages of another connection. Each connection keeps its order.
+ */
+final class Bottleneck {
+    /**
+     * A message or segment that has to pass the bottlenecks on its link.
+     *
+     * @param connection identifies one direction of a connection
+     * @param isOpen whether the connection still exists; the data of a closed one takes no bandwidth
+     */
+    record Transfer(NodeId from, NodeId to, Object connection, BooleanSupplier isOpen, long bytes, Runnable arrival) {}
+
+    /** The transfers of one connection, and the bytes of the first that have passed. */
+    private static final class Backlog {
+        private final ArrayDeque<Transfer> transfers = new ArrayDeque<>();
+        private double passed;
+
+        private double bytesUntilNext() {
+            var first = transfers.element();
+            return first.isOpen().getAsBoolean() ? Math.max(0, first.bytes() - passed) : 0;
+        }
+    }
+
+    final LinkSet links;
+    private final Wire wire;
+    private final Bandwidth bandwidth;
+    private final Map<Object, Backlog> backlogs = new LinkedHashMap<>();
+    private long updatedAt;
+    private EventQueue.@Nullable Event next;
+
+    Bottleneck(Wire wire, LinkSet links, Bandwidth bandwidth) {
+        this.wire = wire;
+        this.links = links;
+        this.bandwidth = bandwidth;
+    }
+
+    /** Returns the time that a small message on a connection of its own takes now. */
+    long nanosFor(long bytes) {
+        return bandwidth.nanosFor(bytes) * (backlogs.size() + 1);
+    }
+
+    void offer(Transfer transfer) {
+        shareElapsedTime();
+        backlogs.computeIfAbsent(transfer.connection(), any -> new Backlog())
+                .transfers
+                .add(transfer);
+        scheduleNext();
+    }
+
+    /** Lets all queued data pass now, and removes the limit. */
+    void remove() {
+        backlogs.values().forEach(backlog -> backlog.transfers.forEach(this::forward));
+        backlogs.clear();
+        scheduleNext();
+        wire.bottlenecks.remove(this);
+    }
+
+    private void shareElapsedTime() {
+        double bytes = (wire.now() - updatedAt) / bandwidth.nanosPerByte();
+        backlogs.values().forEach(backlog -> backlog.passed += bytes / backlogs.size());
+        updatedAt = wire.now();
+    }
+
+    private void scheduleNext() {
+        if (next != null) {
+            next.cancel();
+            next = null;
+        }
+        backlogs.values().stream().mapToDouble(Backlog::bytesUntilNext).min().ifPresent(bytes -> {
+            long nanos = (long) Math.ceil(bytes * backlogs.size() * bandwidth.nanosPerByte());
+            next = wire.schedule(wire.now() + nanos, this::forwardCompleted);
+        });
+    }
+
+    private void forwardCompleted() {
+        shareElapsedTime();
+        for (var backlog : backlogs.values()) {
+            if (backlog.bytesUntilNext() == 0) {
+                backlog.passed = 0;
+                forward(backlog.transfers.remove());
+            }
+        }
+        backlogs.values().removeIf(backlog -> backlog.transfers.isEmpty());
+        scheduleNext();
+    }
+
+    private void forward(Transfer transfer) {
+        wire.limit(transfer, wire.bottlenecks.indexOf(this) + 1);
+    }
+}

@@ -1,0 +1,85 @@
+package io.ringsim.scenario.fault;
+
+import io.ringsim.runtime.Injection;
+import io.ringsim.scenario.Fault;
+import io.ringsim.scenario.FaultContext;
+import io.ringsim.scenario.FaultTarget;
+import io.ringsim.scenario.Impact;
+import io.ringsim.sim.SimulatedNode;
+import io.ringsim.yaml.InlineYaml;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/** Resets the TCP connections on some links. Data in flight is lost, stream sessions fail, and messaging reconnects. */
+public record ConnectionReset(Links links) implements Fault {
+    /** The time for which whole hosts can still lose messages, while Artery restarts its streams and they reconnect. */
+    public static final Duration RECONNECTION_OF_HOSTS = Duration.ofSeconds(5);
+
+    static final String NAME = "reset";
+    static final FaultKind KIND = new FaultKind(
+            NAME,
+            Links.OF_NODE_OR_SOME,
+            ConnectionReset::read,
+            faultDraw -> Optional.of(
+                    new ConnectionReset(new Links(faultDraw.nodeOrLinks().groups(), false))),
+            Faults.Scope.PROCESS);
+
+    private static Optional<ConnectionReset> read(FaultKeys step) {
+        for (var key : step.keys().present(List.of("for", "one_way"))) {
+            step.keys()
+                    .error(key, "a reset is instantaneous, and ends both directions of a connection", "remove " + key);
+        }
+        return step.nodeOrLinks().map(ConnectionReset::new);
+    }
+
+    @Override
+    public String name() {
+        return NAME;
+    }
+
+    @Override
+    public void write(InlineYaml step) {
+        links.write(step);
+    }
+
+    @Override
+    public FaultTarget target() {
+        return links.target();
+    }
+
+    @Override
+    public List<Fault> shrinkCandidates() {
+        return FaultShrinker.of(links, Optional.empty(), (fewer, time) -> new ConnectionReset(fewer));
+    }
+
+    @Override
+    public Impact impact() {
+        return Impact.RESET;
+    }
+
+    @Override
+    public void inject(FaultContext context) {
+        var ring = context.ring();
+        var affected = links.linkSet();
+        var running = ring.nodes().stream()
+                .filter(SimulatedNode::isRunning)
+                .map(SimulatedNode::id)
+                .toList();
+        boolean hasTarget = false;
+        for (var from : running) {
+            for (var to : running) {
+                if (affected.contains(from, to)) {
+                    hasTarget = true;
+                    context.recordDisturbedMessage(from, to, ring.hasHosts() ? RECONNECTION_OF_HOSTS : Duration.ZERO);
+                }
+            }
+        }
+        if (hasTarget) {
+            context.recordInstant(this, links.toString(), Injection.INSTANT);
+            ring.network().reset(affected);
+        } else {
+            context.recordInstant(this, links + " had no connection", Injection.NO_TARGET);
+        }
+    }
+}
