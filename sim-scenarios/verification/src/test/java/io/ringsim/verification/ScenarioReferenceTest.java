@@ -18,7 +18,19 @@ class ScenarioReferenceTest {
     private static final List<String> MAPPINGS =
             List.of("ring", "datacenter", "import", "keyspace", "table", "model", "workload", "hosts");
     private static final List<String> STEP_KEYS = List.of(
-            "name", "at", "when", "after", "with", "wait", "repeat", "every", "gap", "wait_for_ring", "count", "if_present", "retry");
+            "name",
+            "at",
+            "when",
+            "after",
+            "with",
+            "wait",
+            "repeat",
+            "every",
+            "gap",
+            "wait_for_ring",
+            "count",
+            "if_present",
+            "retry");
     private static final List<String> SECTIONS =
             Stream.concat(MAPPINGS.stream(), Stream.of("step", "expectation")).toList();
 

@@ -57,7 +57,7 @@ public final class OldSpellings {
     }
 
     private void translate() {
-        if (is("fault", "delay-message")) {
+        if (is("fault", "delay-message") || is("fault", "delay")) {
             rename("delay", "latency", "latency:", value -> value);
         }
         FAULTS.forEach((old, current) -> {

@@ -7,6 +7,8 @@ import io.ringsim.input.BadInput;
 import io.ringsim.input.Problems;
 import io.ringsim.input.Source;
 import io.ringsim.scenario.Scenario;
+import io.ringsim.scenario.Step;
+import io.ringsim.scenario.fault.MessageFault;
 import io.ringsim.scenario.generate.OperationGenerator;
 import io.ringsim.scenario.plan.TimelinePlan;
 import java.nio.file.Path;
@@ -32,7 +34,11 @@ class HostsReaderTest {
         assertThat(read(ScenarioWriter.write(suite))).isEqualTo(suite);
         for (int seed = 1; seed <= 100; seed++) {
             var locked = ScenarioLock.of(suite, seed);
-            locked.timeline().forEach(step -> kinds.add(step.action().name()));
+            locked.timeline().stream()
+                    .map(Step::action)
+                    .filter(action -> !(action instanceof MessageFault fault
+                            && fault.selector().isPresent()))
+                    .forEach(action -> kinds.add(action.name()));
 
             assertThat(read(ScenarioWriter.write(locked))).isEqualTo(locked);
         }
