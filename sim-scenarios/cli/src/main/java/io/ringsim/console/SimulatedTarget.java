@@ -51,6 +51,7 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -87,7 +88,7 @@ public final class SimulatedTarget implements Target {
     private NodeId coordinator;
     private String currentKeyspace = "";
 
-    /** Empty, or a clause that says that the scenario's keyspaces are left out. */
+    /** Empty, or a clause that says that the scenario's size-only tables are left out. */
     private final String omission;
 
     private SimulatedTarget(SimulatedRing ring, String omission) {
@@ -107,9 +108,9 @@ public final class SimulatedTarget implements Target {
                         withRows(start.design()),
                         start.settings(),
                         SimulationSettings.defaults().seed(seed)),
-                start.design().hasRows()
+                start.design().tables().isEmpty()
                         ? ""
-                        : "; the scenario's keyspaces are left out because they have no rows, so start with CREATE KEYSPACE");
+                        : "; size-only tables are left out because they have no rows, so start with CREATE TABLE");
     }
 
     private static RingDesign withRows(RingDesign design) {
@@ -123,7 +124,11 @@ public final class SimulatedTarget implements Target {
         return new RingDesign(
                 design.partitioner(),
                 design.members(),
-                List.of(keyspace),
+                Stream.concat(
+                                design.keyspaces().stream()
+                                        .filter(own -> !own.name().equals(keyspace.name())),
+                                Stream.of(keyspace))
+                        .toList(),
                 List.of(),
                 List.of(new RingDesign.RowTable(PLACEHOLDER_TABLE, 1, 1)));
     }
@@ -388,7 +393,7 @@ public final class SimulatedTarget implements Target {
         var state = state();
         var keyspace = state.schema()
                 .keyspace(currentKeyspace)
-                .orElseThrow(() -> new CommandException("select a keyspace first with USE" + omission))
+                .orElseThrow(() -> new CommandException("select a keyspace first with USE"))
                 .keyspace();
         var tokens = state.knowledge().view().ring();
         var text = key.replaceAll("^'|'$", "");

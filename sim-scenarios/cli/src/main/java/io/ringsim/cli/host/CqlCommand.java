@@ -36,7 +36,7 @@ import picocli.CommandLine.Parameters;
             "Examples:",
             "  ringsim cql",
             "  ringsim cql 127.0.0.1:9042 -e \"DESCRIBE KEYSPACES\"",
-            "  ringsim cql --simulated bootstrap --file examples/cluster/schema.cql",
+            "  ringsim cql --simulated bootstrap -e \"USE shop; REPLICAS alice\"",
             "  ringsim cql --simulated bootstrap"
         })
 public final class CqlCommand implements Callable<Integer> {

@@ -12,8 +12,8 @@ class SimulatedCqlTest {
     @Test
     void aSessionDemonstratesConsistencyLevels() {
         var ran = CommandResult.piped("""
-            CREATE KEYSPACE shop WITH replication = {'class': 'SimpleStrategy', 'replication_factor': 3};
-            USE shop;
+            CREATE KEYSPACE store WITH replication = {'class': 'SimpleStrategy', 'replication_factor': 3};
+            USE store;
             CREATE TABLE orders (who text PRIMARY KEY, what text);
             INSERT INTO orders (who, what) VALUES ('alice', 'tea');
             REPLICAS alice
@@ -38,8 +38,8 @@ class SimulatedCqlTest {
     @Test
     void aStaleReplicasIndexDoesNotBringBackAnOverwrittenRow() {
         var ran = CommandResult.piped("""
-                CREATE KEYSPACE shop WITH replication = {'class': 'SimpleStrategy', 'replication_factor': 3};
-                USE shop;
+                CREATE KEYSPACE store WITH replication = {'class': 'SimpleStrategy', 'replication_factor': 3};
+                USE store;
                 CREATE TABLE orders (who text PRIMARY KEY, what text);
                 CREATE INDEX ON orders (what);
                 CONSISTENCY ALL
@@ -97,13 +97,13 @@ class SimulatedCqlTest {
                 "desc keyspaces\nSHOW VERSION\nCOPY t TO 'f'\nclear\nREPLICAS a\n", "cql", "--simulated", "bootstrap");
 
         assertThat(ran.out()).contains("system_schema", "release_version");
-        assertThat(ran.err()).hasLineCount(2).contains("COPY is not supported", "keyspaces are left out");
+        assertThat(ran.err()).hasLineCount(2).contains("COPY is not supported", "select a keyspace first");
     }
 
     @Test
     void commandsAndStatementsMayShareALine() {
         var ran = CommandResult.piped(
-                "CONSISTENCY ALL; USE ringsim; EXPAND ON\nEXIT; nonsense;\n", "cql", "--simulated", "bootstrap");
+                "CONSISTENCY ALL; USE shop; EXPAND ON\nEXIT; nonsense;\n", "cql", "--simulated", "bootstrap");
 
         assertThat(ran.err()).isEmpty();
         assertThat(ran.out()).contains("Consistency level is ALL", "Expanded output is on");
@@ -120,8 +120,8 @@ class SimulatedCqlTest {
     @Test
     void theTraceOfAnInsertListsTheEventsOfBothNodesInOrder() {
         var ran = CommandResult.piped("""
-            CREATE KEYSPACE shop WITH replication = {'class': 'SimpleStrategy', 'replication_factor': 2};
-            USE shop;
+            CREATE KEYSPACE store WITH replication = {'class': 'SimpleStrategy', 'replication_factor': 2};
+            USE store;
             CREATE TABLE orders (who text PRIMARY KEY, what text);
             ASK n2
                 CONSISTENCY ALL
@@ -155,18 +155,18 @@ class SimulatedCqlTest {
     @Test
     void theTableOptionDecidesWhetherAReadSpeculatesAndTheTraceShowsIt() {
         var ran = CommandResult.piped("""
-                CREATE KEYSPACE shop WITH replication = {'class': 'SimpleStrategy', 'replication_factor': 3};
-                CREATE TABLE shop.fast (who text PRIMARY KEY) WITH speculative_retry = 'NONE';
-                CREATE TABLE shop.never (who text PRIMARY KEY);
-                ALTER TABLE shop.fast WITH speculative_retry = '50ms';
-                ALTER TABLE shop.never WITH speculative_retry = 'NONE';
+                CREATE KEYSPACE store WITH replication = {'class': 'SimpleStrategy', 'replication_factor': 3};
+                CREATE TABLE store.fast (who text PRIMARY KEY) WITH speculative_retry = 'NONE';
+                CREATE TABLE store.never (who text PRIMARY KEY);
+                ALTER TABLE store.fast WITH speculative_retry = '50ms';
+                ALTER TABLE store.never WITH speculative_retry = 'NONE';
                 ASK n2
                 CONSISTENCY QUORUM
                 CRASH n4
                 TRACING ON
-                SELECT * FROM shop.fast WHERE who = 'alice';
+                SELECT * FROM store.fast WHERE who = 'alice';
                 TRACING OFF
-                SELECT * FROM shop.never WHERE who = 'alice';
+                SELECT * FROM store.never WHERE who = 'alice';
                 """, "cql", "--simulated", "bootstrap");
 
         assertThat(ran.out()).containsOnlyOnce("speculating read retry on n6").containsOnlyOnce("(0 rows)");
