@@ -84,6 +84,7 @@ public final class ImportCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
+        Outputs.requireYaml("--output", output);
         String text = ScenarioWriter.write(scenario());
         check(text);
         if (output.isEmpty() || output.equals("-")) {

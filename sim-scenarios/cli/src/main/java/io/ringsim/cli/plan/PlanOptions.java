@@ -127,7 +127,7 @@ final class PlanOptions {
     @Option(
             names = {"-o", "--output"},
             paramLabel = "FILE",
-            description = "Also writes the plan as a scenario for ringsim run.")
+            description = "Also writes the plan as a scenario (.yaml) for ringsim run.")
     private String scenarioFile = "";
 
     @Option(names = "--overwrite", description = "Overwrites the output file if it exists.")
@@ -217,6 +217,7 @@ final class PlanOptions {
     }
 
     int run(Shell shell, String file, ChangeFactory factory) {
+        Outputs.requireYaml("--output", scenarioFile);
         LoadedRing loaded = ring.read(file, shell);
         Change change = factory.of(loaded, base(loaded));
         var forecast = Forecast.of(change.with(withFreeSpace(change.scenario())), loaded);

@@ -74,6 +74,7 @@ public final class InitCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
+        Outputs.requireYaml("FILE", file);
         Path scenario = Arguments.read("FILE", file, Path::of);
         if (Files.exists(scenario, LinkOption.NOFOLLOW_LINKS)) {
             throw BadInput.in(file, "the file already exists", "name a new file: ringsim init FILE");

@@ -73,6 +73,7 @@ public final class ShrinkCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         SweepOptions.checkJobs(jobs);
+        Outputs.requireYaml("--output", file);
         ProgressStyle style = ProgressStyle.of(progress, shell.terminal());
         Path folder = Arguments.read("RUN", run, Path::of);
         StoredRun stored = RunFolder.read(folder);

@@ -137,6 +137,7 @@ public final class SuiteCommand {
 
         @Override
         public Integer call() {
+            Outputs.requireYaml("FILE", file);
             Source suite = named(name);
             Path to = Path.of(file.isEmpty() ? name.replaceFirst(".*/", "") + ".yaml" : file);
             var copy = Suites.renamed(suite, ScenarioReader.nameOf(to));

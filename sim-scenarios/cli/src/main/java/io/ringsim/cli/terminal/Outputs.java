@@ -12,6 +12,16 @@ import java.nio.file.Path;
 public final class Outputs {
     private Outputs() {}
 
+    /** Rejects the name of a scenario file to write if its extension stands for another format. */
+    public static void requireYaml(String option, String file) {
+        if (file.matches("(?i).*\\.(?!ya?ml$)[a-z][a-z0-9]*")) {
+            throw BadInput.in(
+                    option,
+                    "unsupported file extension in " + file + ", which would be a scenario in YAML",
+                    "use .yaml; for an HTML report, pass that file to ringsim run");
+        }
+    }
+
     /** Writes text to a file. An existing file is overwritten only if {@code force} is true. */
     public static void write(Path path, String text, boolean force) {
         Path file = FolderFiles.followLatest(path);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -17,5 +18,12 @@ class OutputsTest {
 
         assertThatThrownBy(() -> Outputs.write(file, text, false)).isInstanceOf(UncheckedIOException.class);
         assertThat(file).doesNotExist();
+    }
+
+    @Test
+    void aScenarioIsNotWrittenUnderTheExtensionOfAnotherFormat() {
+        List.of("", "-", "a.html/plan", "ring-5.0", "a.YML", "a.yaml").forEach(file -> Outputs.requireYaml("-o", file));
+
+        assertThatThrownBy(() -> Outputs.requireYaml("-o", "plan.html")).hasMessageContaining("use .yaml");
     }
 }
