@@ -224,7 +224,8 @@ final class PlanOptions {
         if (!scenarioFile.isEmpty()) {
             write(shell, forecast.scenario());
         }
-        new PlanPrinter(forecast, loaded, assumptions(loaded, change), unknowns(loaded)).print(shell, output.format());
+        new PlanPrinter(forecast, loaded, assumptions(loaded, change), unknowns(loaded), shell.terminal())
+                .print(shell, output.format());
         return forecast.verdict().works() ? ExitCode.OK : ExitCode.FAILED;
     }
 

@@ -32,15 +32,19 @@ import java.util.stream.Stream;
 /** Prints a plan as text, JSON, NDJSON or CSV. */
 final class PlanPrinter {
     private static final int MAX_ROWS = 20;
+    private static final String INDENT = " ".repeat(14);
 
     private final Forecast forecast;
     private final LoadedRing ring;
     private final List<String> assumptions;
     private final List<String> unknowns;
     private final Profile profile;
+    private final Terminal terminal;
     private final StringBuilder text = new StringBuilder();
 
-    PlanPrinter(Forecast forecast, LoadedRing ring, List<String> assumptions, List<String> unknowns) {
+    PlanPrinter(
+            Forecast forecast, LoadedRing ring, List<String> assumptions, List<String> unknowns, Terminal terminal) {
+        this.terminal = terminal;
         this.forecast = forecast;
         this.ring = ring;
         this.assumptions = assumptions;
@@ -65,7 +69,7 @@ final class PlanPrinter {
                 .flatMap(List::stream)
                 .toList();
         switch (format) {
-            case TEXT -> shell.out().print(text(shell.terminal()));
+            case TEXT -> shell.out().print(text());
             case JSON -> {
                 var keyspaces = ranges.entrySet().stream()
                         .map(each -> new Plan.KeyspacePlan(each.getKey(), each.getValue()))
@@ -96,22 +100,17 @@ final class PlanPrinter {
         }
     }
 
-    private String text(Terminal terminal) {
-        text.append("Verdict: ").append(painted(forecast.verdict(), terminal)).append('\n');
+    private String text() {
+        text.append("Verdict: ").append(painted(forecast.verdict())).append('\n');
         forecast.plans().stream()
                 .filter(plan -> !plan.verdict().works())
-                .forEach(plan -> text.append("! ")
-                        .append(plan.label())
-                        .append(": ")
-                        .append(plan.reason())
-                        .append('\n'));
-        abridged(forecast.warnings())
-                .forEach(warning -> text.append("! ").append(warning).append('\n'));
-        text.append('\n').append(headline()).append("\n\n");
+                .forEach(plan -> append("! " + plan.label() + ": " + plan.reason(), "  "));
+        abridged(forecast.warnings()).forEach(warning -> append("! " + warning, "  "));
+        text.append('\n').append(terminal.wrap(headline(), "      ")).append("\n\n");
         boolean isSingle = forecast.change().kind() == Change.Kind.OPERATION;
         Plan first = forecast.plans().get(0);
         if (!isSingle || !first.peers().isEmpty()) {
-            text.append(terminal.fit((isSingle ? peers(first) : steps(terminal)).toString()))
+            text.append(terminal.fit((isSingle ? peers(first) : steps()).toString()))
                     .append('\n');
         }
         if (forecast.verdict().works()) {
@@ -148,7 +147,7 @@ final class PlanPrinter {
                         .collect(Collectors.joining());
     }
 
-    private static String painted(PlanVerdict verdict, Terminal terminal) {
+    private String painted(PlanVerdict verdict) {
         var color = switch (verdict) {
             case WILL_WORK -> Color.GREEN;
             case WITH_RISKS -> Color.YELLOW;
@@ -197,7 +196,8 @@ final class PlanPrinter {
                 "total", "", Amounts.count(ranges), Amounts.bytes(plan.totalBytes()), Amounts.count(plan.totalFiles()));
     }
 
-    private TextTable steps(Terminal terminal) {
+    /** A narrow terminal gets no verdicts, because the lines above the table name the failures and the risks. */
+    private TextTable steps() {
         var table = new TextTable("Step", ">Streams", ">Time", "Fullest disk", ">Balance", "Verdict");
         for (Plan plan : forecast.plans()) {
             table.row(
@@ -206,9 +206,9 @@ final class PlanPrinter {
                     plan.verdict().works() ? Amounts.duration(plan.estimate().likely()) : "",
                     plan.fullestDisk().map(Plan.DiskUse::toString).orElse(""),
                     ratio(plan.after().rackSkew()),
-                    painted(plan.verdict(), terminal));
+                    painted(plan.verdict()));
         }
-        return table.row(
+        table.row(
                 "total",
                 Amounts.bytes(forecast.totalBytes()),
                 forecast.verdict().works()
@@ -217,6 +217,7 @@ final class PlanPrinter {
                 "",
                 "",
                 "");
+        return terminal.fits(table.toString()) ? table : table.withoutLastColumn();
     }
 
     private void duration() {
@@ -230,16 +231,15 @@ final class PlanPrinter {
                         : Amounts.duration(total.low()) + " / " + Amounts.duration(total.likely()) + " / "
                                 + Amounts.duration(total.high()) + " (low / likely / high); limited by "
                                 + estimate.limitedBy());
-        raise(slowest, profile)
-                .ifPresent(command -> lines(
-                        "Limit",
-                        List.of(
-                                estimate.settings().stream()
-                                                .map(limit -> Runbook.setting(limit, profile))
-                                                .collect(Collectors.joining(", "))
-                                        + ". To raise, on "
-                                        + (slowest.peers().isEmpty() ? "the node:" : "each sender:"),
-                                "  " + command)));
+        raise(slowest, profile).ifPresent(command -> {
+            line(
+                    "Limit",
+                    estimate.settings().stream()
+                                    .map(limit -> Runbook.setting(limit, profile))
+                                    .collect(Collectors.joining(", "))
+                            + ". To raise, on " + (slowest.peers().isEmpty() ? "the node:" : "each sender:"));
+            text.append(INDENT + "  " + command + "\n");
+        });
         long entire = forecast.plans().stream()
                 .flatMap(plan -> plan.peers().stream())
                 .mapToLong(Plan.PeerPlan::entireBytes)
@@ -362,14 +362,16 @@ final class PlanPrinter {
         for (var instruction : Runbook.of(forecast, ring)) {
             text.append(number == 0 ? "\nRunbook\n" : "");
             number++;
-            text.append(number)
-                    .append(". On ")
-                    .append(instruction.nodes().stream().map(NodeId::value).collect(Collectors.joining(", ")));
-            text.append(instruction.nodes().size() > 1 ? ", one at a time:\n" : ":\n");
-            instruction
-                    .commands()
-                    .forEach(command -> text.append("     ").append(command).append('\n'));
-            text.append("   Wait until ").append(instruction.waitFor()).append(".\n");
+            append(
+                    number + ". On "
+                            + instruction.nodes().stream().map(NodeId::value).collect(Collectors.joining(", "))
+                            + (instruction.nodes().size() > 1 ? ", one at a time:" : ":"),
+                    "   ");
+            for (String command : instruction.commands()) { // only comments are wrapped, so that commands can be copied
+                text.append(command.startsWith("#") ? terminal.wrap("     " + command, "     # ") : "     " + command)
+                        .append('\n');
+            }
+            append("   Wait until " + instruction.waitFor() + ".", "   ");
         }
     }
 
@@ -391,6 +393,12 @@ final class PlanPrinter {
     }
 
     private void line(String title, String value) {
-        text.append(String.format(Locale.ROOT, "%-13s %s\n", title, value));
+        append(
+                String.format(Locale.ROOT, "%-13s %s", title, value),
+                INDENT + " ".repeat(value.length() - value.stripLeading().length()));
+    }
+
+    private void append(String line, String indent) {
+        text.append(terminal.wrap(line, indent)).append('\n');
     }
 }

@@ -66,20 +66,27 @@ public record Terminal(boolean outIsTerminal, boolean errIsTerminal, int columns
 
     /** Wraps the table rows of a text between words, if standard output is a terminal. Other lines stay whole, so that commands and paths can be copied. */
     public String fit(CharSequence text) {
-        return outIsTerminal
-                ? Stream.of(text.toString().split("\n", -1))
-                        .map(line -> line.strip().contains("  ") ? wrapped(line) : line)
-                        .collect(Collectors.joining("\n"))
-                : text.toString();
+        return Stream.of(text.toString().split("\n", -1))
+                .map(line -> line.strip().contains("  ") ? wrap(line, "    ") : line)
+                .collect(Collectors.joining("\n"));
     }
 
-    private String wrapped(String row) {
+    /** Returns whether no line of the text is too wide for standard output. */
+    public boolean fits(String text) {
+        return fit(text).equals(text);
+    }
+
+    /** Wraps one line between words, if standard output is a terminal. The further lines start with the indent. */
+    public String wrap(String row, String indent) {
+        if (!outIsTerminal) {
+            return row;
+        }
         var text = new StringBuilder();
         int column = 0;
         for (var word : row.split("(?<=\\S)(?= )", -1)) {
             if (column > 0 && column + Color.strip(word).length() > columns) {
                 text.append('\n');
-                word = "    " + word.strip();
+                word = indent + word.strip();
                 column = 0;
             }
             text.append(word);

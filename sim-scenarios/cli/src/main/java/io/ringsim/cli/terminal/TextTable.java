@@ -28,6 +28,13 @@ public final class TextTable {
         return this;
     }
 
+    /** Removes the last column, and returns this table. */
+    public TextTable withoutLastColumn() {
+        right.remove(right.size() - 1);
+        rows.replaceAll(row -> row.subList(0, right.size()));
+        return this;
+    }
+
     @Override
     public String toString() {
         var text = new StringBuilder();
