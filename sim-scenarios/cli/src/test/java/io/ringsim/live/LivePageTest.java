@@ -146,6 +146,20 @@ class LivePageTest {
     }
 
     @Test
+    void removingTheTargetIsReportedAndClearsTheSelection() throws Exception {
+        awaitText("#live-target", "n3");
+        choose("live-target", "n2");
+        choose("live-speed", "3600");
+        page().click("live-crash");
+        page().click("live-go");
+        awaitText("#timeline", "mark n2 down");
+        page().click("live-remove");
+
+        awaitText("#live-status", "n2 is no longer in the ring, so n1 is selected");
+        awaitText("#messages", "Prepare");
+    }
+
+    @Test
     void aRunThatEndsShowsItsVerdict() throws Exception {
         page().click("live-end");
 

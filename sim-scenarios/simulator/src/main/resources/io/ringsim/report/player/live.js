@@ -129,12 +129,17 @@ export function live(first, page) {
     for (const button of $l('live-bar').querySelectorAll('button:not(#live-again)')) button.disabled = state.pace.startsWith('end');
     $l('live-report').hidden = state.pace !== 'ended';
     requests.draw();
-    setOptions($l('live-target'), targets);
     setOptions($l('live-from'), `<option value="">all other nodes</option>${targets}`);
+    if (setOptions($l('live-target'), targets)) page.choose([]);
   };
+  /** Keeps the selection if it is still offered. Otherwise says so, and returns true. */
   const setOptions = (select, options) => {
-    const { value } = select;
-    if (fill(select, options) && [...select.options].some(option => option.value === value)) select.value = value;
+    const old = select.selectedOptions[0]?.text;
+    if (!fill(select, options) || !old) return false;
+    const index = [...select.options].findIndex(option => option.text === old);
+    select.selectedIndex = Math.max(0, index);
+    if (index < 0) showStatus(`${old} is no longer in the ring, so ${select.selectedOptions[0]?.text} is selected instead.`);
+    return index < 0;
   };
   const nodesOf = select => select.value.split(' ').filter(Boolean);
   const inject = fault => {

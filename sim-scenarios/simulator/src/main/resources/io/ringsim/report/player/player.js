@@ -1,5 +1,5 @@
 import { clamp, duration, escape, size, sum, timestamp } from './format.js';
-import { failedSession, movedInAll, moved, readRun, operationSessions } from './run.js';
+import { failedSession, isGone, movedInAll, moved, readRun, operationSessions } from './run.js';
 import { ringAt } from './placement.js';
 import { pagePaint } from './colours.js';
 import { milestonesOf } from './timeline.js';
@@ -92,8 +92,9 @@ function drawMessages() {
 
 function drawRing() {
   if (side < 80) return;
-  const view = { run, t: now, side, paint, chosen };
   const ring = ringAt(run, now);
+  // A selected node fades the others, which would be the whole ring if the node is not in it.
+  const view = { run, t: now, side, paint, chosen: isGone(ring.states[run.index.get(chosen?.node)]) ? null : chosen };
   const key = backgroundKey(view, ring);
   if (background.key !== key) {
     const image = new OffscreenCanvas(canvas.width, canvas.height);

@@ -45,7 +45,7 @@ function rowsOf(run, own, lifelines) {
 /** Returns the diagram as HTML for a panel of the given width. */
 export function sequenceDiagramOf(run, chosen, paint, width) {
   const own = sessionsOf(run, chosen);
-  if (!own.length) return '<p class="soft">Nothing was streamed.</p>';
+  if (!own.length) return `<p class="soft">Nothing was streamed${chosen?.node !== undefined ? ` to or from ${escape(chosen.node)}` : ''}.</p>`;
   const participants = [...new Set([...(chosen?.node !== undefined ? [chosen.node] : []), ...own.flatMap(session => [session.from, session.to])])];
   const lifelines = participants.slice(0, MAX_LIFELINES).sort((a, b) => run.index.get(a) - run.index.get(b));
   const rows = rowsOf(run, own, lifelines);
