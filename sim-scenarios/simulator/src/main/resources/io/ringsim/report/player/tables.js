@@ -74,6 +74,7 @@ export function fillTables(run, t, paint, matrix, nodes) {
   }
   const { states } = ringAt(run, t);
   const shares = sharesAt(run, t);
+  const largest = shares.reduce((most, share) => Math.max(most, share), run.largest);
   const dead = [...downAt(run, t)];
   put(nodes.caption, `All nodes (${run.nodes.length.toLocaleString('en')})${run.nodes.length > 30 ? ', scroll for more' : ''}${dead.length ? `; down: ${list(dead)}` : ''}`
     + (run.beliefsOmitted ? '. Too many UP and DOWN marks to show; see events.ndjson' : ''));
@@ -90,7 +91,7 @@ export function fillTables(run, t, paint, matrix, nodes) {
     put(row.querySelector('.sends'), sends >= 1 ? `${size(sends)}/s` : '');
     put(row.querySelector('.receives'), receives >= 1 ? `${size(receives)}/s` : '');
     const share = shares[row.dataset.node];
-    row.querySelector('i').style.width = `${share / run.largest * 100}%`;
+    row.querySelector('i').style.width = `${share / largest * 100}%`;
     put(row.querySelector('.share'), share ? `${(share * 100).toFixed(1)}\u00a0%` : '');
   }
 }
