@@ -4,7 +4,9 @@ import static io.ringsim.report.Markup.element;
 
 import io.ringsim.data.Amounts;
 import io.ringsim.report.Markup.Element;
+import io.ringsim.scenario.log.RunEvent;
 import io.ringsim.scenario.log.RunResult;
+import java.util.List;
 import java.util.Locale;
 
 /**
@@ -42,13 +44,29 @@ final class Headline {
                                 "Virtual time",
                                 element("dd").with("id", "length").text(Amounts.duration(run.virtualTime()))))
                         .add(fact("Streamed", element("dd").with("id", "moved").text(Amounts.bytes(moved)))))
-                .add(run.clients().stream().map(Headline::clients).toList());
+                .add(run.clients().stream().map(Headline::clients).toList())
+                .add(background(stored));
     }
 
     private static Element clients(RunResult.ClientsRun clients) {
         return element("p", clients.total().failed() > 0 ? "clients bad" : "clients")
                 .add(element("a").with("href", "#clients").text("Clients"))
                 .text(": " + clients.summary());
+    }
+
+    private static List<Element> background(StoredRun stored) {
+        var rates = stored.recording().background().stream()
+                .mapToDouble(RunEvent.BackgroundRate::perSecond)
+                .filter(rate -> rate > 0)
+                .summaryStatistics();
+        if (rates.getCount() == 0) {
+            return List.of();
+        }
+        double peak = rates.getMax();
+        return List.of(element("p", "clients")
+                .text("Background traffic: " + (rates.getMin() < peak ? "up to " : "")
+                        + (peak < 100 ? Amounts.decimal(peak, 2) : Amounts.count(Math.round(peak)))
+                        + " requests per second, which load the nodes; their latencies and errors are not measured."));
     }
 
     private static Element scenarioSummary(StoredRun stored) {

@@ -137,6 +137,8 @@ final class PlayJson {
             List<List<?>> gossip,
             List<List<?>> steps,
             List<PlayedClients> clients,
+            List<List<?>> background,
+            List<List<?>> thresholds,
             NodeGrid utilization,
             NodeGrid backlogs) {}
 
@@ -230,6 +232,8 @@ final class PlayJson {
                                 step.started().toMillis(),
                                 step.ended().toMillis())),
                 map(recording.clients(), PlayJson::played),
+                map(recording.background(), rate -> List.of(rate.at().toMillis(), rate.perSecond())),
+                thresholds(),
                 NodeGrid.ofUtilization(recording.utilization(), end),
                 NodeGrid.ofBacklogs(recording.backlogs(), end));
     }
@@ -415,6 +419,16 @@ final class PlayJson {
                         !expectation.passed() && expectation.decided().isPresent())
                 .<List<?>>map(
                         failed -> List.of(failed.decided().orElseThrow().toMillis(), failed.name(), failed.detail()))
+                .toList();
+    }
+
+    /** Returns the name of each missed threshold and, for a latency, the limit. */
+    private List<List<?>> thresholds() {
+        return run.expectations().stream()
+                .<List<?>>flatMap(failed -> failed.missed().stream()
+                        .map(missed -> missed.latency()
+                                .<List<?>>map(limit -> List.of(failed.name(), limit.toNanos() / 1e6))
+                                .orElse(List.of(failed.name()))))
                 .toList();
     }
 

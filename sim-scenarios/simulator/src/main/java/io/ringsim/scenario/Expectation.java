@@ -76,6 +76,7 @@ public interface Expectation {
      * @param isOpen whether later events can still change the result
      * @param decided the virtual time at which the result was reached, if known
      * @param location the data that the detail names first, if any
+     * @param missed the threshold of a client metric that is not met, if any
      */
     record Finding(
             String name,
@@ -83,9 +84,10 @@ public interface Expectation {
             boolean isOpen,
             String detail,
             Optional<Duration> decided,
-            Optional<DataLocation> location) {
+            Optional<DataLocation> location,
+            Optional<MissedThreshold> missed) {
         public Finding(String name, boolean holds, boolean isOpen, String detail) {
-            this(name, holds, isOpen, detail, Optional.empty(), Optional.empty());
+            this(name, holds, isOpen, detail, Optional.empty(), Optional.empty(), Optional.empty());
         }
 
         /** Returns whether the expectation is not met, and later events cannot change that. */
@@ -94,13 +96,21 @@ public interface Expectation {
         }
 
         public Finding since(Optional<Duration> time) {
-            return new Finding(name, holds, isOpen, detail, time, location);
+            return new Finding(name, holds, isOpen, detail, time, location, missed);
         }
 
         public Finding about(Optional<DataLocation> data) {
-            return new Finding(name, holds, isOpen, detail, decided, data);
+            return new Finding(name, holds, isOpen, detail, decided, data, missed);
         }
     }
+
+    /**
+     * A threshold that a client metric does not meet.
+     *
+     * @param metric the key of the metric in scenario files: {@code p99}
+     * @param latency the bound that was crossed, if the metric is a latency
+     */
+    record MissedThreshold(String metric, Optional<Duration> latency) {}
 
     /** The outcome of an operation. */
     enum Outcome {

@@ -109,6 +109,7 @@ final class BackgroundTraffic implements NetworkObserver {
     private Optional<Topology> routed = Optional.empty();
     private Optional<String> failure = Optional.empty();
     private double commonRate;
+    private double requestRate;
     private double pendingHints;
     private int partitions;
     private long seconds;
@@ -140,6 +141,11 @@ final class BackgroundTraffic implements NetworkObserver {
         return failure;
     }
 
+    /** Returns the requests per second that clients send to all tables. */
+    double requestRate() {
+        return requestRate;
+    }
+
     /** Returns the bytes that the node's compaction has yet to rewrite. The value stays when the traffic stops. */
     long compactionBacklog(NodeId node) {
         return Math.round(tables.stream()
@@ -168,6 +174,7 @@ final class BackgroundTraffic implements NetworkObserver {
     void stop() {
         if (isActive()) {
             isStopped = true;
+            requestRate = 0;
             ring.nodes().forEach(node -> apply(node, new Work()));
         }
     }
@@ -191,6 +198,9 @@ final class BackgroundTraffic implements NetworkObserver {
             return;
         }
         seconds++;
+        requestRate = tables.stream()
+                .mapToDouble(table -> table.traffic().reads() + table.traffic().writes())
+                .sum();
         var topology = topology();
         if (!topology.equals(routed)) {
             topology.ifPresent(this::route);

@@ -485,6 +485,12 @@ public final class SimulatedRing implements AutoCloseable {
         traffic.stop();
     }
 
+    /** {@return the background requests per second that the ring is receiving} */
+    @API(status = API.Status.INTERNAL)
+    public double backgroundRate() {
+        return traffic.requestRate();
+    }
+
     /** {@return a description of the first disk that background writes filled, or empty if all of them fitted} */
     @API(status = API.Status.INTERNAL)
     public Optional<String> backgroundFailure() {

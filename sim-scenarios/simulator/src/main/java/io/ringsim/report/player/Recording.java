@@ -36,7 +36,8 @@ public record Recording(
         List<RunEvent.GossipSpread> gossip,
         List<RequestSeries> clients,
         List<RunEvent.Utilization> utilization,
-        List<RunEvent.Backlog> backlogs) {
+        List<RunEvent.Backlog> backlogs,
+        List<RunEvent.BackgroundRate> background) {
     public Recording {
         states = List.copyOf(states);
         operations = List.copyOf(operations);
@@ -49,6 +50,7 @@ public record Recording(
         clients = List.copyOf(clients);
         utilization = List.copyOf(utilization);
         backlogs = List.copyOf(backlogs);
+        background = List.copyOf(background);
     }
 
     /**

@@ -139,11 +139,16 @@ public record ClientThreshold(Metric metric, Bounds bounds, RequestSelector sele
         var found =
                 bounds.evaluate(metric.key().replace('_', ' ') + selector, value, metric::format, detail(stats, value));
         boolean onlyGrows = metric == Metric.FAILED_REQUESTS || metric == Metric.MAX_LATENCY;
+        var bound = Duration.ofNanos(value < bounds.min() ? bounds.min() : bounds.max());
+        var missed = new MissedThreshold(metric.key(), Optional.of(bound).filter(any -> metric.isLatency()));
         return new Finding(
                 found.name(),
                 found.holds() && stats.count() > 0,
                 !isComplete && (found.isOpen() || !onlyGrows),
-                found.detail());
+                found.detail(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.of(missed).filter(any -> !found.holds() && stats.count() > 0));
     }
 
     private String detail(RequestStats stats, long value) {

@@ -100,6 +100,7 @@ final class LoadLog {
     private long period = FIRST_PERIOD;
     private int samples;
     private long sampledAt;
+    private double backgroundRate;
 
     LoadLog(Consumer<RunEvent> events, SimulatedRing ring) {
         this.events = events;
@@ -111,7 +112,14 @@ final class LoadLog {
     /** Takes a sample if one is due. */
     void afterTurn() {
         long now = clock.nanos();
-        if (now >= sampledAt + period) {
+        boolean isDue = now >= sampledAt + period;
+        double rate = ring.backgroundRate();
+        if (rate != backgroundRate
+                && (isDue || rate == 0 || backgroundRate == 0)) { // a start or a stop does not wait for a sample
+            backgroundRate = rate;
+            events.accept(new RunEvent.BackgroundRate(ring.now(), rate));
+        }
+        if (isDue) {
             ring.nodes().forEach(node -> sample(node, now));
             sampledAt = now;
             if (++samples % SAMPLES_PER_PERIOD == 0) {

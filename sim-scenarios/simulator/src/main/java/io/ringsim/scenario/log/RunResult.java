@@ -409,6 +409,7 @@ public record RunResult(
      * @param status passed, failed, or skipped if the run ended while the result could still change
      * @param decided the virtual time at which the result was reached; empty if only the end of the run decided it
      * @param location the data that the detail names first, if any
+     * @param missed the threshold of a client metric that is not met, if any
      */
     public record ExpectationRun(
             String name,
@@ -416,10 +417,11 @@ public record RunResult(
             boolean passed,
             String detail,
             Optional<Duration> decided,
-            Optional<DataLocation> location) {
+            Optional<DataLocation> location,
+            Optional<Expectation.MissedThreshold> missed) {
         /** Creates the result of an expectation that was decided, and is not about data. */
         public ExpectationRun(String name, boolean passed, String detail, Optional<Duration> decided) {
-            this(name, statusOf(passed), passed, detail, decided, Optional.empty());
+            this(name, statusOf(passed), passed, detail, decided, Optional.empty(), Optional.empty());
         }
 
         private static CheckResult.Status statusOf(boolean passed) {
@@ -436,7 +438,8 @@ public record RunResult(
                             finding.holds(),
                             finding.detail(),
                             finding.decided(),
-                            finding.location());
+                            finding.location(),
+                            finding.missed());
         }
 
         /** Returns the result of an expectation that was not decided, because the run ended for the given reason. */
@@ -446,6 +449,7 @@ public record RunResult(
                     CheckResult.Status.SKIPPED,
                     false,
                     "the run ended early: " + earlyEnd,
+                    Optional.empty(),
                     Optional.empty(),
                     Optional.empty());
         }

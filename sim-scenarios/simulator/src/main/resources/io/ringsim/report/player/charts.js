@@ -52,7 +52,7 @@ function drawPanel(id, charts) {
   box.parentNode.hidden = !charts.length;
   const halves = charts.filter(chart => !chart.wide);
   if (halves.length % 2) halves.at(-1).wide = true;
-  const shape = chart => escape([box.clientWidth, view.paint.theme, ...chart.series.map(one => one.label)]);
+  const shape = chart => escape([box.clientWidth, view.paint.theme, ...chart.series.map(one => one.label), chart.log]);
   const html = charts.map(chart => `<figure${chart.wide ? ' class="whole"' : ''} data-shape="${shape(chart)}"><figcaption><b>${chart.title}</b> ${chart.note ?? ''}</figcaption></figure>`);
   if (fill(box, html.join(''))) {
     plots.get(id)?.forEach(old => old.plot.destroy());
@@ -65,7 +65,7 @@ function drawPanel(id, charts) {
 function redraw() {
   const { run, paint } = view;
   const name = offer($('requests'), run.clients.map(series => [series.name, series.name]));
-  drawPanel('client-charts', name ? clientCharts(run, run.clients.find(series => series.name === name), paint) : []);
+  drawPanel('client-charts', clientCharts(run, run.clients.find(series => series.name === name), paint));
   const used = run.nodes.length ? [...RESOURCES.keys()].filter(k => peakOf(run, k)) : [];
   const isLarge = run.nodes.length > LINES_MAX && used.length > 0;
   const node = offer($('plotted-node'), isLarge ? [...new Set([...run.involved, ...run.index.keys()])].map(id => [id, `Node ${id}`]) : []);

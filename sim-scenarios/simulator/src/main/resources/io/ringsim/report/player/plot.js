@@ -33,10 +33,10 @@ export class Plot {
       scales: { x: { time: false, range: () => view.range() }, y: this.scale() },
       axes: [
         { ...axis, size: 26, space: this.box.clientWidth < 500 ? 60 : 84, incrs: [100, 200, 500, ...STEPS.map(s => s * 1000)], values: (_, times, i, space, step) => times.map(step < 60000 || times.at(-1) > 864e5 && step < 36e5 ? timestamp : duration) },
-        { ...axis, size: chart.binary ? 84 : 58, space: 26, ...this.valueAxis() },
+        { ...axis, size: chart.binary || chart.roomy ? 84 : 58, space: 26, ...this.valueAxis() },
       ],
       series: [{ label: 'at', value: plot => timestamp(Math.round(this.timeOf(plot) / 100) * 100) }, ...chart.series.map(one => ({
-        label: one.label, stroke: one.colour, width: one.width ?? 2, fill: one.filled ? `${one.colour}26` : undefined, points: { show: false },
+        label: one.label, stroke: one.colour, width: one.width ?? 2, dash: one.dash, fill: one.filled ? `${one.colour}26` : undefined, points: { show: false },
         paths: chart.rows ? () => null : uPlot.paths.stepped({ align: 1 }),
         value: (plot, _, i) => this.valueText(plot, i - 1, indexAt(this.chart, this.timeOf(plot))),
       }))],
