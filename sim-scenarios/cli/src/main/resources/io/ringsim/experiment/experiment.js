@@ -6,6 +6,7 @@
   const SEED = -1;
   const HEIGHT = 270;
   const COLOURS = 6;
+  const LOG_RATIO = 20; // on a linear axis, the lowest value would be within 5% of zero
   const DASHES = [[], [7, 4], [2, 3]];
   const FONT = '12px system-ui, sans-serif';
   // For each unit, the larger units of an axis and their sizes.
@@ -59,7 +60,7 @@
     addSelect(bar, 'metric', 'Add a plot', [[null, 'Choose a metric'], ...more], null, index => view.metrics.unshift(index));
   }
 
-  /** Returns the labels of the horizontal axis and their positions. Values that grow by a factor get a log scale. */
+  /** Returns the labels of the horizontal axis and their positions. Values that grow by a factor, or crowd at the left, get a log scale. */
   function horizontalAxis() {
     if (view.axis === SEED) {
       const labels = [...new Set(variants.flatMap(variant => variant.runs.map(run => run.seed)))];
@@ -68,8 +69,25 @@
     const { name, values, numbers } = keys[view.axis];
     if (!numbers.length) return { name, labels: values, positions: [...values.keys()], isCategorical: true };
     const sorted = [...numbers].sort((a, b) => a - b);
-    const isLog = sorted[0] > 0 && sorted.length > 2 && sorted.slice(1).every((value, i) => value >= 1.9 * sorted[i]);
+    const isCrowded = sorted.at(-1) >= LOG_RATIO * sorted[(sorted.length - 1) >> 1];
+    const isLog = sorted[0] > 0 && sorted.length > 2 && (isCrowded || sorted.slice(1).every((value, i) => value >= 1.9 * sorted[i]));
     return { name: name + (isLog ? ' (log scale)' : ''), labels: values, positions: isLog ? numbers.map(Math.log) : numbers, isJoined: true };
+  }
+
+  /** Returns the vertical axis for the values. A log scale counts powers of ten, and has an extra one at the bottom for zero. */
+  function verticalAxis(unit, values, highest) {
+    const lowest = Math.min(...values.filter(value => value > 0));
+    const isLog = Math.max(...values) >= LOG_RATIO * lowest;
+    const [unitName, size] = UNITS[unit].findLast(([, one]) => (isLog ? lowest >= one : highest >= 3 * one)) ?? UNITS[unit][0];
+    if (!isLog) return { unitName, size, position: value => Math.max(0, value / size), range: [0, (highest / size) * 1.08 || 1], label: round };
+    const hasZero = values.includes(0);
+    const [bottom, top] = [Math.floor(Math.log10(lowest / size)) - hasZero, Math.log10(highest / size) + 0.15];
+    return {
+      unitName, size, isLog, range: [bottom, top],
+      position: value => Math.max(bottom, Math.log10(Math.max(0, value / size))),
+      splits: Array.from({ length: Math.floor(top) - bottom + 1 }, (_, k) => bottom + k),
+      label: power => (hasZero && power === bottom ? '0' : round(10 ** power)),
+    };
   }
 
   const lineOf = variant => keys[view.line]?.values.indexOf(variant.values[view.line]) ?? 0;
@@ -78,9 +96,8 @@
   function pointsOf(metric, axis) {
     const position = new Map(axis.labels.map((label, index) => [label, axis.positions[index]]));
     const lines = keys[view.line]?.values.length ?? 1;
-    // The points of one value lie side by side, so that their confidence intervals do not hide each other.
-    const gaps = [...axis.positions].sort((a, b) => a - b).map((value, i, sorted) => value - sorted[i - 1]).slice(1);
-    const spread = axis.isCategorical ? 0.4 : gaps.length && 0.15 * Math.min(...gaps);
+    // The points of one category lie side by side. Joined points do not, because equal values would give different curves.
+    const spread = axis.isCategorical ? 0.4 : 0;
     return variants.flatMap((variant, index) => {
       const mean = variant.means[metric];
       if (!mean || !isVisible(variant)) return [];
@@ -120,10 +137,10 @@
     return (lines.length > 3 ? [lines[0], '…', lines.at(-1)] : lines).join('\n');
   }
 
-  function drawMarks(chart, points, bands, size) {
+  function drawMarks(chart, points, bands, vertical) {
     const { ctx, bbox } = chart;
     const pixel = uPlot.pxRatio;
-    const top = value => chart.valToPos(Math.min(Math.max(0, value / size), chart.scales.y.max), 'y', true);
+    const top = value => chart.valToPos(Math.min(vertical.position(value), chart.scales.y.max), 'y', true);
     const segment = (x1, y1, x2, y2) => { ctx.moveTo(x1, y1); ctx.lineTo(x2, y2); };
     ctx.save();
     ctx.setLineDash([]);
@@ -135,10 +152,13 @@
       ctx.globalAlpha = 1;
       ctx.fillRect(bbox.left, top(mean), bbox.width, pixel);
     }
-    const radius = (points.length > 200 ? 1.5 : 3.5) * pixel;
+    const dot = (points.length > 200 ? 1.5 : 3.5) * pixel;
     const arm = 5 * pixel;
-    for (const point of points) {
+    for (const [k, point] of points.entries()) {
       const [x, y] = [chart.valToPos(point.x, 'x', true), top(point.y)];
+      // A point is larger than the later points that cover it, so equal values appear as concentric circles.
+      const covering = points.slice(k + 1, k + COLOURS).filter(other => other.x === point.x && Math.abs(top(other.y) - y) < dot / 2);
+      const radius = dot * (1 + 0.6 * covering.length);
       ctx.strokeStyle = ctx.fillStyle = colour(point.line);
       ctx.beginPath();
       ctx.arc(x, y, radius, 0, 2 * Math.PI);
@@ -166,8 +186,10 @@
     const bands = variants.filter(variant => view.axis === SEED && isVisible(variant) && variant.means[metric])
       .map(variant => ({ ...variant.means[metric], line: lineOf(variant) }));
     const highest = Math.max(0, ...points.map(point => point.y + point.margin), ...bands.map(band => band.mean + (band.ci95 ?? 0)));
-    const [unitName, size] = UNITS[unit].findLast(([, one]) => highest >= 3 * one) ?? UNITS[unit][0];
-    const title = name + (unitName && ` (${unitName})`);
+    const vertical = verticalAxis(unit, points.map(point => point.y), highest);
+    const { unitName, size, position } = vertical;
+    const notes = [unitName, vertical.isLog && 'log scale'].filter(Boolean).join(', ');
+    const title = name + (notes && ` (${notes})`);
     const heading = add(figure, 'h3', { textContent: title });
     if (!points.length) {
       const textContent = bands.length
@@ -178,7 +200,7 @@
     }
     const lines = [...new Set(points.map(point => point.line))];
     const tables = lines.map(line => points.filter(point => point.line === line))
-      .map(own => [own.map(point => point.x), own.map(point => point.y / size)]);
+      .map(own => [own.map(point => point.x), own.map(point => position(point.y))]);
     const [first, last] = [Math.min(...axis.positions), Math.max(...axis.positions)];
     const padding = axis.isCategorical ? 0.5 : (last - first) * 0.08 || 1;
     const room = (figure.clientWidth - 70) / axis.labels.length;
@@ -190,7 +212,7 @@
       height: HEIGHT,
       legend: { show: false },
       cursor: { x: false, y: false, points: { show: false }, drag: { x: false, y: false } },
-      scales: { x: { time: false, range: () => [first - padding, last + padding] }, y: { range: [0, (highest / size) * 1.08 || 1] } },
+      scales: { x: { time: false, range: () => [first - padding, last + padding] }, y: { range: vertical.range } },
       axes: [
         {
           ...style,
@@ -199,20 +221,21 @@
           splits: self => ticks(self, axis),
           values: (self, splits) => splits.map(position => labels[axis.positions.indexOf(position)]),
         },
-        { ...style, size: 58, values: (self, splits) => splits.map(round) },
+        { ...style, size: 58, splits: vertical.splits, values: (self, splits) => splits.map(vertical.label) },
       ],
       series: [{}, ...lines.map(line => ({
         label: keys[view.line] ? `${keys[view.line].name} ${keys[view.line].values[line]}` : ' ',
         stroke: colour(line), width: axis.isJoined ? 2 : 0, dash: DASHES[Math.floor(line / COLOURS) % DASHES.length], points: { show: false },
       }))],
-      hooks: { draw: [self => drawMarks(self, points, bands, size)] },
+      hooks: { draw: [self => drawMarks(self, points, bands, vertical)] },
     }, uPlot.join(tables), figure);
     addSvgButton(heading, chart, title);
     const caption = add(figure, 'figcaption');
     chart.over.onpointermove = chart.over.onpointerdown = ({ offsetX, offsetY }) => {
-      const distance = point => Math.hypot(chart.valToPos(point.x, 'x') - offsetX, chart.valToPos(point.y / size, 'y') - offsetY);
+      const distance = point => Math.hypot(chart.valToPos(point.x, 'x') - offsetX, chart.valToPos(position(point.y), 'y') - offsetY);
       const near = points.reduce((best, point) => (distance(point) < distance(best) ? point : best));
-      caption.textContent = `${near.label}: ${near.text ?? round(near.y / size) + ' ' + unitName}, `;
+      const equal = points.filter(point => point !== near && point.x === near.x && point.y === near.y);
+      caption.textContent = `${near.label}${equal.map(point => ` (equal: ${point.label})`).join('')}: ${near.text ?? round(near.y / size) + ' ' + unitName}, `;
       const link = add(caption, 'a', { href: near.link, textContent: near.outcome });
       chart.over.onclick = click => click.pointerType === 'touch' || link.click();
     };
@@ -229,7 +252,7 @@
       ? 'Each point is one run. The line is the mean, and the band its 95% confidence interval.'
       : 'Each point is the mean of a variant. With two or more seeds, the bar is its 95% confidence interval.';
     const failures = variants.every(variant => variant.passed) ? '' : ' A red ring marks failed or undecided runs.';
-    add(root, 'p', { className: 'note', textContent: marks + failures + ' Click a point to open its runs.' });
+    add(root, 'p', { className: 'note', textContent: marks + failures + ' Concentric circles are equal values. Click a point to open its runs.' });
   }
 
   function render() {

@@ -294,7 +294,7 @@ class ExperimentTest {
 
             assertThat(rightmost)
                     .containsExactly(
-                            "20s, cluster, 1m: 31.5s ± 6.35s (n=2), 2 passed, 1 failed",
+                            "20s, gossip, 1m (equal: 20s, cluster, 1m): 31.5s ± 6.35s (n=2), 2 passed, 1 failed",
                             "20s, cluster, 1m: 31.5s ± 6.35s (n=2), 2 passed, 1 failed",
                             "20s, gossip, 1m: 31.5s ± 6.35s (n=2), 2 passed, 1 failed",
                             "20s, gossip, 1m, seed 12: 32 s, passed");
