@@ -39,8 +39,7 @@ public record MetricSelection(List<String> patterns) {
         }
         var durations = named("([^.]+|step\\.rolling-.*)\\.duration", metrics);
         var main = new ArrayList<>(durations.size() > MAX_OF_A_KIND ? named("run_time", metrics) : durations);
-        main.addAll(fewOr("clients\\.during\\..*\\.p99", 1, "clients\\.p99", metrics));
-        main.addAll(fewOr("clients\\.level\\..*\\.error_rate", 2, "clients\\.error_rate", metrics));
+        main.addAll(clients(metrics));
         if (durations.stream().anyMatch(duration -> !duration.name().contains("restart"))) {
             main.addAll(named("streamed", metrics));
         }
@@ -48,10 +47,16 @@ public record MetricSelection(List<String> patterns) {
         return main.isEmpty() ? named("run_time", metrics) : main;
     }
 
-    /** Returns the detailed metrics if there are at least {@code min} and not too many, and otherwise the overall metric. */
-    private static List<RunMetric> fewOr(String detailed, int min, String overall, List<RunMetric> metrics) {
-        var found = named(detailed, metrics);
-        return found.size() >= min && found.size() <= MAX_OF_A_KIND ? found : named(overall, metrics);
+    /** Returns latencies and error rates of the same period: of each step if there are few, and otherwise of the whole run. */
+    private static List<RunMetric> clients(List<RunMetric> metrics) {
+        var latencies = named("clients\\.during\\..*\\.p99", metrics);
+        var errors = named("clients\\.during\\..*\\.error_rate", metrics);
+        if (latencies.isEmpty() || latencies.size() > MAX_OF_A_KIND) {
+            var levels = named("clients\\.level\\..*\\.error_rate", metrics);
+            latencies = named("clients\\.p99", metrics);
+            errors = levels.size() == MAX_OF_A_KIND ? levels : named("clients\\.error_rate", metrics);
+        }
+        return Stream.concat(latencies.stream(), errors.stream()).toList();
     }
 
     private static List<RunMetric> named(String regex, List<RunMetric> metrics) {

@@ -137,7 +137,9 @@ class ExperimentTest {
         var run = CommandResult.with("run", file.toString(), "--out=" + folder, delay, "-Fndjson")
                 .json();
 
-        assertThat(table.out()).containsPattern("bootstrap.duration +clients.during.bootstrap-n4.p99 ");
+        assertThat(table.out())
+                .containsPattern(
+                        "bootstrap.duration +clients.during.bootstrap-n4.p99 +clients.during.bootstrap-n4.error_rate ");
         assertThat(run.at("/metrics/clients.p99_ms").asDouble())
                 .isEqualTo(Duration.parse(run.at("/clients/total/p99").asText()).toNanos() / 1e6);
         assertThat(RunMetrics.possibleIn(ScenarioReader.read(file)))
