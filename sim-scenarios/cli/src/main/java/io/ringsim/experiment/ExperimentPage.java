@@ -2,6 +2,7 @@ package io.ringsim.experiment;
 
 import static io.ringsim.report.Markup.element;
 
+import io.ringsim.data.Amounts;
 import io.ringsim.report.FolderFiles;
 import io.ringsim.report.HtmlPage;
 import io.ringsim.report.Json;
@@ -109,6 +110,7 @@ public final class ExperimentPage {
 
     private Element header(String title) {
         boolean passed = result.variants().stream().allMatch(ExperimentPage::passed);
+        var warnings = result.warnings();
         return element("header")
                 .add(
                         element("h1").text(title),
@@ -121,7 +123,14 @@ public final class ExperimentPage {
                                                         .scenario()
                                                         .description()
                                                 : ""),
-                        element("p", passed ? "good" : "bad").text(result.summary()));
+                        element("p", style(passed, warnings)).text(result.summary() + counted(warnings)))
+                .add(
+                        warnings.isEmpty()
+                                ? List.of()
+                                : List.of(element("ul")
+                                        .add(warnings.stream()
+                                                .map(element("li")::text)
+                                                .toList())));
     }
 
     private Element means() {
@@ -249,7 +258,16 @@ public final class ExperimentPage {
     }
 
     private static Element outcomes(String tag, VariantResult variant) {
-        return element(tag, passed(variant) ? "good" : "bad").text(ExperimentResult.outcomes(variant.totals()::count));
+        return element(tag, style(passed(variant), variant.warnings()))
+                .text(ExperimentResult.outcomes(variant.totals()::count) + counted(variant.warnings()));
+    }
+
+    private static String style(boolean passed, List<String> warnings) {
+        return !passed ? "bad" : warnings.isEmpty() ? "good" : "warned";
+    }
+
+    private static String counted(List<String> warnings) {
+        return warnings.isEmpty() ? "" : ", " + Amounts.count(warnings.size(), "warning");
     }
 
     private static boolean passed(VariantResult variant) {

@@ -3,6 +3,8 @@ package io.ringsim.experiment;
 import io.ringsim.data.Amounts;
 import io.ringsim.report.RunJson;
 import io.ringsim.scenario.log.RunResult;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.ToLongFunction;
@@ -59,6 +61,35 @@ public record ExperimentResult(List<VariantResult> variants) {
                 .flatMap(variant -> variant.means().keySet().stream())
                 .distinct()
                 .toList();
+    }
+
+    /** Returns a sentence for each varied key that changed nothing, and then the warnings of each variant's runs. */
+    public List<String> warnings() {
+        var warnings = new ArrayList<String>();
+        for (String name : names()) {
+            variedKeys().stream()
+                    .filter(key -> hasNoEffect(name, key))
+                    .forEach(key -> warnings.add(name + ": varying " + key
+                            + " changed nothing: all its values give the same trace, outcome and metrics"));
+        }
+        variants.forEach(variant -> variant.warnings()
+                .forEach(warning -> warnings.add(variant.folder().label() + ": " + warning)));
+        return warnings;
+    }
+
+    /** Returns whether the variants of a scenario that differ only in the key have the same results. */
+    private boolean hasNoEffect(String name, String key) {
+        var others = variedKeys().stream().filter(other -> !other.equals(key)).toList();
+        var groups = variants.stream()
+                .filter(variant -> variant.folder().name().equals(name))
+                .collect(Collectors.groupingBy(
+                        variant -> others.stream().map(variant::value).toList(),
+                        LinkedHashMap::new,
+                        Collectors.mapping(VariantResult::digest, Collectors.toList())));
+        return groups.values().stream()
+                .allMatch(digests -> digests.size() > 1
+                        && !digests.contains("")
+                        && digests.stream().distinct().count() == 1);
     }
 
     public long count(RunResult.Verdict outcome) {

@@ -1,5 +1,6 @@
 package io.ringsim.experiment;
 
+import io.ringsim.report.FolderFiles;
 import io.ringsim.scenario.log.RunResult;
 import io.ringsim.sweep.SweepResult;
 import java.util.Collections;
@@ -17,6 +18,8 @@ public final class VariantResult {
     private final LongFunction<RunResult> results;
     private final SweepResult totals = new SweepResult();
     private final Map<RunMetric, SampleMean> means = new LinkedHashMap<>();
+    private final RunWarnings warnings = new RunWarnings();
+    private String digest = "";
 
     /**
      * Computes the statistics.
@@ -31,9 +34,11 @@ public final class VariantResult {
         var samples = new LinkedHashMap<RunMetric, SummaryStatistics>();
         runs().forEach(run -> {
             totals.add(run);
-            metricsOf(run)
-                    .forEach((metric, value) -> samples.computeIfAbsent(metric, any -> new SummaryStatistics())
-                            .addValue(value));
+            warnings.add(run);
+            var metrics = metricsOf(run);
+            digest = FolderFiles.digest(digest + List.of(run.seed(), run.traceHash(), run.outcome(), metrics));
+            metrics.forEach((metric, value) -> samples.computeIfAbsent(metric, any -> new SummaryStatistics())
+                    .addValue(value));
         });
         samples.forEach((metric, sample) -> means.put(metric, SampleMean.of(sample)));
     }
@@ -58,6 +63,16 @@ public final class VariantResult {
 
     public SweepResult totals() {
         return totals;
+    }
+
+    /** Returns the warnings of the runs; see {@link RunWarnings}. */
+    public List<String> warnings() {
+        return warnings.messages();
+    }
+
+    /** Returns a hash of the trace, outcome and metrics of each seed; empty without runs. A trace omits background traffic. */
+    String digest() {
+        return digest;
     }
 
     /** Returns the mean of each metric that at least one run has. */

@@ -1,14 +1,10 @@
 package io.ringsim.cli.run;
 
-import io.ringsim.check.Check;
 import io.ringsim.cli.terminal.TextTable;
 import io.ringsim.data.Amounts;
-import io.ringsim.scenario.log.RequestCounts;
 import io.ringsim.scenario.log.RequestGroup;
 import io.ringsim.scenario.log.RunResult;
 import io.ringsim.workload.RequestStats;
-import java.util.ArrayList;
-import java.util.List;
 
 /** Formats the client requests of a run as text. */
 final class ClientTable {
@@ -17,11 +13,8 @@ final class ClientTable {
 
     private ClientTable() {}
 
-    /**
-     * Returns the summary and a row for each group that differs from the total. A warning follows if at least half of the
-     * attempts of a kind failed and no check reports that.
-     */
-    static String of(RunResult.ClientsRun clients, List<RunResult.InvariantRun> checks) {
+    /** Returns the summary and a row for each group that differs from the total. */
+    static String of(RunResult.ClientsRun clients) {
         var summary = clients.summary() + "\n\n";
         if (clients.total().count() == 0) {
             return summary;
@@ -47,11 +40,7 @@ final class ClientTable {
         var omitted = steps.size() <= STEPS_MAX
                 ? ""
                 : "--format json has the phases of " + Amounts.count(steps.size() - STEPS_MAX, "more step") + ".\n";
-        boolean isOutage = clients.requests().stream().anyMatch(counts -> 2 * counts.succeeded() <= counts.sent());
-        boolean isReported = checks.stream()
-                .anyMatch(check -> check.name().equals(Check.REQUESTS_SUCCEED.title())
-                        && !check.violations().isEmpty());
-        return summary + table + omitted + "\n" + (isOutage && !isReported ? warning(clients.requests()) : "");
+        return summary + table + omitted + "\n";
     }
 
     private static void row(TextTable table, String label, RequestStats stats) {
@@ -64,24 +53,5 @@ final class ClientTable {
                 Amounts.duration(stats.p95()),
                 Amounts.duration(stats.p99()),
                 Amounts.duration(stats.max()));
-    }
-
-    private static String warning(List<RequestCounts> requests) {
-        var all = requests.stream().reduce(RequestCounts::plus).orElseThrow();
-        long failed = all.sent() - all.succeeded();
-        long unhealthy = failed - all.overloaded() - all.contended();
-        var causes = new ArrayList<String>();
-        if (unhealthy > 0) {
-            causes.add(
-                    Amounts.count(unhealthy) + " because too few replicas were healthy or a node they used was faulty");
-        }
-        if (all.overloaded() > 0) {
-            causes.add(Amounts.count(all.overloaded()) + " because a CPU, disk or link was too slow for the timeout");
-        }
-        if (all.contended() > 0) {
-            causes.add(Amounts.count(all.contended()) + " because of Paxos contention");
-        }
-        return "Warning: " + Amounts.count(failed) + " of " + Amounts.count(all.sent(), "attempt") + " failed: "
-                + String.join(", ", causes) + "\n\n";
     }
 }

@@ -13,6 +13,7 @@ import io.ringsim.report.Csv;
 import io.ringsim.report.Json;
 import io.ringsim.report.RunJson;
 import io.ringsim.scenario.log.RunResult;
+import java.io.PrintStream;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,6 +25,8 @@ import java.util.stream.Stream;
 
 /** Prints the results of {@code run}: a table that compares the variants, or one row of data for each run. */
 final class ExperimentPrinter {
+    private static final int WARNINGS_SHOWN = 20;
+
     private final Shell shell;
     private final Format format;
     private final boolean isVerbose;
@@ -58,8 +61,19 @@ final class ExperimentPrinter {
             case NDJSON -> forEachRun((variant, run) -> shell.out().print(line(variant, run) + "\n"));
             case CSV -> csv();
         }
-        if (!isSweep && format != Format.TEXT) {
+        if (isSweep) {
+            printWarnings(format == Format.TEXT ? shell.out() : shell.err());
+        } else if (format != Format.TEXT) {
             forEachRun((variant, run) -> runPrinter(variant).printSummary(run));
+        }
+    }
+
+    private void printWarnings(PrintStream out) {
+        var warnings = result.warnings();
+        warnings.stream().limit(WARNINGS_SHOWN).forEach(warning -> out.print("Warning: " + warning + "\n"));
+        if (warnings.size() > WARNINGS_SHOWN) {
+            out.print("... and " + Amounts.count(warnings.size() - WARNINGS_SHOWN, "more warning")
+                    + "; --format json lists all of them\n");
         }
     }
 
@@ -127,7 +141,7 @@ final class ExperimentPrinter {
         for (var variant : result.variants()) {
             table.row(cells(
                     keys.stream().map(variant::value),
-                    Stream.of(ExperimentResult.outcomes(variant.totals()::count, shell.terminal()::verdict)),
+                    Stream.of(ExperimentResult.outcomes(variant.totals()::count, sweepPrinter(variant)::verdict)),
                     metrics.stream().map(variant::format)));
         }
         return table;
@@ -174,12 +188,14 @@ final class ExperimentPrinter {
 
     /** Prints an indented document in which each run takes one line. Only one run at a time is in memory. */
     private void json(boolean isSweep) {
-        record Head(String schema, Optional<List<SweepPrinter.SweepJson>> sweeps) {}
+        record Head(String schema, List<String> warnings, Optional<List<SweepPrinter.SweepJson>> sweeps) {}
         var sweeps =
                 result.variants().stream().map(variant -> sweepPrinter(variant).json(byColumn(variant.means())));
         shell.out()
-                .print(unclosed(Json.pretty(
-                                new Head("ringsim/runs/1", isSweep ? Optional.of(sweeps.toList()) : Optional.empty())))
+                .print(unclosed(Json.pretty(new Head(
+                                "ringsim/runs/1",
+                                result.warnings(),
+                                isSweep ? Optional.of(sweeps.toList()) : Optional.empty())))
                         + ",\n  \"runs\": [");
         var isFirst = new AtomicBoolean(true);
         forEachRun((variant, run) ->

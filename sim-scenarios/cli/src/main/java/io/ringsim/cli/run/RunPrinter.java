@@ -6,16 +6,15 @@ import io.ringsim.cli.terminal.Shell;
 import io.ringsim.cli.terminal.Terminal;
 import io.ringsim.cli.terminal.TextTable;
 import io.ringsim.data.Amounts;
+import io.ringsim.experiment.RunWarnings;
 import io.ringsim.report.RunJson;
 import io.ringsim.report.StoredRun;
 import io.ringsim.scenario.Expectation;
-import io.ringsim.scenario.Fault;
 import io.ringsim.scenario.explain.Offender;
 import io.ringsim.scenario.log.ResourceUse;
 import io.ringsim.scenario.log.RunResult;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -24,11 +23,6 @@ import java.util.function.Function;
 final class RunPrinter {
     /** The mean utilization from which resources are listed without {@code --verbose}. */
     private static final double BUSY = 0.1;
-
-    /** The utilization that a stream at full speed does not reach by itself. */
-    private static final double OVERLOADED = 1.05;
-
-    private static final Duration SUSTAINED = Duration.ofSeconds(10);
 
     private final Shell shell;
     private final Format format;
@@ -73,11 +67,10 @@ final class RunPrinter {
         for (RunResult.OperationRun operation : result.operations()) {
             operation(operation, text);
         }
-        result.faults().stream()
-                .filter(fault -> fault.injection() == Fault.Injection.NO_MATCH)
-                .forEach(fault -> text.append("Warning: " + fault.fault() + " " + fault.detail() + "\n\n"));
-        result.clients().ifPresent(clients -> text.append(ClientTable.of(clients, result.invariants())));
+
+        result.clients().ifPresent(clients -> text.append(ClientTable.of(clients)));
         resources(result.resources(), text);
+        RunWarnings.of(List.of(result)).forEach(warning -> text.append("Warning: " + warning + "\n\n"));
         text.append(CheckTables.ofRun(result, isVerbose, shell.terminal()));
         text.append("Virtual time ").append(Amounts.duration(result.virtualTime()));
         text.append(", wall time ").append(Amounts.duration(result.wallTime()));
@@ -142,11 +135,6 @@ final class RunPrinter {
                 use.node().value(),
                 use.saturated().isZero() ? "-" : Amounts.duration(use.saturated())));
         text.append(table).append('\n');
-        resources.stream()
-                .filter(use -> use.peak() > OVERLOADED && use.saturated().compareTo(SUSTAINED) >= 0)
-                .forEach(use -> text.append("Warning: " + use.node() + " was overloaded: the demand for its "
-                        + use.resource().label() + " reached " + Amounts.percentage(use.peak())
-                        + " of the capacity\n\n"));
     }
 
     private static Color color(RunResult.OperationRun operation) {

@@ -1,11 +1,13 @@
 package io.ringsim.cli.run;
 
+import io.ringsim.cli.terminal.Color;
 import io.ringsim.cli.terminal.Shell;
 import io.ringsim.cli.terminal.TextTable;
 import io.ringsim.data.Amounts;
 import io.ringsim.experiment.ExperimentResult;
 import io.ringsim.experiment.SampleMean;
 import io.ringsim.experiment.VariantResult;
+import io.ringsim.report.RunJson;
 import io.ringsim.scenario.log.RequestCounts;
 import io.ringsim.scenario.log.RunResult;
 import io.ringsim.sweep.CheckCoverage;
@@ -40,7 +42,7 @@ final class SweepPrinter {
     /** Prints the number of seeds per outcome, and each distinct failure. */
     void printOutcomes() {
         var text = new StringBuilder(variant.folder().label() + ": " + Amounts.count(sweep.seeds(), "seed") + ", "
-                + ExperimentResult.outcomes(sweep::count, shell.terminal()::verdict) + "\n\n");
+                + ExperimentResult.outcomes(sweep::count, this::verdict) + "\n\n");
         var failures = sweep.failures();
         failures.stream().limit(GROUPS_SHOWN).forEach(group -> text.append(group(group, sweep.seeds())));
         if (failures.size() > GROUPS_SHOWN) {
@@ -49,6 +51,13 @@ final class SweepPrinter {
                     .append(" more distinct failures; --format json lists all of them\n\n");
         }
         shell.out().print(text);
+    }
+
+    /** Returns the word for an outcome. It is not green if a run has a warning. */
+    String verdict(RunResult.Verdict outcome) {
+        return outcome == RunResult.Verdict.PASSED && !variant.warnings().isEmpty()
+                ? shell.terminal().paint(Color.YELLOW, RunJson.word(outcome))
+                : shell.terminal().verdict(outcome);
     }
 
     /** Prints what the seeds covered, and the percentiles over all seeds. */
@@ -139,6 +148,7 @@ final class SweepPrinter {
             long failed,
             long undecided,
             List<FailureJson> failures,
+            List<String> warnings,
             List<String> unseen,
             List<RequestsJson> requests,
             List<CheckCoverage> checks,
@@ -180,6 +190,7 @@ final class SweepPrinter {
                 sweep.count(RunResult.Verdict.FAILED),
                 sweep.count(RunResult.Verdict.UNDECIDED),
                 sweep.failures().stream().map(this::json).toList(),
+                variant.warnings(),
                 sweep.uncovered().stream().map(CoveragePoint::toString).toList(),
                 sweep.requests().stream().map(RequestsJson::of).toList(),
                 sweep.checks(),

@@ -3,6 +3,7 @@ package io.ringsim.cli.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringsim.client.ConsistencyLevel;
+import io.ringsim.experiment.RunWarnings;
 import io.ringsim.scenario.log.RequestCounts;
 import io.ringsim.scenario.log.RunResult;
 import io.ringsim.workload.MeasuredRequest;
@@ -11,12 +12,42 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 class ClientTableTest {
     private static final RequestCounts WRITES = new RequestCounts("write", 20, 19, 19, 0, 0);
 
     private static String text(RequestCounts... requests) {
+        return ClientTable.of(clients(requests));
+    }
+
+    private static List<String> warnings(RequestCounts... requests) {
+        return RunWarnings.of(List.of(new RunResult(
+                "s",
+                1,
+                Optional.empty(),
+                Optional.empty(),
+                RunResult.Verdict.PASSED,
+                "",
+                Duration.ZERO,
+                Duration.ZERO,
+                0,
+                "",
+                List.of(),
+                List.of(),
+                List.of(),
+                new TreeMap<>(),
+                List.of(),
+                List.of(),
+                List.of(),
+                Optional.of(clients(requests)),
+                List.of(),
+                List.of(),
+                Optional.empty())));
+    }
+
+    private static RunResult.ClientsRun clients(RequestCounts... requests) {
         var measured = new ArrayList<MeasuredRequest>();
         for (var counts : requests) {
             var type = counts.equals(WRITES) ? RequestType.WRITE : RequestType.CONDITIONAL;
@@ -34,22 +65,27 @@ class ClientTableTest {
                         Optional.empty()));
             }
         }
-        return ClientTable.of(RunResult.ClientsRun.of(measured, List.of(), List.of(requests)), List.of());
+        return RunResult.ClientsRun.of(measured, List.of(), List.of(requests));
     }
 
     @Test
     void onlyTheKindsThatWereSentHaveARow() {
         assertThat(text(WRITES))
                 .containsPattern("write +20 +1 +0 +2ms +2ms +5s +5s")
-                .doesNotContain("read", "Warning");
+                .doesNotContain("read");
+        assertThat(warnings(WRITES)).isEmpty();
         assertThat(text()).startsWith("No client request was completed.");
     }
 
     @Test
     void anOutageOfOneKindGetsARowAndAWarning() {
-        assertThat(text(WRITES, new RequestCounts("conditional write", 10, 0, 0, 0, 2)))
-                .containsPattern("conditional write +10 +10 +0 +5s")
-                .contains("Warning: 11 of 30 attempts failed: 9 because too few replicas were healthy")
+        var failing = new RequestCounts("conditional write", 10, 0, 0, 0, 2);
+
+        assertThat(text(WRITES, failing)).containsPattern("conditional write +10 +10 +0 +5s");
+        assertThat(warnings(WRITES, failing))
+                .singleElement()
+                .asString()
+                .contains("11 of 30 attempts failed: 9 because too few replicas were healthy")
                 .contains(", 2 because of Paxos contention");
     }
 }

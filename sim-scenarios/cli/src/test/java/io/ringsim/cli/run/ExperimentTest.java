@@ -163,6 +163,34 @@ class ExperimentTest {
                         "cafe13,20s,");
     }
 
+    @Test
+    void onlyTheVariedKeyThatChangesNothingGetsAWarning() {
+        assertThat(run(DELAYS, "--vary=membership=gossip,cluster", "--seeds=1..2")
+                        .out())
+                .containsOnlyOnce("Warning")
+                .contains("varying membership changed nothing");
+    }
+
+    @Test
+    void anOverloadedVariantIsNamedInEveryOutput() throws IOException {
+        Files.writeString(file, SCENARIO.replace("1s, do: bootstrap, node: n4", "15s, do: flush, node: n1"));
+        var ran = CommandResult.with(
+                "run",
+                file.toString(),
+                "--out=" + folder,
+                "--vary=keyspaces.shop.tables.orders.reads=1/s,900000/s",
+                "-Fjson");
+
+        assertThat(ran.json().at("/sweeps/0/warnings")).isEmpty();
+        assertThat(List.of(
+                        ran.err(),
+                        ran.json().at("/sweeps/1/warnings").toString(),
+                        Files.readString(folder.resolve("grow/experiment.html"))))
+                .allMatch(text -> text.contains("was overloaded"));
+        assertThat(Files.readString(links("grow/experiment.html").get(1)))
+                .contains("Background traffic: 900,000 requests per second");
+    }
+
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',

@@ -1,0 +1,108 @@
+package io.ringsim.experiment;
+
+import io.ringsim.check.Check;
+import io.ringsim.data.Amounts;
+import io.ringsim.scenario.Fault;
+import io.ringsim.scenario.log.RequestCounts;
+import io.ringsim.scenario.log.ResourceUse;
+import io.ringsim.scenario.log.RunResult;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * The signs of trouble that do not fail a run: a fault that matched nothing, an outage of the clients, and overload.
+ * Of several runs, keeps the worst case of each kind. Not thread-safe.
+ */
+public final class RunWarnings {
+    /** The utilization that a stream at full speed does not reach by itself. */
+    private static final double OVERLOADED = 1.05;
+
+    private static final Duration SUSTAINED = Duration.ofSeconds(10);
+
+    /** The worst case of one kind of warning, and the number of runs that have a warning of that kind. */
+    private record Warning(String text, double severity, long seed, int runs) {
+        Warning plus(Warning other) {
+            var worst = other.severity > severity ? other : this;
+            return new Warning(worst.text, worst.severity, worst.seed, runs + other.runs);
+        }
+    }
+
+    private final Map<String, Warning> byKind = new LinkedHashMap<>();
+    private int runs;
+
+    RunWarnings() {}
+
+    /** Returns one sentence for each kind of warning in the runs, which are seeds of one scenario. */
+    public static List<String> of(List<RunResult> runs) {
+        var warnings = new RunWarnings();
+        runs.forEach(warnings::add);
+        return warnings.messages();
+    }
+
+    void add(RunResult run) {
+        runs++;
+        var own = new LinkedHashMap<String, Warning>();
+        run.faults().stream()
+                .filter(fault -> fault.injection() == Fault.Injection.NO_MATCH)
+                .map(fault -> fault.fault() + " " + fault.detail())
+                .forEach(text -> own.put(text, new Warning(text, 0, run.seed(), 1)));
+        outage(run).ifPresent(warning -> own.put("outage", warning));
+        run.resources().stream()
+                .filter(use -> use.peak() > OVERLOADED && use.saturated().compareTo(SUSTAINED) >= 0)
+                .forEach(use -> own.put(use.resource().label(), new Warning(overload(use), use.peak(), run.seed(), 1)));
+        own.forEach((kind, warning) -> byKind.merge(kind, warning, Warning::plus));
+    }
+
+    List<String> messages() {
+        return byKind.values().stream()
+                .map(warning -> warning.text()
+                        + (runs == 1
+                                ? ""
+                                : " (seed " + warning.seed() + "; " + warning.runs() + " of " + runs
+                                        + " seeds have such a warning)"))
+                .toList();
+    }
+
+    private static String overload(ResourceUse use) {
+        return use.node() + " was overloaded: the demand for its "
+                + use.resource().label() + " reached " + Amounts.percentage(use.peak()) + " of the capacity";
+    }
+
+    /** Returns a warning if at least half of the attempts of a kind failed and no check reports that. */
+    private static Optional<Warning> outage(RunResult run) {
+        var requests = run.clients()
+                .filter(clients -> clients.total().count() > 0)
+                .map(RunResult.ClientsRun::requests)
+                .orElse(List.of());
+        boolean isOutage = requests.stream().anyMatch(counts -> 2 * counts.succeeded() <= counts.sent());
+        boolean isReported = run.invariants().stream()
+                .anyMatch(check -> check.name().equals(Check.REQUESTS_SUCCEED.title())
+                        && !check.violations().isEmpty());
+        return requests.stream()
+                .reduce(RequestCounts::plus)
+                .filter(any -> isOutage && !isReported)
+                .map(all -> new Warning(failures(all), 1 - (double) all.succeeded() / all.sent(), run.seed(), 1));
+    }
+
+    private static String failures(RequestCounts all) {
+        long failed = all.sent() - all.succeeded();
+        long unhealthy = failed - all.overloaded() - all.contended();
+        var causes = new ArrayList<String>();
+        if (unhealthy > 0) {
+            causes.add(
+                    Amounts.count(unhealthy) + " because too few replicas were healthy or a node they used was faulty");
+        }
+        if (all.overloaded() > 0) {
+            causes.add(Amounts.count(all.overloaded()) + " because a CPU, disk or link was too slow for the timeout");
+        }
+        if (all.contended() > 0) {
+            causes.add(Amounts.count(all.contended()) + " because of Paxos contention");
+        }
+        return Amounts.count(failed) + " of " + Amounts.count(all.sent(), "attempt") + " failed: "
+                + String.join(", ", causes);
+    }
+}
