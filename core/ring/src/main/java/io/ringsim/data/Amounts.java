@@ -62,17 +62,12 @@ public final class Amounts {
                 : two(seconds / 86_400, "d", seconds % 86_400 / 3_600, "h");
     }
 
-    /** Formats an elapsed time with millisecond precision: {@code 12.5s}, {@code 3h12m05.25s}. */
+    /** Formats an elapsed time like a duration, but with millisecond precision: {@code 12.5s}, {@code 3m}, {@code 3h12m5.25s}. */
     public static String timestamp(Duration at) {
-        long hours = at.toHours();
-        String seconds = decimal(at.toMillis() % 60_000 / 1e3, 3) + "s";
-        if (at.toMinutes() == 0) {
-            return seconds;
-        }
-        String padded = at.toSecondsPart() < 10 ? "0" + seconds : seconds;
-        return hours == 0
-                ? at.toMinutes() + "m" + padded
-                : hours + "h" + (at.toMinutesPart() < 10 ? "0" : "") + at.toMinutesPart() + "m" + padded;
+        long millis = at.toMillis() % 60_000;
+        String large = (at.toHours() == 0 ? "" : at.toHours() + "h")
+                + (at.toMinutesPart() == 0 ? "" : at.toMinutesPart() + "m");
+        return millis == 0 && !large.isEmpty() ? large : large + decimal(millis / 1e3, 3) + "s";
     }
 
     /** Formats a fraction as a percentage: {@code 33.3%}. */

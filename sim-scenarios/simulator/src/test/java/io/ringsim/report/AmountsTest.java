@@ -45,8 +45,7 @@ class AmountsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"PT0S, 0s", "PT12.5S, 12.5s", "PT1M2.005S, 1m02.005s", "PT3H2M5.25S, 3h02m05.25s", "PT100H, 100h00m00s"
-    })
+    @CsvSource({"PT0S, 0s", "PT12.5S, 12.5s", "PT1M2.005S, 1m2.005s", "PT3H2M5.25S, 3h2m5.25s", "PT100H, 100h"})
     void timestampsAreExactToTheMillisecond(Duration at, String text) {
         assertThat(Amounts.timestamp(at)).isEqualTo(text);
     }

@@ -8,8 +8,8 @@
   check('sizes have three digits', [0, 1023, 1536, 2 ** 30 * 12.34, 2 ** 40 * 512].map(size), ['0 B', '1023 B', '1.50 KiB', '12.3 GiB', '512 TiB']);
   check('durations match Amounts.duration', [0, .3, 250, 12500, 65000, 933438, 3600000, 7361774, 183600000].map(duration),
     ['0s', '300us', '250ms', '12.5s', '1m5s', '15m33s', '1h', '2h2m', '2d3h']);
-  check('timestamps match Amounts.milestone', [0, 250, 12500, 60000, 933438, 3600000, 11525250].map(timestamp),
-    ['0s', '0.25s', '12.5s', '1m00s', '15m33.438s', '1h00m00s', '3h12m05.25s']);
+  check('timestamps match Amounts.timestamp', [0, 250, 12500, 60000, 933438, 3600000, 11525250].map(timestamp),
+    ['0s', '0.25s', '12.5s', '1m', '15m33.438s', '1h', '3h12m5.25s']);
   check('a long list of names becomes a count', [list(['a']), list(['a', 'b', 'c']), list(['a', 'b', 'c', 'd', 'e'])], ['a', 'a, b and c', '5 nodes']);
 
   check('a node name is not capitalized', ['n4 is down', '', 'no room'].map(capitalized), ['n4 is down', '', 'No room']);

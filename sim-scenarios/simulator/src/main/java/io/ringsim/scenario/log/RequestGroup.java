@@ -148,7 +148,7 @@ public record RequestGroup(Dimension by, String name, RequestStats stats, List<O
         return by == Dimension.LEVEL || by == Dimension.TYPE ? name : by.word() + " " + name;
     }
 
-    /** Describes the failures: {@code QUORUM failed for 90 s, from 50 s to 140 s}. */
+    /** Describes the failures: {@code QUORUM failed for 1m30s, from 50s to 2m20s}. */
     String failures() {
         if (outages.isEmpty()) {
             return label()
@@ -163,6 +163,6 @@ public record RequestGroup(Dimension by, String name, RequestStats stats, List<O
     }
 
     private static String seconds(Duration time) {
-        return Amounts.count(time.plusMillis(500).toSeconds()) + " s";
+        return Amounts.timestamp(Duration.ofSeconds(time.plusMillis(500).toSeconds()));
     }
 }

@@ -18,7 +18,6 @@ export function size(bytes) {
   return `${value >= 99.95 ? Math.round(value) : value.toFixed(value >= 9.995 ? 1 : 2)} ${'KMGTP'[power - 1]}iB`;
 }
 
-const padded = number => `${number < 10 ? '0' : ''}${number}`;
 const decimal = (value, digits) => Math.round(value * 10 ** digits) / 10 ** digits;
 const threeDigits = value => decimal(value, value < 9.995 ? 2 : value < 99.95 ? 1 : 0);
 const twoUnits = (large, largeUnit, small, smallUnit) => `${large}${largeUnit}${small ? small + smallUnit : ''}`;
@@ -35,12 +34,10 @@ export function duration(ms) {
   return twoUnits(Math.floor(s / 86400), 'd', Math.floor(s % 86400 / 3600), 'h');
 }
 
-/** Formats a point in time, to the millisecond, as Amounts.moment does in Java: 12.5s, 15m33.438s, 3h12m05.25s. */
+/** Formats a point in time, to the millisecond, as Amounts.timestamp does in Java: 12.5s, 3m, 3h12m5.25s. */
 export function timestamp(ms) {
-  const seconds = Math.floor(ms) % 60000 / 1000;
-  const minutes = Math.floor(ms / 60000);
-  if (!minutes) return `${seconds}s`;
-  return `${minutes < 60 ? minutes : `${Math.floor(minutes / 60)}h${padded(minutes % 60)}`}m${padded(seconds)}s`;
+  const parts = [[Math.floor(ms / 3600000), 'h'], [Math.floor(ms / 60000) % 60, 'm'], [Math.floor(ms) % 60000 / 1000, 's']];
+  return parts.filter(([amount]) => amount).flat().join('') || '0s';
 }
 
 /** Capitalizes the first letter, unless the text starts with a node name. */

@@ -107,7 +107,7 @@ class ClientMetricsTest {
                 Path.of(System.getProperty("ringsim.root"), "examples/experiments/datacenter-outage.yaml")));
 
         assertThat(clients.summary())
-                .startsWith("QUORUM failed for 90 s, from 50 s to 140 s; LOCAL_QUORUM did not fail;");
+                .startsWith("QUORUM failed for 1m30s, from 50s to 2m20s; LOCAL_QUORUM did not fail;");
         assertThat(clients.total().count()).isBetween(3590L, 3610L);
         assertThat(clients.total().max()).isGreaterThan(Duration.ofSeconds(10));
         assertMatchesHistory(clients.total(), "");

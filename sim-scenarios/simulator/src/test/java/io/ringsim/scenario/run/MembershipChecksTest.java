@@ -105,7 +105,7 @@ class MembershipChecksTest {
         pass(scenario);
         assertThat(failure(Bug.NEVER_FORGIVES, scenario))
                 .startsWith("reachable peers are marked up")
-                .contains("until at least 3m01s");
+                .contains("until at least 3m1s");
     }
 
     /** Gossip relays the heartbeats of n1 and n2, while Akka Cluster spreads their reports to all nodes. */
