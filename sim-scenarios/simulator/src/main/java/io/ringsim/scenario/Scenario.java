@@ -18,6 +18,7 @@ import java.util.stream.Stream;
  * Together with a seed it fully determines a run. All references are resolved and all defaults are filled in.
  *
  * @param description one line for {@code suite list}; may be empty
+ * @param tags the labels by which {@code ringsim run} selects scenarios; they do not affect a run
  * @param membership the membership protocol that the nodes use
  * @param seed the seed to use if the command line specifies none
  * @param workloads the client workloads; their names differ
@@ -29,6 +30,7 @@ import java.util.stream.Stream;
 public record Scenario(
         String name,
         String description,
+        List<String> tags,
         Profile profile,
         MembershipKind membership,
         long seed,
@@ -50,6 +52,7 @@ public record Scenario(
     public record Alternative(Profile profile, MembershipKind membership, Model model) {}
 
     public Scenario {
+        tags = List.copyOf(tags);
         invariants = List.copyOf(invariants);
         alternatives = List.copyOf(alternatives);
         keyspaces = List.copyOf(keyspaces);
@@ -78,6 +81,7 @@ public record Scenario(
         return new Scenario(
                 name,
                 description,
+                tags,
                 first.profile(),
                 first.membership(),
                 seed,
@@ -150,6 +154,7 @@ public record Scenario(
         return new Scenario(
                 name,
                 description,
+                tags,
                 profile,
                 membership,
                 seed,

@@ -73,6 +73,7 @@ final class Imports {
         return new Scenario(
                 name,
                 "",
+                List.of(),
                 profile,
                 RingSettings.of(profile).membership(),
                 Scenario.DEFAULT_SEED,
@@ -187,6 +188,7 @@ final class Imports {
         return new Scenario(
                 name,
                 config.clusterName().isEmpty() ? "" : "Cluster " + config.clusterName() + ".",
+                List.of(),
                 profile,
                 RingSettings.of(profile).membership(),
                 Scenario.DEFAULT_SEED,

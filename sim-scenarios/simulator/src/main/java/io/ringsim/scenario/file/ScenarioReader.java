@@ -24,6 +24,7 @@ import io.ringsim.sim.RingSettings;
 import io.ringsim.workload.Workload;
 import io.ringsim.yaml.Keys;
 import io.ringsim.yaml.Yaml;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -45,7 +46,10 @@ public final class ScenarioReader {
 
     private static final long ROW_OVERHEAD = 100;
 
-    private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,99}");
+    private static final Pattern NAME = Pattern.compile("[\\p{L}\\p{N}][\\p{L}\\p{M}\\p{N}._-]{0,99}");
+
+    /** Leaves room for a variant and a seed within the 255 bytes of a file name. */
+    private static final int NAME_BYTES = 150;
 
     /** The top-level keys that are read after the ring. */
     private static final List<String> SECTIONS = List.of(
@@ -143,6 +147,9 @@ public final class ScenarioReader {
         String name = keys.read("name", ScenarioReader::name).orElseGet(() -> nameOf(Path.of(source.name())));
         keys.has(BaseFiles.KEY); // resolved already, but a candidate for suggestions
         String description = keys.text("description").orElse("");
+        List<String> tags = keys.list("tags").stream()
+                .flatMap(item -> Keys.read(item, "tags", ScenarioReader::tag, problems).stream())
+                .toList();
         keys.present(List.of("profile", "seeds", "vary")); // marks the keys as known; the callers have read them
         long seed = keys.read("seed", ScenarioReader::seed).orElse(Scenario.DEFAULT_SEED);
         Limits limits = keys.map("limits").map(ScenarioReader::limits).orElse(Limits.DEFAULTS);
@@ -219,6 +226,7 @@ public final class ScenarioReader {
         return new Scenario(
                 name,
                 description,
+                tags,
                 profile,
                 membership,
                 seed,
@@ -307,7 +315,7 @@ public final class ScenarioReader {
     }
 
     static String name(String text) {
-        if (!NAME.matcher(text).matches()) {
+        if (!isName(text)) {
             throw new MalformedText(
                     "'" + text + "' is not a valid folder name", "use letters, digits, '.', '_' and '-'");
         }
@@ -319,16 +327,28 @@ public final class ScenarioReader {
         return String.valueOf(file.getFileName()).startsWith("_");
     }
 
+    private static boolean isName(String text) {
+        return NAME.matcher(text).matches() && text.getBytes(StandardCharsets.UTF_8).length <= NAME_BYTES;
+    }
+
+    private static String tag(String text) {
+        if (!isName(text)) {
+            throw new MalformedText(
+                    "'" + text + "' is not a valid tag", "use a list of words, such as [smoke, scale-out]");
+        }
+        return text;
+    }
+
     /** Returns the default name of a scenario, which is derived from its file name. */
     public static String nameOf(Path path) {
         Path file = path.getFileName();
         String plain = file == null ? "" : file.toString();
         if (plain.matches(".*\\.ya?ml")) {
             plain = plain.substring(0, plain.lastIndexOf('.'))
-                    .replaceAll("^[^A-Za-z0-9]+|[^A-Za-z0-9._-]+$", "")
-                    .replaceAll("[^A-Za-z0-9._-]+", "-");
+                    .replaceAll("^[^\\p{L}\\p{N}]+|[^\\p{L}\\p{M}\\p{N}._-]+$", "")
+                    .replaceAll("[^\\p{L}\\p{M}\\p{N}._-]+", "-");
         }
-        return NAME.matcher(plain).matches() ? plain : "scenario";
+        return isName(plain) ? plain : "scenario";
     }
 
     private static Profile profile(String text) {

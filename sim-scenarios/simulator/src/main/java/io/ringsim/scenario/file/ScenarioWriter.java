@@ -60,6 +60,13 @@ public final class ScenarioWriter {
         if (!scenario.description().isEmpty()) {
             yaml.line(0, "description", YamlText.quoted(scenario.description()));
         }
+        if (!scenario.tags().isEmpty()) {
+            yaml.line(
+                    0,
+                    "tags",
+                    YamlText.list(
+                            0, scenario.tags().stream().map(YamlText::quoted).toList()));
+        }
         setup();
         yaml.line(0, "timeline", scenario.timeline().isEmpty() ? "[]" : "");
         scenario.timeline().forEach(step -> yaml.item(1, new StepText(scenario.ring()).of(step)));

@@ -100,6 +100,7 @@ final class AnyScenario {
         return new Scenario(
                 name,
                 description,
+                description.isEmpty() ? List.of() : List.of("slow", "5.0", "扩容"),
                 profile,
                 membership,
                 random.nextLong(),
