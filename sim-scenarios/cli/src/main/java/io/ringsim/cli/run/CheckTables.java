@@ -13,7 +13,7 @@ import java.util.List;
 final class CheckTables {
     private CheckTables() {}
 
-    /** Returns one summary line for a passing run, and otherwise, or if asked, the table of all checks as well. */
+    /** Returns the table of the failed checks, or if asked of all checks, and a summary line. */
     static String ofRun(RunResult run, boolean isVerbose, Terminal terminal) {
         if (run.outcome() != RunResult.Verdict.PASSED
                 && run.expectations().isEmpty()
@@ -21,27 +21,31 @@ final class CheckTables {
             return "Checks: none ran\n";
         }
         var summary = "Checks: " + terminal.paint(Color.of(run.outcome()), CheckText.summary(run));
-        if (!isVerbose && run.outcome() == RunResult.Verdict.PASSED) {
-            return summary + "; --verbose lists them\n";
-        }
+
         var failed = terminal.paint(Color.RED, "FAILED");
         var table = new TextTable("Check", "Result", "Detail");
-        run.expectations()
+        run.expectations().stream()
+                .filter(one -> isVerbose || one.failsRun())
                 .forEach(one -> table.row(
                         one.name(), one.failsRun() ? failed : one.status().toString(), one.detail()));
-        run.invariants()
+        run.invariants().stream()
+                .filter(one -> isVerbose || one.failsRun())
                 .forEach(one ->
                         table.row(one.name(), one.failsRun() ? failed : CheckText.status(one), CheckText.detail(one)));
+        if (!isVerbose) {
+            boolean hasRows = table.toString().lines().count() > 1;
+            return (hasRows ? table + "\n" : "") + summary + "; --verbose lists them\n";
+        }
         var text = new StringBuilder().append(table).append('\n');
         var tolerated = run.invariants().stream()
                 .flatMap(check -> CheckText.tolerated(check).stream().map(line -> "  " + check.name() + ": " + line))
                 .toList();
-        if (isVerbose && !tolerated.isEmpty()) {
+        if (!tolerated.isEmpty()) {
             text.append("Tolerated anomalies\n")
                     .append(String.join("\n", tolerated))
                     .append("\n\n");
         }
-        return text + summary + (isVerbose || tolerated.isEmpty() ? "" : "; --verbose lists the anomalies") + "\n";
+        return text + summary + "\n";
     }
 
     /** Returns the table of the number of seeds in which each check ran, and if asked why it was skipped. */
