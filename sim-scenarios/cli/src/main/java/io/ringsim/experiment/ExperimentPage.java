@@ -64,13 +64,9 @@ public final class ExperimentPage {
                 .toList();
     }
 
-    /** Writes the page to the scenario's directory, or to {@code out} for several scenarios, and returns its path. */
+    /** Writes the page to the scenario's directory, and returns its path. */
     public static Path write(Path out, ExperimentResult result, MetricSelection selection) {
-        var names = result.variants().stream()
-                .map(variant -> variant.folder().scenario().name())
-                .distinct()
-                .toList();
-        Path directory = names.size() == 1 ? out.resolve(FolderFiles.name(names.get(0))) : out;
+        Path directory = out.resolve(FolderFiles.name(result.names().get(0)));
         Path file = directory.resolve("experiment.html");
         FolderFiles.write(file, new ExperimentPage(directory, result, selection).html());
         return file;
@@ -88,8 +84,7 @@ public final class ExperimentPage {
                 .toList();
         String data =
                 Json.compact(new Plots(axes, metrics, shown.size(), plotted)).replace("<", "\\u003c");
-        String title =
-                result.names().size() > 3 ? result.names().size() + " scenarios" : String.join(", ", result.names());
+        String title = result.names().get(0);
         var body = List.of(
                 header(title),
                 element("section").with("id", "plots"),
@@ -115,14 +110,11 @@ public final class ExperimentPage {
                 .add(
                         element("h1").text(title),
                         element("p")
-                                .text(
-                                        result.names().size() == 1
-                                                ? result.variants()
-                                                        .get(0)
-                                                        .folder()
-                                                        .scenario()
-                                                        .description()
-                                                : ""),
+                                .text(result.variants()
+                                        .get(0)
+                                        .folder()
+                                        .scenario()
+                                        .description()),
                         element("p", style(passed, warnings)).text(result.summary() + counted(warnings)))
                 .add(
                         warnings.isEmpty()

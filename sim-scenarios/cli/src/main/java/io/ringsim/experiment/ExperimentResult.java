@@ -11,10 +11,8 @@ import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The results of all variants of all files of one command. */
+/** The results of the variants of one file or, for CSV and JSON, of all files of a suite. */
 public record ExperimentResult(List<VariantResult> variants) {
-    /** The key that distinguishes the files. */
-    static final String SCENARIO = "scenario";
 
     public ExperimentResult {
         variants = List.copyOf(variants);
@@ -29,18 +27,11 @@ public record ExperimentResult(List<VariantResult> variants) {
     }
 
     /** Returns the dotted paths of the varied keys. */
-    public List<String> variedKeys() {
+    public List<String> keys() {
         return variants.stream()
                 .flatMap(variant -> variant.folder().variant().values().keySet().stream())
                 .distinct()
                 .toList();
-    }
-
-    /** Returns the keys that distinguish the variants: {@code scenario} if there are several files, then the varied keys. */
-    public List<String> keys() {
-        return names().size() > 1
-                ? Stream.concat(Stream.of(SCENARIO), variedKeys().stream()).toList()
-                : variedKeys();
     }
 
     /** Returns the last part of a key, or the whole key if that part is ambiguous or too short to be understood. */

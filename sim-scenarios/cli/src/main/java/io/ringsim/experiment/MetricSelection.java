@@ -77,14 +77,14 @@ public record MetricSelection(List<String> patterns) {
      *
      * @throws io.ringsim.input.BadInput otherwise
      */
-    public void requireAmong(List<RunMetric> metrics) {
+    public void requireAmong(List<RunMetric> metrics, String option) {
         var problems = new Problems();
         String examples = new MetricSelection(List.of())
                 .orMain(metrics).stream().map(RunMetric::name).collect(Collectors.joining(", "));
         var names = metrics.stream().map(RunMetric::name).toList();
         unmatched(metrics)
                 .forEach(pattern -> problems.error(
-                        Source.of("--metric", ""),
+                        Source.of(option, ""),
                         "'" + pattern + "' matches no metric",
                         Suggestion.closest(pattern, names)
                                 .map(name -> "did you mean " + name + "?")

@@ -4,6 +4,7 @@ import io.ringsim.data.Amounts;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.time.Duration;
+import java.util.stream.Stream;
 
 /**
  * A quantity that has at most one value per run.
@@ -29,6 +30,15 @@ public record RunMetric(String name, Unit unit) {
     /** Returns the name with the unit, for CSV and JSON: {@code bootstrap.duration_s}. */
     public String column() {
         return name + unit.suffix;
+    }
+
+    /** Returns the metric that has the given {@link #column}. */
+    public static RunMetric ofColumn(String column) {
+        var unit = Stream.of(Unit.values())
+                .filter(any -> column.endsWith(any.suffix))
+                .findFirst()
+                .orElseThrow();
+        return new RunMetric(column.substring(0, column.length() - unit.suffix.length()), unit);
     }
 
     /** Formats a value that is not negative, with its unit. */

@@ -1,6 +1,8 @@
 package io.ringsim.experiment;
 
 import io.ringsim.report.RunFolder;
+import io.ringsim.report.StoredRun;
+import io.ringsim.runtime.SeedRange;
 import io.ringsim.scenario.Scenario;
 import io.ringsim.scenario.file.Variant;
 import io.ringsim.scenario.log.RunResult;
@@ -9,17 +11,22 @@ import java.nio.file.Path;
 /**
  * A variant and the directory that holds its runs.
  *
- * @param name the scenario's name, or the path of its file if several scenarios have that name
+ * @param file the path of the scenario file, or the name of a built-in scenario
  * @param command the shell command that runs the variant, without a seed
  */
-public record VariantFolder(String name, Variant variant, Path path, String command) {
+public record VariantFolder(String file, Variant variant, SeedRange seeds, Path path, String command) {
+    /** Returns the scenario's name, which is unique within one command. */
+    public String name() {
+        return scenario().name();
+    }
+
     public Scenario scenario() {
         return variant.scenario();
     }
 
     /** Returns the name and the varied values. */
     public String label() {
-        return variant.label(name);
+        return variant.label(name());
     }
 
     /** Returns the run folder of a seed, which may not exist. */
@@ -30,5 +37,12 @@ public record VariantFolder(String name, Variant variant, Path path, String comm
     /** Returns whether the run has a run folder with a report. */
     public boolean holds(RunResult result) {
         return RunFolder.holds(run(result.seed()), scenario(), result);
+    }
+
+    /** Returns the shell command that repeats a run: from its lock file if it has a run folder. */
+    public String replay(RunResult result) {
+        return holds(result)
+                ? StoredRun.replay(run(result.seed()), result.seed())
+                : command + " --seed " + result.seed();
     }
 }

@@ -88,8 +88,6 @@ public final class VariantResult {
 
     /** Returns the value of a key of {@link ExperimentResult#keys}, or an empty string if only another file varies the key. */
     public String value(String key) {
-        return key.equals(ExperimentResult.SCENARIO)
-                ? folder.name()
-                : folder.variant().values().getOrDefault(key, "");
+        return folder.variant().values().getOrDefault(key, "");
     }
 }

@@ -86,6 +86,17 @@ class InterruptTest {
     }
 
     @Tag("full")
+    @Test
+    void anInterruptedSuiteNamesTheScenariosThatDidNotRun() throws Exception {
+        var process = start("bootstrap", "--jobs", "1");
+        awaitEvents("42");
+
+        assertThat(process.terminate()).isEqualTo(130);
+        assertThat(folder.resolve("stdout.log")).content().contains("not finished: endless, bootstrap", "Interrupted.");
+        assertThat(folder.resolve("out/junit.xml")).content().contains("errors=\"2\"");
+    }
+
+    @Tag("full")
     @ParameterizedTest
     @ValueSource(strings = {"TERM", "INT"})
     void aSignalledHostDrainsAndExitsGracefully(String signal) throws Exception {

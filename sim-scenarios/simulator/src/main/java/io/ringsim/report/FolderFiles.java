@@ -17,6 +17,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.UUID;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -32,7 +34,7 @@ public final class FolderFiles {
 
     /**
      * Returns the directory name for the runs of a scenario with overridden values, such as {@code ring_delay-10s-3fa9c2d17b}.
-     * The name has only lower-case ASCII, and ends with a hash of the settings and the whole scenario.
+     * The name has only lower-case ASCII, and ends with a hash of the settings and a hash of the whole scenario.
      *
      * @param settings the overridden values, as {@code KEY=VALUE}; without any, the name is empty
      */
@@ -46,8 +48,8 @@ public final class FolderFiles {
                 .collect(Collectors.joining("-"))
                 .toLowerCase(Locale.ROOT)
                 .replaceAll("[^a-z0-9_]+", "-");
-        String hash =
-                digest(sorted + ScenarioWriter.write(scenario.withSeed(0))).substring(0, HASH_LENGTH);
+        String hash = digest(sorted.toString()).substring(0, HASH_LENGTH / 2)
+                + digest(ScenarioWriter.write(scenario.withSeed(0))).substring(0, HASH_LENGTH / 2);
         return readable.substring(0, Math.min(readable.length(), SETTINGS_LENGTH))
                         .replaceAll("^-|-$", "") + "-" + hash;
     }
@@ -66,7 +68,7 @@ public final class FolderFiles {
 
     /**
      * Converts a scenario name to a single directory name that is not hidden, is valid on every platform and is not
-     * {@code latest}.
+     * {@code latest} or the name of a result file.
      */
     public static String name(String scenario) {
         var safe = new StringBuilder();
@@ -78,7 +80,7 @@ public final class FolderFiles {
         }
         if (safe.isEmpty()
                 || safe.charAt(0) == '.'
-                || safe.toString().equalsIgnoreCase(LATEST)
+                || safe.toString().matches("(?i)" + LATEST + "|index\\.html|junit\\.xml|summary\\.md|results\\.json")
                 || !PlatformFiles.isValidOnWindows(safe.toString())) {
             safe.insert(0, '_');
         }
@@ -115,6 +117,38 @@ public final class FolderFiles {
             Files.deleteIfExists(folder.resolve(RunFolder.HOSTS_LOG));
         } catch (IOException cause) {
             throw failure(folder, cause);
+        }
+    }
+
+    /**
+     * Removes the plots and run folders of a variant, and the run folders of earlier versions of its scenario with the same settings. Files
+     * that RingSim did not write stay.
+     *
+     * @param isKept tests whether a run folder stays
+     */
+    public static void removeRuns(Path variant, Predicate<Path> isKept) {
+        discard(variant.resolve("experiment.html"));
+        String name = String.valueOf(variant.getFileName());
+        var versions = isVariantName(name)
+                ? children(
+                        variant.resolveSibling(""),
+                        Pattern.quote(name.substring(0, name.length() - HASH_LENGTH / 2)) + "[0-9a-f]+")
+                : List.of(variant);
+        versions.stream()
+                .flatMap(version -> children(version, "-?\\d+").stream())
+                .filter(isKept.negate())
+                .forEach(run -> {
+                    createOrClear(run);
+                    discard(run); // fails if the folder has other files
+                });
+    }
+
+    private static List<Path> children(Path directory, String regex) {
+        try (var all = Files.list(directory)) {
+            return all.filter(child -> String.valueOf(child.getFileName()).matches(regex) && Files.isDirectory(child))
+                    .toList();
+        } catch (IOException cause) {
+            throw failure(directory, cause);
         }
     }
 

@@ -112,6 +112,11 @@ public final class Json {
         return write(MAPPER.writer(), value);
     }
 
+    /** Reads a file that {@link #pretty} wrote. Throws {@link RunFolderException} if the file is damaged. */
+    public static <T> T read(Source file, Class<T> type) {
+        return bind(file.name(), parse(file.name(), file.text()), type);
+    }
+
     /**
      * Parses one JSON document of a run folder.
      *

@@ -49,7 +49,12 @@ public record StoredRun(
 
     /** Returns the shell command that replays this run. */
     public String replay() {
-        return launcher() + " run " + quoted(lock()) + " --seed " + result.seed() + pluginOptions();
+        return replay(folder, result.seed());
+    }
+
+    /** Returns the shell command that replays the run in a folder. */
+    public static String replay(Path folder, long seed) {
+        return launcher() + " run " + quoted(folder.resolve(RunFolder.LOCK)) + " --seed " + seed + pluginOptions();
     }
 
     /** Returns the shell command that shows the history of the offending key of the run in a folder. */

@@ -12,12 +12,10 @@ import io.ringsim.scenario.Scenario;
 import io.ringsim.scenario.file.Experiment;
 import io.ringsim.scenario.file.ExperimentReader;
 import io.ringsim.scenario.file.PluginChecks;
-import io.ringsim.scenario.file.ScenarioReader;
+import io.ringsim.scenario.file.ScenarioDirectory;
 import io.ringsim.scenario.run.RingRunner;
 import io.ringsim.storage.disk.PlatformFiles;
-import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.FileVisitOption;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -78,20 +76,12 @@ public final class ScenarioFolder {
             throw new IllegalArgumentException(
                     absolute(folder) + " does not exist; give the path of a folder with scenario files");
         }
-        try (var all = Files.walk(folder, FileVisitOption.FOLLOW_LINKS)) {
-            var files = all.filter(
-                            file -> !Files.isDirectory(file) && file.toString().matches("(?i).*\\.ya?ml"))
-                    .filter(file -> file.equals(folder) || !ScenarioReader.isBase(file))
-                    .sorted()
-                    .toList();
-            if (files.isEmpty()) {
-                throw new IllegalArgumentException(
-                        absolute(folder) + " has no .yaml or .yml file; add a scenario, or correct the path");
-            }
-            return files;
-        } catch (IOException unreadable) {
-            throw new UncheckedIOException("cannot list " + absolute(folder), unreadable);
+        var files = ScenarioDirectory.list(folder);
+        if (files.isEmpty()) {
+            throw new IllegalArgumentException(
+                    absolute(folder) + " has no .yaml or .yml file; add a scenario, or correct the path");
         }
+        return files;
     }
 
     private Stream<DynamicTest> testsOf(Path file, TestMethod factory) {

@@ -87,7 +87,7 @@ class ReportTest {
 
         assertThat(Read.elements(page, "script")).hasSize(3);
         assertThat(Read.elements(page, "h1")).hasSize(1);
-        assertThat(Read.elements(junit, "testcase")).hasSize(3);
+        assertThat(Read.elements(junit, "testcase")).hasSize(1);
     }
 
     @Test

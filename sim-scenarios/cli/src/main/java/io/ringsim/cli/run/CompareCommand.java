@@ -8,14 +8,20 @@ import io.ringsim.cli.terminal.Shell;
 import io.ringsim.cli.terminal.Terminal;
 import io.ringsim.cli.terminal.TextTable;
 import io.ringsim.data.Amounts;
+import io.ringsim.experiment.Baseline;
 import io.ringsim.experiment.MetricSelection;
 import io.ringsim.experiment.RunComparison;
 import io.ringsim.experiment.RunMetric;
+import io.ringsim.experiment.ScenarioResult;
+import io.ringsim.experiment.SuiteResult;
+import io.ringsim.experiment.Tolerances;
+import io.ringsim.input.BadInput;
 import io.ringsim.report.Csv;
 import io.ringsim.report.RunFolder;
 import io.ringsim.report.RunJson;
 import io.ringsim.report.StoredRun;
 import io.ringsim.scenario.log.RunResult;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,8 +37,10 @@ import picocli.CommandLine.Parameters;
 /** The {@code compare} command. */
 @Command(
         name = "compare",
-        description = "Shows the metrics of two stored runs side by side, and the settings that differ.",
+        description = "Shows the metrics of two stored runs side by side, or the regressions between two suites.",
         footer = {
+            "",
+            "Exits with 1 on a regression: a run no longer passes, or a metric is worse by more than its tolerance. For two single runs, metrics count only with --tolerance.",
             "",
             "A difference between two single runs may be due to the seed. For confidence intervals, use run --vary with --seeds.",
             "",
@@ -44,7 +52,11 @@ public final class CompareCommand implements Callable<Integer> {
 
     private final Shell shell;
 
-    @Parameters(index = "0", paramLabel = "RUN", description = "The baseline: a run folder, such as out/bootstrap/42.")
+    @Parameters(
+            index = "0",
+            paramLabel = "RUN",
+            description =
+                    "The baseline: a run folder, such as out/bootstrap/42, or the --out directory of a suite or sweep.")
     private String first = "";
 
     @Parameters(index = "1", paramLabel = "RUN", description = "The run folder to compare with it, such as out/latest.")
@@ -52,6 +64,9 @@ public final class CompareCommand implements Callable<Integer> {
 
     @Option(names = "--metric", paramLabel = "NAME", split = ",", description = RunCommand.METRIC)
     private List<String> metrics = new ArrayList<>();
+
+    @Option(names = "--tolerance", paramLabel = "[METRIC=]N%", split = ",", description = Tolerances.DESCRIPTION)
+    private List<String> tolerances = new ArrayList<>();
 
     @Mixin
     private OutputOptions output = new OutputOptions();
@@ -92,20 +107,64 @@ public final class CompareCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
+        if (Stream.of(first, second).anyMatch(name -> Files.exists(Path.of(name, SuiteResult.FILE)))) {
+            return compareSuites(SuiteResult.read(Path.of(first)), SuiteResult.read(Path.of(second)));
+        }
         StoredRun one = RunFolder.read(Arguments.read("RUN", first, Path::of));
         StoredRun other = RunFolder.read(Arguments.read("RUN", second, Path::of));
         var comparison = RunComparison.of(one, other, this::select);
+        var regressions = regressions(one, other);
         shell.out()
                 .print(
                         output.format() == Format.TEXT
                                 ? text(new Side(one), new Side(other), comparison)
                                 : data(new Side(one), new Side(other), comparison));
-        return ExitCode.OK;
+        regressions.forEach(regression -> shell.printErr("Regression: " + regression));
+        return regressions.isEmpty() ? ExitCode.OK : ExitCode.FAILED;
+    }
+
+    private List<String> regressions(StoredRun one, StoredRun other) {
+        var changes = RunComparison.of(one, other, all -> all).metrics();
+        var limits = new Tolerances(
+                tolerances, changes.stream().map(RunComparison.Change::metric).toList());
+        if (one.result().outcome() == RunResult.Verdict.PASSED
+                && other.result().outcome() != RunResult.Verdict.PASSED) {
+            return List.of("the run no longer passes");
+        }
+        return tolerances.isEmpty()
+                ? List.of()
+                : changes.stream()
+                        .flatMap(change -> limits.regression(change).stream())
+                        .toList();
+    }
+
+    private int compareSuites(SuiteResult earlier, SuiteResult later) {
+        if (!metrics.isEmpty() || output.format() == Format.CSV) {
+            throw BadInput.in(
+                    metrics.isEmpty() ? "--format csv" : "--metric",
+                    "this option requires two single runs",
+                    "omit it; --tolerance chooses the metrics of suites");
+        }
+        var known = later.scenarios().stream()
+                .flatMap(one -> one.metrics().keySet().stream())
+                .distinct()
+                .map(RunMetric::ofColumn)
+                .toList();
+        var baseline = new Baseline(
+                earlier,
+                new Tolerances(tolerances, known),
+                later.scenarios().stream().map(ScenarioResult::file).toList());
+        var suite = SuiteResult.of(later.scenarios(), later.interrupted(), Optional.of(baseline));
+        if (output.format() != Format.TEXT) {
+            shell.out().print(output.format().json(suite));
+        }
+        new SuitePrinter(shell, output.format()).printSummary(suite);
+        return suite.hasRegression() ? ExitCode.FAILED : suite.interrupted() ? ExitCode.UNDECIDED : ExitCode.OK;
     }
 
     private List<RunMetric> select(List<RunMetric> available) {
         var selection = new MetricSelection(metrics);
-        selection.requireAmong(available);
+        selection.requireAmong(available, "--metric");
         return output.format() == Format.TEXT ? selection.orOverview(available) : selection.orAll(available);
     }
 

@@ -8,6 +8,7 @@ import io.ringsim.experiment.ExperimentResult;
 import io.ringsim.experiment.MetricSelection;
 import io.ringsim.experiment.RunMetric;
 import io.ringsim.experiment.SampleMean;
+import io.ringsim.experiment.SuiteResult;
 import io.ringsim.experiment.VariantResult;
 import io.ringsim.report.Csv;
 import io.ringsim.report.Json;
@@ -44,7 +45,8 @@ final class ExperimentPrinter {
         metrics = format == Format.TEXT ? selection.orMain(result.metrics()) : selection.orAll(result.metrics());
     }
 
-    void print(boolean isSweep) {
+    /** Prints the results. JSON includes {@code suite}, if present. */
+    void print(boolean isSweep, Optional<SuiteResult> suite) {
         selection
                 .unmatched(result.metrics())
                 .forEach(name -> shell.printErr("--metric: warning: no run has a value for " + name));
@@ -57,7 +59,7 @@ final class ExperimentPrinter {
         }
         switch (format) {
             case TEXT -> text(isSweep);
-            case JSON -> json(isSweep);
+            case JSON -> json(isSweep, suite);
             case NDJSON -> forEachRun((variant, run) -> shell.out().print(line(variant, run) + "\n"));
             case CSV -> csv();
         }
@@ -85,9 +87,7 @@ final class ExperimentPrinter {
             shell.out().print("\n");
         }
         if (!result.keys().isEmpty()) {
-            shell.out()
-                    .print((result.names().size() == 1 ? result.names().get(0) : "Comparison") + ": " + result.summary()
-                            + "\n\n");
+            shell.out().print(result.names().get(0) + ": " + result.summary() + "\n\n");
         } else if (metrics.isEmpty()) {
             return;
         }
@@ -116,7 +116,7 @@ final class ExperimentPrinter {
     }
 
     private void details(VariantResult variant) {
-        boolean showsAll = isVerbose || result.variedKeys().isEmpty();
+        boolean showsAll = isVerbose || result.keys().isEmpty();
         if (showsAll || !variant.totals().failures().isEmpty()) {
             sweepPrinter(variant).printOutcomes();
         }
@@ -148,7 +148,7 @@ final class ExperimentPrinter {
     }
 
     private void csv() {
-        var keys = result.variedKeys();
+        var keys = result.keys();
         shell.out()
                 .print(new Csv(cells(
                         Stream.of(
@@ -187,14 +187,19 @@ final class ExperimentPrinter {
     }
 
     /** Prints an indented document in which each run takes one line. Only one run at a time is in memory. */
-    private void json(boolean isSweep) {
-        record Head(String schema, List<String> warnings, Optional<List<SweepPrinter.SweepJson>> sweeps) {}
+    private void json(boolean isSweep, Optional<SuiteResult> suite) {
+        record Head(
+                String schema,
+                List<String> warnings,
+                Optional<SuiteResult> suite,
+                Optional<List<SweepPrinter.SweepJson>> sweeps) {}
         var sweeps =
                 result.variants().stream().map(variant -> sweepPrinter(variant).json(byColumn(variant.means())));
         shell.out()
                 .print(unclosed(Json.pretty(new Head(
                                 "ringsim/runs/1",
                                 result.warnings(),
+                                suite,
                                 isSweep ? Optional.of(sweeps.toList()) : Optional.empty())))
                         + ",\n  \"runs\": [");
         var isFirst = new AtomicBoolean(true);

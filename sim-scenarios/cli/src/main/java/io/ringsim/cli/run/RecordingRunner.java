@@ -2,14 +2,21 @@ package io.ringsim.cli.run;
 
 import io.ringsim.cli.terminal.Shell;
 import io.ringsim.experiment.VariantFolder;
+import io.ringsim.input.BadInput;
+import io.ringsim.plugin.PluginException;
 import io.ringsim.report.FolderFiles;
 import io.ringsim.report.RunFolder;
+import io.ringsim.report.RunFolderException;
+import io.ringsim.scenario.Scenario;
 import io.ringsim.scenario.file.ScenarioLock;
 import io.ringsim.scenario.log.RunListener;
 import io.ringsim.scenario.log.RunResult;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 
 /** Runs one seed of a variant and writes its run folder below {@code out}. */
 record RecordingRunner(Shell shell, Path out, BooleanSupplier isInterrupted) {
@@ -18,11 +25,17 @@ record RecordingRunner(Shell shell, Path out, BooleanSupplier isInterrupted) {
         var scenario = variant.scenario().withProfileFor(seed);
         try (var folder = open(variant, seed);
                 var logs = new HostLogCollector(folder)) {
-            var result =
-                    shell.runner().get().run(scenario, seed, new CompositeRunListener(List.of(folder, logs, listener)));
-            KeyExplanations.save(shell, scenario, result, folder, isInterrupted);
-            folder.finish(result);
-            return result;
+            try {
+                var result = shell.runner()
+                        .get()
+                        .run(scenario, seed, new CompositeRunListener(List.of(folder, logs, listener)));
+                KeyExplanations.save(shell, scenario, result, folder, isInterrupted);
+                folder.finish(result);
+                return result;
+            } catch (RuntimeException | AssertionError | StackOverflowError | LinkageError thrown) {
+                folder.finish(errorResult(scenario, seed, thrown));
+                throw thrown;
+            }
         }
     }
 
@@ -40,6 +53,23 @@ record RecordingRunner(Shell shell, Path out, BooleanSupplier isInterrupted) {
         } else if (!isInterrupted.getAsBoolean()) {
             run(variant, result.seed(), RunListener.until(isInterrupted));
         }
+    }
+
+    /** Returns the result of a run that has thrown. Rethrows a lack of memory or disk space, which affects all runs. */
+    static RunResult errorResult(Scenario scenario, long seed, Throwable thrown) {
+        if (thrown instanceof RuntimeException failure
+                && Stream.iterate(thrown, Objects::nonNull, Throwable::getCause)
+                        .anyMatch(cause -> cause instanceof OutOfMemoryError || cause instanceof RunFolderException)) {
+            throw failure;
+        }
+        return RunResult.error(scenario.name(), seed, inputError(thrown).orElse("internal error: " + thrown), thrown);
+    }
+
+    /** Returns the message of an exception that the scenario or a plug-in has caused, or empty for a bug in RingSim. */
+    static Optional<String> inputError(Throwable thrown) {
+        return thrown instanceof BadInput bad
+                ? Optional.of(bad.problems().get(0).headline())
+                : PluginException.in(thrown).map(Throwable::getMessage);
     }
 
     private RunFolder open(VariantFolder variant, long seed) {

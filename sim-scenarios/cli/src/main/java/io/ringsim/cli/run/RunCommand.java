@@ -7,19 +7,25 @@ import io.ringsim.cli.terminal.OutputOptions;
 import io.ringsim.cli.terminal.ProgressStyle;
 import io.ringsim.cli.terminal.Shell;
 import io.ringsim.data.Amounts;
+import io.ringsim.experiment.Baseline;
 import io.ringsim.experiment.ExperimentPage;
 import io.ringsim.experiment.ExperimentResult;
 import io.ringsim.experiment.MetricSelection;
-import io.ringsim.experiment.ResultStore;
+import io.ringsim.experiment.RunMetric;
 import io.ringsim.experiment.RunMetrics;
+import io.ringsim.experiment.ScenarioResult;
+import io.ringsim.experiment.SuiteFiles;
+import io.ringsim.experiment.SuiteResult;
+import io.ringsim.experiment.Tolerances;
 import io.ringsim.experiment.VariantFolder;
 import io.ringsim.experiment.VariantResult;
+import io.ringsim.input.BadInput;
 import io.ringsim.scenario.Scenario;
 import io.ringsim.scenario.log.RunResult;
-import io.ringsim.sweep.TrialQueue;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.function.Consumer;
 import picocli.CommandLine.Command;
@@ -35,6 +41,10 @@ import picocli.CommandLine.Option;
             "Each run writes its events, metrics, result and HTML report to the folder OUT/NAME/SEED. Ctrl-C stops"
                     + " a run early and saves the partial results.",
             "",
+            "A directory, several files or a built-in suite run in parallel, with one line for each scenario and then the failures."
+                    + " A directory is searched recursively, except for run folders and names that begin with '_' or '.'."
+                    + " The results for CI are junit.xml, summary.md, index.html and results.json in OUT.",
+            "",
             "With --set or --vary, the folder is OUT/NAME/VARIANT/SEED. A sweep prints means with confidence intervals, plots them in OUT/NAME/experiment.html, and resumes when it is run again.",
             "",
             "With --seeds, seeds that fail in the same way are grouped, and a run folder is written for the first seed of a group."
@@ -45,15 +55,17 @@ import picocli.CommandLine.Option;
             "",
             "Exit codes:",
             "  0    passed: the scenario completed and all checks passed",
-            "  1    failed: an operation, an invariant or an expectation failed, or an expectation timed out",
+            "  1    failed: an operation, an invariant or an expectation failed, an expectation timed out, or a scenario regressed",
             "  2    a scenario or an argument is invalid; nothing was run",
             "  3    undecided: the limit on virtual time or events was reached before anything failed",
             "  5    a port is in use, or the disk or the heap is full",
+            "  70   a run ended with an internal error",
             "  130  interrupted",
             "",
             "Examples:",
             "  ringsim run bootstrap",
             "  ringsim run cassandra-pitfalls",
+            "  ringsim run examples/internals --name stream --seeds 1..3",
             "  ringsim run examples/internals/join.yaml --seed 7 --set model.ring_delay=10s",
             "  ringsim run bootstrap --vary model.stream_throughput_outbound=25MiB/s,100MiB/s --seeds 1..3",
             "  ringsim run bootstrap-under-faults --seeds 1..200 --stop-at-first",
@@ -76,6 +88,19 @@ public final class RunCommand implements Callable<Integer> {
 
     @Mixin
     private SweepOptions sweep = new SweepOptions();
+
+    @Mixin
+    private ScenarioFilter filter = new ScenarioFilter();
+
+    @Option(
+            names = "--baseline",
+            paramLabel = "DIR",
+            description =
+                    "Compares outcomes and metrics with the --out directory of an earlier run. A regression exits with 1.")
+    private Optional<String> baselineDirectory = Optional.empty();
+
+    @Option(names = "--tolerance", paramLabel = "[METRIC=]N%", split = ",", description = Tolerances.DESCRIPTION)
+    private List<String> tolerances = new ArrayList<>();
 
     @Option(names = "--metric", paramLabel = "NAME", split = ",", description = METRIC)
     private List<String> metrics = new ArrayList<>();
@@ -117,18 +142,16 @@ public final class RunCommand implements Callable<Integer> {
         if (System.getProperty(LOG) == null) {
             System.setProperty(LOG, "OFF"); // the run's events already record the faults that nodes log
         }
-        var files = scenarios.load(shell, Path.of(out), dryRun);
-        var variants = files.stream().flatMap(file -> file.variants().stream()).toList();
-        boolean isSweep = files.stream().anyMatch(file -> file.experiment().isSweep());
+        var found = scenarios.load(shell, Path.of(out), dryRun);
+        var files = filter.select(found, shell);
+        boolean isSuite = scenarios.isSuite();
+        boolean isSweep = isSuite || files.get(0).experiment().isSweep();
         ProgressStyle style = ProgressStyle.of(progress, shell.terminal());
         sweep.check(isSweep);
-        var selection = new MetricSelection(metrics);
         if (!metrics.isEmpty()) {
-            selection.requireAmong(variants.stream()
-                    .flatMap(variant -> RunMetrics.possibleIn(variant.scenario()).stream())
-                    .distinct()
-                    .toList());
+            new MetricSelection(metrics).requireAmong(possibleMetrics(files), "--metric");
         }
+        var baseline = baseline(found);
 
         if (dryRun) {
             new DryRun(shell, output.format())
@@ -137,23 +160,88 @@ public final class RunCommand implements Callable<Integer> {
                             .toList());
             return ExitCode.OK;
         }
+        // The replay of a failure must not replace the results of its suite.
+        boolean writesResults = !scenarios.isReplay() || baseline.isPresent();
+        if (writesResults) {
+            SuiteFiles.remove(Path.of(out));
+        }
         try (var interrupt = Interrupt.watch()) {
             var recorder = new RecordingRunner(shell, Path.of(out), interrupt::isRequested);
-            var result = new ExperimentResult(
-                    isSweep
-                            ? sweeps(files, recorder, style)
-                            : variants.stream()
-                                    .takeWhile(any -> !interrupt.isRequested())
-                                    .map(variant -> runSingle(variant, recorder, style, interrupt))
-                                    .toList());
-            var printer = new ExperimentPrinter(shell, output.format(), isVerbose, result, selection);
-            printer.print(isSweep);
-            if (!result.variants().isEmpty() && (isSweep || variants.size() > 1)) {
-                Path page = ExperimentPage.write(Path.of(out), result, selection);
-                (output.format() == Format.TEXT ? shell.out() : shell.err()).print("Report " + page + "\n");
+            var pool = isSweep
+                    ? Optional.of(new ScenarioSweep(recorder, sweep, files, isSuite))
+                    : Optional.<ScenarioSweep>empty();
+            var results = pool.map(runs -> runAll(runs, style, baseline))
+                    .orElseGet(() -> List.of(runSingle(files.get(0).variants().get(0), recorder, style, interrupt)));
+            var suite = SuiteResult.of(
+                    results.stream()
+                            .map(variant -> ScenarioResult.of(variant, Path.of(out)))
+                            .toList(),
+                    interrupt.isRequested(),
+                    baseline);
+            if (writesResults) {
+                SuiteFiles.write(Path.of(out), suite, results);
             }
+            print(files, results, suite, isSuite);
+            int errorCode = pool.map(ScenarioSweep::errorCode).orElse(ExitCode.OK);
+            if (errorCode == ExitCode.BUG) {
+                shell.printErr("Please report the internal error. Its stack trace is in "
+                        + Path.of(out, SuiteFiles.JUNIT) + ".");
+            }
+            if (suite.interrupted()) {
+                return ExitCode.INTERRUPTED;
+            }
+            return errorCode == ExitCode.OK ? exitCode(new ExperimentResult(results), suite) : errorCode;
+        }
+    }
 
-            return interrupt.isRequested() ? ExitCode.INTERRUPTED : exitCode(result);
+    private static List<RunMetric> possibleMetrics(List<ScenarioOptions.Loaded> files) {
+        return files.stream()
+                .flatMap(file -> file.variants().stream())
+                .flatMap(variant -> RunMetrics.possibleIn(variant.scenario()).stream())
+                .distinct()
+                .toList();
+    }
+
+    private Optional<Baseline> baseline(List<ScenarioOptions.Loaded> files) {
+        if (baselineDirectory.isEmpty() && !tolerances.isEmpty()) {
+            throw BadInput.in("--tolerance", "this option requires --baseline", "add --baseline DIR, or omit it");
+        }
+        return baselineDirectory.map(directory -> new Baseline(
+                SuiteResult.read(Path.of(directory)),
+                new Tolerances(tolerances, possibleMetrics(files)),
+                files.stream().map(ScenarioOptions.Loaded::path).toList()));
+    }
+
+    /** Prints the results, and writes the plots of each sweep. In a suite, a file has its own text only if there is more to show than its outcome. */
+    private void print(
+            List<ScenarioOptions.Loaded> files, List<VariantResult> results, SuiteResult suite, boolean isSuite) {
+        var selection = new MetricSelection(metrics);
+        var printer = new SuitePrinter(shell, output.format());
+        boolean isText = output.format() == Format.TEXT;
+        if (!isText) {
+            new ExperimentPrinter(shell, output.format(), isVerbose, new ExperimentResult(results), selection)
+                    .print(isSuite || files.get(0).experiment().isSweep(), Optional.of(suite));
+        }
+        for (var file : files) {
+            var own = new ExperimentResult(results.stream()
+                    .filter(variant -> variant.folder().file().equals(file.path()))
+                    .toList());
+            boolean isSweep = file.experiment().isSweep();
+            boolean isShown =
+                    !isSuite || isVerbose || !metrics.isEmpty() || !own.keys().isEmpty();
+            if (isText && isShown) {
+                new ExperimentPrinter(shell, Format.TEXT, isVerbose, own, selection).print(isSweep, Optional.empty());
+            }
+            if (isSweep) {
+                Path page = ExperimentPage.write(Path.of(out), own, selection);
+                if (isShown) {
+                    printer.printReport(page);
+                }
+            }
+        }
+        if (isSuite || suite.baseline().isPresent()) {
+            printer.printSummary(suite);
+            printer.printReport(Path.of(out, SuiteFiles.PAGE));
         }
     }
 
@@ -169,35 +257,26 @@ public final class RunCommand implements Callable<Integer> {
         }
     }
 
-    private List<VariantResult> sweeps(
-            List<ScenarioOptions.Loaded> files, RecordingRunner recorder, ProgressStyle style) {
+    private List<VariantResult> runAll(ScenarioSweep runs, ProgressStyle style, Optional<Baseline> baseline) {
+        Consumer<VariantResult> ended = variant -> {
+            var result = ScenarioResult.of(variant, Path.of(out));
+            new SuitePrinter(shell, output.format())
+                    .printLine(
+                            result,
+                            baseline.map(earlier -> earlier.regressions(result)).orElse(List.of()));
+        };
         if (sweep.listen.isEmpty()) {
-            return sweeps(files, recorder, style, queue -> {});
+            return runs.run(style, queue -> {}, ended);
         }
         try (var host = SweepWorkers.listen(shell, sweep.listen, sweep.secretFile)) {
-            var results = sweeps(files, recorder, style, host::share);
+            var results = runs.run(style, host::share, ended);
             shell.printErr("workers ran " + Amounts.count(host.resultsOfWorkers(), "seed"));
             return results;
         }
     }
 
-    private List<VariantResult> sweeps(
-            List<ScenarioOptions.Loaded> files,
-            RecordingRunner recorder,
-            ProgressStyle style,
-            Consumer<TrialQueue> workers) {
-        String build = ResultStore.build();
-        var results = new ArrayList<VariantResult>();
-        for (var file : files) {
-            if (!recorder.isInterrupted().getAsBoolean()) {
-                results.addAll(new ScenarioSweep(recorder, sweep, file, build).run(style, workers));
-            }
-        }
-        return results;
-    }
-
-    private static int exitCode(ExperimentResult result) {
-        if (result.count(RunResult.Verdict.FAILED) > 0) {
+    private static int exitCode(ExperimentResult result, SuiteResult suite) {
+        if (result.count(RunResult.Verdict.FAILED) > 0 || suite.hasRegression()) {
             return ExitCode.FAILED;
         }
         return result.count(RunResult.Verdict.UNDECIDED) > 0 ? ExitCode.UNDECIDED : ExitCode.OK;

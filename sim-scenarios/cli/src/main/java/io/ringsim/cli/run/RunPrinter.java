@@ -150,16 +150,12 @@ final class RunPrinter {
 
     private String summaryLine(RunResult result, Terminal terminal) {
         return "seed " + result.seed() + ": " + terminal.verdict(result.outcome())
-                + (result.outcome() == RunResult.Verdict.PASSED ? "" : "; reproduce with " + replayCommand(result));
+                + (result.outcome() == RunResult.Verdict.PASSED
+                        ? ""
+                        : "; reproduce with " + StoredRun.replay(folder.apply(result), result.seed()));
     }
 
     Optional<String> explainCommand(RunResult result) {
         return Offender.first(result).map(any -> StoredRun.explain(folder.apply(result)));
-    }
-
-    String replayCommand(RunResult result) {
-        return StoredRun.launcher() + " run "
-                + StoredRun.quoted(folder.apply(result).resolve("scenario.lock.yaml")) + " --seed " + result.seed()
-                + StoredRun.pluginOptions();
     }
 }

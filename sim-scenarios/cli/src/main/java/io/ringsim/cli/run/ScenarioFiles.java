@@ -10,7 +10,9 @@ import io.ringsim.report.StoredRun;
 import io.ringsim.scenario.Scenario;
 import io.ringsim.scenario.file.Experiment;
 import io.ringsim.scenario.file.ExperimentReader;
+import io.ringsim.scenario.file.ScenarioDirectory;
 import io.ringsim.scenario.file.ScenarioReader;
+import io.ringsim.storage.disk.PlatformFiles;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -34,6 +36,28 @@ public final class ScenarioFiles {
             String name, List<String> overrides, List<String> varied, Problems problems, Shell shell) {
         return find(name, shell, (source, folder) -> ExperimentReader.read(source, folder, overrides, varied, problems))
                 .map(LauncherAgent::installFor);
+    }
+
+    /**
+     * Returns the scenario files of a directory, or the scenarios of a built-in suite, or else just the name.
+     *
+     * @throws BadInput if a directory has no scenario file
+     */
+    static List<String> expand(String name) {
+        var builtIn = Suites.members(name);
+        if (!Files.isDirectory(Path.of(name))) {
+            return builtIn;
+        }
+        var files = ScenarioDirectory.list(Path.of(name)).stream()
+                .map(PlatformFiles::withSlashes)
+                .toList();
+        if (files.isEmpty() && Suites.source(withoutPrefix(builtIn.get(0))).isEmpty()) {
+            throw BadInput.in(
+                    name,
+                    "the directory has no scenario file",
+                    "add a .yaml file; run folders and names that begin with '_' or '.' are skipped");
+        }
+        return files.isEmpty() ? builtIn : files;
     }
 
     /** Returns the scenario of a stored run. */

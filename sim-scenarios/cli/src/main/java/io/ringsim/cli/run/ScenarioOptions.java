@@ -10,17 +10,22 @@ import io.ringsim.input.Problems;
 import io.ringsim.input.Units;
 import io.ringsim.report.FolderFiles;
 import io.ringsim.report.StoredRun;
+import io.ringsim.runtime.SeedRange;
 import io.ringsim.scenario.Limits;
 import io.ringsim.scenario.file.Experiment;
 import io.ringsim.scenario.file.ExperimentReader;
 import io.ringsim.scenario.file.Variant;
+import io.ringsim.storage.disk.PlatformFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Option;
@@ -30,9 +35,9 @@ import picocli.CommandLine.Parameters;
 final class ScenarioOptions {
     @Parameters(
             arity = "1..*",
-            paramLabel = "FILE|SUITE",
+            paramLabel = "FILE|DIR|SUITE",
             completionCandidates = Suites.Names.class,
-            description = "Scenario files, or names from suite list.")
+            description = "Scenario files, directories to search for them, or names from suite list.")
     private List<String> names = new ArrayList<>();
 
     @Option(names = "--seed", paramLabel = "N", description = "The random seed (default: the scenario's seed, or 42).")
@@ -61,7 +66,21 @@ final class ScenarioOptions {
     private String until = "";
 
     /** The experiment of one file, and the folder of each of its variants. */
-    record Loaded(Experiment experiment, List<VariantFolder> variants) {}
+    record Loaded(Experiment experiment, List<VariantFolder> variants) {
+        String path() {
+            return variants.get(0).file();
+        }
+    }
+
+    /** Returns whether the arguments are anything but one scenario. */
+    boolean isSuite() {
+        return names.size() > 1 || !ScenarioFiles.expand(names.get(0)).equals(names);
+    }
+
+    /** Returns whether the only argument is the lock file of an earlier run. */
+    boolean isReplay() {
+        return names.size() == 1 && names.get(0).endsWith("scenario.lock.yaml");
+    }
 
     /** Reads all variants of all files. Errors in any of them are reported together. */
     List<Loaded> load(Shell shell, Path out, boolean isDryRun) {
@@ -69,37 +88,40 @@ final class ScenarioOptions {
             throw BadInput.in("--seeds", "--seed and --seeds cannot be combined", "omit one of them");
         }
         var errors = new LinkedHashSet<Problem>();
-        var files = names.stream().flatMap(any -> Suites.members(any).stream()).toList();
-        var experiments = new ArrayList<Experiment>();
-        for (String file : files) {
-            var problems = new Problems();
-            try {
-                var experiment = adjusted(ScenarioFiles.readExperiment(file, settings, varied, problems, shell));
-                check(file, experiment, isDryRun);
-                experiments.add(experiment);
-            } catch (BadInput bad) {
-                errors.addAll(bad.problems());
+        var warnings = new LinkedHashSet<Problem>();
+        var seen = new HashSet<Path>();
+        var experiments = new LinkedHashMap<String, Experiment>();
+        var naming = new ScenarioNames();
+        for (String name : names) {
+            for (String file : ScenarioFiles.expand(name)) {
+                if (!seen.add(ScenarioNames.absolute(file))) {
+                    continue;
+                }
+                var problems = new Problems();
+                try {
+                    var experiment = adjusted(ScenarioFiles.readExperiment(file, settings, varied, problems, shell));
+                    check(file, experiment, isDryRun);
+                    experiments.put(file, experiment);
+                    naming.add(name, file, experiment.first().name());
+                } catch (BadInput bad) {
+                    errors.addAll(bad.problems());
+                }
+                warnings.addAll(problems.warnings());
             }
-            shell.warn(problems.warnings());
         }
+        shell.warn(List.copyOf(warnings));
         var all = new Problems();
         errors.stream().map(ScenarioOptions::suggestingVary).forEach(all::add);
         all.throwIfAny();
         var loaded = new ArrayList<Loaded>();
-        for (var experiment : experiments) {
-            String file = files.get(loaded.size());
-            boolean isAmbiguous = experiments.stream()
-                            .filter(other -> other.first()
-                                    .name()
-                                    .equalsIgnoreCase(experiment.first().name()))
-                            .count()
-                    > 1;
+        naming.unique().forEach((file, name) -> {
+            var experiment = Objects.requireNonNull(experiments.get(file)).map(scenario -> scenario.withName(name));
             loaded.add(new Loaded(
                     experiment,
                     experiment.variants().stream()
-                            .map(variant -> folder(out, file, variant, isAmbiguous))
+                            .map(variant -> folder(out, file, variant, experiment.seedRange()))
                             .toList()));
-        }
+        });
         return loaded;
     }
 
@@ -146,7 +168,7 @@ final class ScenarioOptions {
                 : error;
     }
 
-    private VariantFolder folder(Path out, String file, Variant variant, boolean isAmbiguous) {
+    private VariantFolder folder(Path out, String file, Variant variant, SeedRange range) {
         String name = variant.scenario().name();
         var all = new ArrayList<>(settings);
         all.addAll(variant.settings());
@@ -155,14 +177,13 @@ final class ScenarioOptions {
                         .map(setting -> " --set " + StoredRun.quoted(setting))
                         .collect(Collectors.joining()) + (until.isEmpty() ? "" : " --until " + StoredRun.quoted(until))
                 + StoredRun.pluginOptions();
-        if (isAmbiguous) {
-            all.add("file=" + Path.of(file).getFileName());
-        }
+
         String directory =
                 all.isEmpty() ? variantOfLock(Path.of(file)) : FolderFiles.variantName(all, variant.scenario());
         return new VariantFolder(
-                isAmbiguous ? file : name,
+                PlatformFiles.withSlashes(Path.of(file).normalize()),
                 variant,
+                range,
                 out.resolve(FolderFiles.name(name)).resolve(directory),
                 command);
     }

@@ -1,5 +1,6 @@
 package io.ringsim.cli.run;
 
+import io.ringsim.cli.terminal.ExitCode;
 import io.ringsim.cli.terminal.ProgressStyle;
 import io.ringsim.cli.terminal.Shell;
 import io.ringsim.data.Amounts;
@@ -7,86 +8,131 @@ import io.ringsim.experiment.ResultStore;
 import io.ringsim.experiment.VariantFolder;
 import io.ringsim.experiment.VariantResult;
 import io.ringsim.host.Profile;
-import io.ringsim.runtime.SeedRange;
+import io.ringsim.report.FolderFiles;
 import io.ringsim.scenario.Scenario;
-import io.ringsim.scenario.file.Experiment;
 import io.ringsim.scenario.log.RunListener;
 import io.ringsim.scenario.log.RunResult;
 import io.ringsim.sweep.Trial;
 import io.ringsim.sweep.TrialExecutor;
 import io.ringsim.sweep.TrialQueue;
-import java.util.BitSet;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.ReadWriteLock;
+import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.function.Consumer;
-import java.util.function.LongToIntFunction;
-import java.util.stream.IntStream;
+import java.util.stream.Collectors;
 
 /**
- * Runs every variant of one file with every seed, except for the runs whose result an earlier sweep saved.
+ * Runs every variant of every file with every seed on one pool, except for the runs whose result an earlier sweep saved.
  *
- * <p>Runs are numbered seed by seed, so an interrupted sweep has about the same seeds for all variants.
+ * <p>Runs are numbered file by file, and within a file seed by seed, so an interrupted sweep has about the same seeds for
+ * all variants of a file.
  */
 final class ScenarioSweep {
-    /** The maximum number of distinct failures whose first seed is run again to write its run folder. */
+    /** The maximum number of distinct failures of a file whose first seed is run again to write its run folder. */
     private static final int MAX_SAVED_FAILURES = 10;
 
     private final Shell shell;
     private final RecordingRunner recorder;
     private final SweepOptions options;
-    private final Experiment experiment;
-    private final List<VariantFolder> variants;
-    private final List<ResultStore> stores;
-    private final IdentityHashMap<Scenario, VariantFolder> variantOf = new IdentityHashMap<>();
-    private final SeedRange seeds;
-    private final BitSet finished = new BitSet();
+    private final boolean isSuite;
+    private final List<Member> members = new ArrayList<>();
+    private final IdentityHashMap<Scenario, Member> memberOf = new IdentityHashMap<>();
+    private final List<Run> runs = new ArrayList<>();
 
-    /** The results that arrived after an interrupt. They may be partial, so they are reported but never saved for reuse. */
-    private final Map<Integer, RunResult> interrupted = new TreeMap<>();
+    /** Hosts share one logger, so a run that records their logs excludes all other runs. */
+    private final ReadWriteLock logger = new ReentrantReadWriteLock();
 
-    ScenarioSweep(RecordingRunner recorder, SweepOptions options, ScenarioOptions.Loaded file, String build) {
+    private final AtomicInteger errorCode = new AtomicInteger(ExitCode.OK);
+
+    /** A variant, and the results that it has so far. */
+    private static final class Member {
+        final VariantFolder folder;
+        final ResultStore store;
+        final SortedSet<Long> finished = new TreeSet<>();
+
+        /** The results that arrived after an interrupt. They may be partial, so they are reported but never saved for reuse. */
+        final Map<Long, RunResult> interrupted = new TreeMap<>();
+
+        Member(VariantFolder folder, String build) {
+            this.folder = folder;
+            store = new ResultStore(folder, build);
+        }
+
+        RunResult result(long seed) {
+            var partial = interrupted.get(seed);
+            return partial != null ? partial : store.get(seed);
+        }
+
+        VariantResult results() {
+            return new VariantResult(folder, List.copyOf(finished), this::result);
+        }
+
+        boolean isComplete() {
+            return finished.size() == folder.seeds().count() && interrupted.isEmpty();
+        }
+    }
+
+    private record Run(Member member, long seed) {
+        boolean isFinished() {
+            return member.finished.contains(seed);
+        }
+    }
+
+    ScenarioSweep(RecordingRunner recorder, SweepOptions options, List<ScenarioOptions.Loaded> files, boolean isSuite) {
         this.shell = recorder.shell();
         this.recorder = recorder;
         this.options = options;
-        experiment = file.experiment();
-        variants = file.variants();
-        seeds = experiment.seedRange();
-        stores = variants.stream()
-                .map(variant -> new ResultStore(variant, build))
-                .toList();
-        variants.forEach(variant -> variantOf.put(variant.scenario(), variant));
+        this.isSuite = isSuite;
+        String build = ResultStore.build();
+        for (var file : files) {
+            var variants = file.variants().stream()
+                    .map(variant -> new Member(variant, build))
+                    .toList();
+            members.addAll(variants);
+            file.experiment().seedRange().stream()
+                    .forEach(seed -> variants.forEach(member -> runs.add(new Run(member, seed))));
+        }
+        members.forEach(member -> memberOf.put(member.folder.scenario(), member));
     }
 
     /**
      * Runs the sweep and blocks until it ends.
      *
      * @param workers offers the trials to remote workers
+     * @param ended receives each variant as soon as all its seeds have a result; calls are never concurrent
      */
-    List<VariantResult> run(ProgressStyle style, Consumer<TrialQueue> workers) {
+    List<VariantResult> run(ProgressStyle style, Consumer<TrialQueue> workers, Consumer<VariantResult> ended) {
         var executor =
                 new TrialExecutor(() -> this::runLocally, options.jobs(), recorder.isInterrupted()).sharedWith(workers);
-        log((variants.size() > 1 ? variants.size() + " variants, " : "")
-                + (seeds.count() == 1 ? "seed " + seeds.first() : "seeds " + seeds.first() + ".." + seeds.last()) + ", "
-                + executor.jobs() + " in parallel, " + profiles());
-        int count = options.isFresh ? (int) experiment.runs() : resume();
-        int[] pending =
-                IntStream.range(0, count).filter(run -> !finished.get(run)).toArray();
-        try (var progress = new SweepProgress(shell, style, variants.get(0).name(), pending.length, executor.jobs())) {
+        log(describe(executor.jobs()));
+        int count = options.isFresh ? runs.size() : resume();
+        members.forEach(this::removeEarlierRuns);
+        members.stream()
+                .filter(member -> isSuite && member.isComplete())
+                .forEach(member -> ended.accept(member.results()));
+        var pending =
+                runs.stream().limit(count).filter(run -> !run.isFinished()).toList();
+        try (var progress = new SweepProgress(shell, style, name(), pending.size(), executor.jobs())) {
             int last = (int) executor.stream(
-                    trial -> trial(pending[(int) trial]),
-                    pending.length,
-                    (trial, result) -> endsSweep(result),
-                    (trial, result) -> onResult(pending[trial.intValue()], result, progress));
-            if (last >= 0 && finished.get(pending[last]) && endsSweep(result(pending[last]))) {
-                finished.clear(pending[last] + 1, count);
+                    number -> trial(pending.get((int) number)),
+                    pending.size(),
+                    (number, result) -> endsSweep(result),
+                    (number, result) -> onResult(pending.get(number.intValue()), result, progress, ended));
+            if (last >= 0) {
+                discardAfterFailure(pending.get(last));
             }
         }
-        var results = IntStream.range(0, variants.size())
-                .mapToObj(this::resultOfVariant)
-                .toList();
+        var results = members.stream().map(Member::results).toList();
         saveFolders(results);
         if (executor.isInterrupted()) {
             log("interrupted; to resume, run the same command again" + (options.isFresh ? " without --fresh" : ""));
@@ -94,115 +140,166 @@ final class ScenarioSweep {
         return results;
     }
 
+    /** Returns the exit code for the exceptions that runs have thrown, or 0 if none has. */
+    int errorCode() {
+        return errorCode.get();
+    }
+
     /** Marks the runs with a saved result as finished. Returns the number of runs up to the end of the sweep. */
     private int resume() {
+        int reused = 0;
         int outdated = 0;
-        int run = 0;
-        for (boolean hasEnded = false; run < experiment.runs() && !hasEnded; run++) {
-            if (!store(run).hasFile(seed(run))) {
+        int count = 0;
+        for (boolean hasEnded = false; count < runs.size() && !hasEnded; count++) {
+            var run = runs.get(count);
+            if (!run.member().store.hasFile(run.seed())) {
                 continue;
             }
-            var saved = store(run).find(seed(run));
+            var saved = run.member().store.find(run.seed());
             if (saved.isEmpty()) {
                 outdated++;
-            } else if (!lacksFolder(run, saved.get()) || experiment.first().hasHosts()) {
-                finished.set(run);
+            } else if (!saved.get().isPartial() && !lacksFolder(run.member(), saved.get())) {
+                run.member().finished.add(run.seed());
+                reused++;
                 hasEnded = endsSweep(saved.get());
             }
         }
-        if (!finished.isEmpty()) {
-            log("reusing " + finished.cardinality() + " of " + run
-                    + " results from an earlier sweep; --fresh runs them again");
+        if (reused > 0) {
+            log("reusing " + reused + " of " + count + " results from an earlier sweep; --fresh runs them again");
         }
         if (outdated > 0) {
             log("not reusing " + Amounts.count(outdated, "result")
                     + ": the scenario, a plug-in or the build has changed, or the file is damaged");
         }
-        return run;
+        return count;
     }
 
-    /** Records kept seeds as they run. Hosts share one logger, so their runs are recorded afterwards, one at a time. */
-    private RunResult runLocally(Scenario scenario, long seed, RunListener listener) {
-        return isKept(seed) && !scenario.hasHosts()
-                ? recorder.run(Objects.requireNonNull(variantOf.get(scenario)), seed, listener)
-                : shell.runner().get().run(scenario, seed, listener);
-    }
-
-    private void onResult(int run, RunResult result, SweepProgress progress) {
-        if (recorder.isInterrupted().getAsBoolean()) {
-            interrupted.put(run, result);
-        } else {
-            store(run).save(result);
+    /** Keeps only the folders of reused results. A sweep of a lock file removes nothing, because its input is in such a folder. */
+    private void removeEarlierRuns(Member member) {
+        if (!member.folder.file().endsWith("scenario.lock.yaml")) {
+            var reused = member.finished.stream().map(member.folder::run).collect(Collectors.toSet());
+            FolderFiles.removeRuns(member.folder.path(), reused::contains);
         }
-        finished.set(run);
-        progress.onResult(variant(run).variant(), result);
+    }
+
+    /** Runs a seed, and records it if it is kept. */
+    private RunResult runLocally(Scenario scenario, long seed, RunListener listener) {
+        var member = Objects.requireNonNull(memberOf.get(scenario));
+        boolean isKept = isKept(member, seed);
+        var lock = isKept && scenario.hasHosts() ? logger.writeLock() : logger.readLock();
+        lock.lock();
+        try {
+            return isKept
+                    ? recorder.run(member.folder, seed, listener)
+                    : shell.runner().get().run(scenario, seed, listener);
+        } catch (RuntimeException | AssertionError | StackOverflowError | LinkageError thrown) {
+            return onError(scenario, seed, thrown);
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    private RunResult onError(Scenario scenario, long seed, Throwable thrown) {
+        int code = RecordingRunner.inputError(thrown).isPresent() ? ExitCode.BAD_INPUT : ExitCode.BUG;
+        errorCode.accumulateAndGet(code, Math::max);
+        return RecordingRunner.errorResult(scenario, seed, thrown);
+    }
+
+    private void onResult(Run run, RunResult result, SweepProgress progress, Consumer<VariantResult> ended) {
+        var member = run.member();
+        if (recorder.isInterrupted().getAsBoolean()) {
+            member.interrupted.put(run.seed(), result);
+        } else {
+            member.store.save(result);
+        }
+        member.finished.add(run.seed());
+        if (isSuite && member.isComplete()) {
+            progress.erase();
+            ended.accept(member.results());
+            progress.onResult(Optional.empty(), result);
+        } else {
+            String label = (isSuite ? member.folder.name() + ", seed " : "seed ") + run.seed();
+            progress.onResult(Optional.of(member.folder.variant().label(label)), result);
+        }
+    }
+
+    /** Discards the results of a file that follow the failure at which the sweep stopped, because they depend on {@code --jobs}. */
+    private void discardAfterFailure(Run last) {
+        if (last.isFinished() && endsSweep(last.member().result(last.seed()))) {
+            runs.stream()
+                    .skip(runs.indexOf(last) + 1L)
+                    .filter(run -> run.member()
+                            .folder
+                            .file()
+                            .equals(last.member().folder.file()))
+                    .forEach(run -> run.member().finished.remove(run.seed()));
+        }
     }
 
     private void saveFolders(List<VariantResult> results) {
-        finished.stream()
-                .takeWhile(run -> isKept(seed(run)) && !recorder.isInterrupted().getAsBoolean())
-                .filter(run -> lacksFolder(run, result(run)))
-                .forEach(run -> recorder.save(variant(run), result(run)));
-        results.stream()
-                .flatMap(variant ->
-                        variant.totals().failures().stream().map(group -> Map.entry(variant.folder(), group.first())))
-                .limit(MAX_SAVED_FAILURES)
-                .forEach(failure -> recorder.save(failure.getKey(), failure.getValue()));
+        runs.stream()
+                .filter(run -> run.isFinished()
+                        && isKept(run.member(), run.seed())
+                        && !recorder.isInterrupted().getAsBoolean())
+                .filter(run -> lacksFolder(run.member(), run.member().result(run.seed())))
+                .forEach(run -> save(run.member().folder, run.member().result(run.seed())));
+        var saved = new HashMap<String, Integer>();
+        for (var variant : results) {
+            for (var group : variant.totals().failures()) {
+                if (saved.merge(variant.folder().file(), 1, Integer::sum) <= MAX_SAVED_FAILURES) {
+                    save(variant.folder(), group.first());
+                }
+            }
+        }
     }
 
-    private VariantResult resultOfVariant(int index) {
-        LongToIntFunction run = seed -> (int) (seed - seeds.first()) * variants.size() + index;
-        var done = seeds.stream()
-                .filter(seed -> finished.get(run.applyAsInt(seed)))
-                .boxed()
-                .toList();
-        return new VariantResult(variants.get(index), done, seed -> result(run.applyAsInt(seed)));
-    }
-
-    private RunResult result(int run) {
-        var partial = interrupted.get(run);
-        return partial != null ? partial : store(run).get(seed(run));
+    private void save(VariantFolder variant, RunResult result) {
+        try {
+            recorder.save(variant, result);
+        } catch (RuntimeException thrown) {
+            log("cannot write " + variant.run(result.seed()) + ": "
+                    + onError(variant.scenario(), result.seed(), thrown).reason());
+        }
     }
 
     private boolean endsSweep(RunResult result) {
         return options.stopsAtFirst && result.outcome() == RunResult.Verdict.FAILED;
     }
 
-    private boolean isKept(long seed) {
-        return seed - seeds.first() < options.keptSeeds(experiment);
+    private boolean isKept(Member member, long seed) {
+        return seed - member.folder.seeds().first() < options.keptSeeds(member.folder.scenario(), members.size());
     }
 
-    private boolean lacksFolder(int run, RunResult result) {
-        return options.repeatsKeptSeeds() && isKept(seed(run)) && !variant(run).holds(result);
+    private boolean lacksFolder(Member member, RunResult result) {
+        return options.repeatsKeptSeeds() && isKept(member, result.seed()) && !member.folder.holds(result);
     }
 
-    private Trial trial(int run) {
-        return new Trial(variant(run).scenario(), seed(run));
+    private static Trial trial(Run run) {
+        return new Trial(run.member().folder.scenario(), run.seed());
     }
 
-    private VariantFolder variant(int run) {
-        return variants.get(run % variants.size());
+    private String describe(int jobs) {
+        if (isSuite) {
+            return Amounts.count(members.size(), "scenario") + ", " + Amounts.count(runs.size(), "run") + ", " + jobs
+                    + " in parallel";
+        }
+        var first = members.get(0).folder;
+        var seeds = first.seeds();
+        return (members.size() > 1 ? members.size() + " variants, " : "")
+                + (seeds.count() == 1 ? "seed " + seeds.first() : "seeds " + seeds.first() + ".." + seeds.last()) + ", "
+                + jobs + " in parallel, " + (first.scenario().profiles().size() == 1 ? "profile " : "profile by seed: ")
+                + members.stream()
+                        .flatMap(member -> member.folder.scenario().profiles().stream())
+                        .map(Profile::toString)
+                        .distinct()
+                        .collect(Collectors.joining(", "));
     }
 
-    private ResultStore store(int run) {
-        return stores.get(run % variants.size());
-    }
-
-    private long seed(int run) {
-        return seeds.first() + run / variants.size();
-    }
-
-    private String profiles() {
-        var names = variants.stream()
-                .flatMap(variant -> variant.scenario().profiles().stream())
-                .map(Profile::toString)
-                .distinct()
-                .toList();
-        return (experiment.first().profiles().size() == 1 ? "profile " : "profile by seed: ")
-                + String.join(", ", names);
+    private String name() {
+        return isSuite ? "suite" : members.get(0).folder.name();
     }
 
     private void log(String message) {
-        shell.printErr(variants.get(0).name() + ": " + message);
+        shell.printErr(name() + ": " + message);
     }
 }

@@ -1,11 +1,11 @@
 package io.ringsim.cli.run;
 
 import io.ringsim.input.BadInput;
-import io.ringsim.scenario.file.Experiment;
+import io.ringsim.scenario.Scenario;
 import java.util.Optional;
 import picocli.CommandLine.Option;
 
-/** The options of {@code run} that apply only to sweeps. */
+/** The options of {@code run} that apply only to sweeps and suites. */
 final class SweepOptions {
     private static final int KEPT_SEEDS = 20;
     private static final int KEPT_RUNS = 240;
@@ -13,23 +13,25 @@ final class SweepOptions {
     @Option(
             names = "--jobs",
             paramLabel = "N",
-            description = "The number of seeds that a sweep runs in parallel (default: one per core).")
+            description = "The number of parallel runs of a sweep or suite (default: one per core).")
     private Optional<Integer> jobs = Optional.empty();
 
     @Option(
             names = "--listen",
             paramLabel = "HOST:PORT",
             description =
-                    "Accepts workers for the sweep at this address (ringsim node --worker HOST:PORT). Requires a shared secret.")
+                    "Accepts workers for a sweep or suite at this address (ringsim node --worker HOST:PORT). Requires a shared secret.")
     String listen = "";
 
     @Option(names = "--secret-file", paramLabel = "FILE", description = SweepWorkers.SECRET_FILE)
     String secretFile = "";
 
-    @Option(names = "--stop-at-first", description = "Stops the sweep at the first failing seed.")
+    @Option(names = "--stop-at-first", description = "Stops a sweep or suite at the first failing run.")
     boolean stopsAtFirst;
 
-    @Option(names = "--fresh", description = "Runs every seed of a sweep, even if an earlier sweep saved its result.")
+    @Option(
+            names = "--fresh",
+            description = "Repeats every run of a sweep or suite, even if an earlier command saved its result.")
     boolean isFresh;
 
     @Option(
@@ -71,17 +73,16 @@ final class SweepOptions {
 
     private static void reject(String option, boolean isGiven) {
         if (isGiven) {
-            throw BadInput.in(option, "this option requires --seeds or --vary", "add for example --seeds 1..200");
+            throw BadInput.in(
+                    option,
+                    "this option requires --seeds, --vary or several scenarios",
+                    "add for example --seeds 1..200");
         }
     }
 
     /** Returns the number of seeds of each variant that get a run folder even if they pass. */
-    int keptSeeds(Experiment experiment) {
-        int usual = experiment.first().hasHosts()
-                ? 1
-                : Math.max(
-                        1,
-                        Math.min(KEPT_SEEDS, KEPT_RUNS / experiment.variants().size()));
+    int keptSeeds(Scenario scenario, int variants) {
+        int usual = scenario.hasHosts() ? 1 : Math.max(1, Math.min(KEPT_SEEDS, KEPT_RUNS / variants));
         return keep.orElse(stopsAtFirst ? 0 : usual);
     }
 

@@ -104,19 +104,14 @@ final class SweepPrinter {
         String which = group.seeds().size() == 1
                 ? "seed " + first.seed()
                 : group.seeds().size() + " of " + seeds + " seeds, first " + first.seed();
-        return which + ": " + shell.terminal().verdict(first.outcome()) + ", " + first.reason() + "\n  " + replay(first)
+        return which + ": " + shell.terminal().verdict(first.outcome()) + ", " + first.reason() + "\n  "
+                + variant.folder().replay(first)
                 + "\n"
                 + runs.explainCommand(first)
                         .filter(any -> variant.folder().holds(first))
                         .map(command -> "  " + command + "\n")
                         .orElse("")
                 + others(group.seeds()) + "\n";
-    }
-
-    private String replay(RunResult run) {
-        return variant.folder().holds(run)
-                ? runs.replayCommand(run)
-                : variant.folder().command() + " --seed " + run.seed();
     }
 
     /** Lists the other seeds of a failure, so that a fix can be tested on them without another sweep. */
@@ -201,7 +196,12 @@ final class SweepPrinter {
     private FailureJson json(FailureGroup group) {
         var first = group.first();
         var listed = group.seeds().stream().limit(SEEDS_LISTED).toList();
-        return new FailureJson(first.outcome(), first.reason(), group.seeds().size(), listed, replay(first));
+        return new FailureJson(
+                first.outcome(),
+                first.reason(),
+                group.seeds().size(),
+                listed,
+                variant.folder().replay(first));
     }
 
     private static MetricJson json(SweepResult.Metric metric) {

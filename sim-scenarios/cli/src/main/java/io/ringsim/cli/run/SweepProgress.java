@@ -4,11 +4,11 @@ import io.ringsim.cli.terminal.ProgressStyle;
 import io.ringsim.cli.terminal.Shell;
 import io.ringsim.data.Amounts;
 import io.ringsim.runtime.RealWorld;
-import io.ringsim.scenario.file.Variant;
 import io.ringsim.scenario.log.RunResult;
 import io.ringsim.sweep.FailurePattern;
 import java.time.Duration;
 import java.util.HashSet;
+import java.util.Optional;
 import java.util.Set;
 
 /** Prints the progress of a sweep, its remaining time, and the first run of each distinct failure. */
@@ -35,18 +35,26 @@ final class SweepProgress implements AutoCloseable {
         draw(name + ": 0%, 0 of " + total + " runs");
     }
 
-    void onResult(Variant variant, RunResult result) {
+    /** Counts a run. Its failure is not announced if {@code label} is empty. */
+    void onResult(Optional<String> label, RunResult result) {
         done++;
         if (style == ProgressStyle.NONE) {
             return;
         }
-        if (result.outcome() != RunResult.Verdict.PASSED && reportedFailures.add(FailurePattern.of(result))) {
+        if (label.isPresent()
+                && result.outcome() != RunResult.Verdict.PASSED
+                && reportedFailures.add(FailurePattern.of(result))) {
             draw("");
-            shell.printErr(text() + "; " + variant.label("seed " + result.seed()) + ": " + result.reason());
+            shell.printErr(text() + "; " + label.get() + ": " + result.reason());
         } else if (style == ProgressStyle.PLAIN && done * STEPS / total != (done - 1) * STEPS / total) {
             shell.printErr(text());
         }
         draw(text());
+    }
+
+    /** Erases the progress bar until the next result, so that a line can be printed. */
+    void erase() {
+        draw("");
     }
 
     private String text() {

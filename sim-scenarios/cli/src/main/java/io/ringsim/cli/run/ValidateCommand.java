@@ -44,7 +44,10 @@ public final class ValidateCommand implements Callable<Integer> {
     /** The problems printed so far. Several files can have the same problem in their base. */
     private final Set<Problem> printed = new HashSet<>();
 
-    @Parameters(arity = "0..*", paramLabel = "FILE", description = "Scenario files.")
+    @Parameters(
+            arity = "0..*",
+            paramLabel = "FILE|DIR",
+            description = "Scenario files, or directories to search for them.")
     private List<String> files = new ArrayList<>();
 
     @Option(names = "--schema", description = "Prints the JSON Schema of scenario files, for use in editors.")
@@ -52,6 +55,9 @@ public final class ValidateCommand implements Callable<Integer> {
 
     @Mixin
     private OutputOptions output = new OutputOptions();
+
+    /** A base file has the same problems in every scenario that extends it. */
+    private final Set<Problem> printed = new HashSet<>();
 
     ValidateCommand(Shell shell) {
         this.shell = shell;
@@ -91,7 +97,10 @@ public final class ValidateCommand implements Callable<Integer> {
                     shell.printErr(base + ": a base, which is validated only through the files that extend it"));
             files.removeAll(bases);
         }
-        var checked = files.stream().map(this::check).toList();
+        var checked = files.stream()
+                .flatMap(name -> ScenarioFiles.expand(name).stream())
+                .map(this::check)
+                .toList();
         switch (output.format()) {
             case TEXT -> checked.forEach(this::text);
             case CSV -> {

@@ -347,15 +347,13 @@ class ExperimentTest {
     }
 
     @Test
-    void severalFilesAreComparedEvenIfTheyHaveOneName() throws IOException {
+    void severalFilesAreKeptApartEvenIfTheyHaveOneName() throws IOException {
         Path other =
                 Files.writeString(folder.resolve("other.yaml"), SCENARIO + "name: grow\nmodel: { ring_delay: 5s }");
 
-        assertThat(run(other.toString()).out()).containsPattern("other.yaml +1 passed +47s");
-        assertThat(links("grow/experiment.html"))
-                .hasSize(2)
-                .doesNotHaveDuplicates()
-                .allMatch(Files::exists);
+        assertThat(run(other.toString(), "--metric=bootstrap.duration").out())
+                .containsPattern("(?s)other, seed 42: passed.*bootstrap.duration +47s");
+        assertThat(links("index.html")).hasSize(2).doesNotHaveDuplicates().allMatch(Files::exists);
     }
 
     @Test

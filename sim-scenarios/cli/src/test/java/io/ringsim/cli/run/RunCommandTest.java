@@ -112,7 +112,11 @@ class RunCommandTest {
         assertThat(Files.readString(stored.resolve("report.html")))
                 .contains("Tolerated anomalies", "it was paused", "even seed");
         assertThat(Files.readString(junit))
-                .contains("skipped=\"2\"", "skipped: even seed", "n1 lags (tolerated: it was paused)");
+                .contains(
+                        "time=\"0.005\"",
+                        "not applicable: no logged batch",
+                        "skipped: even seed",
+                        "n1 lags (tolerated: it was paused)");
     }
 
     @Test
@@ -182,7 +186,7 @@ class RunCommandTest {
     void severalRunsAreSeveralResults() {
         JsonNode all = run(SMALL, "--seeds", "1..3", "--format", "json").json();
         CommandResult lines = run(SMALL, "--seeds", "1..3", "--format", "ndjson");
-        CommandResult csv = run(SMALL, SMALL, "--format", "csv");
+        CommandResult csv = run(SMALL, "bootstrap", "--format", "csv");
 
         assertThat(all.get("schema").asText()).isEqualTo("ringsim/runs/1");
         assertThat(all.get("runs")).hasSize(3);

@@ -18,7 +18,9 @@ public record EarlyEnd(Kind kind, String reason) {
         /** The run reached a limit of time, events or requests, or the deadline of an expectation. */
         LIMIT,
         /** A check failed, and the run could not continue. */
-        CHECK_FAILED
+        CHECK_FAILED,
+        /** RingSim or a plug-in threw an exception. The reason is its stack trace. */
+        ERROR
     }
 
     public static EarlyEnd limit(String reason) {

@@ -20,6 +20,8 @@ import io.ringsim.scenario.Impact;
 import io.ringsim.scenario.Observations;
 import io.ringsim.workload.MeasuredRequest;
 import io.ringsim.workload.RequestStats;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.Comparator;
@@ -104,6 +106,19 @@ public record RunResult(
      * @param nodes the ring at that time
      */
     public static RunResult undecided(String scenario, long seed, String reason, Duration now, List<NodeRun> nodes) {
+        return withoutVerdict(scenario, seed, reason, now, nodes, EarlyEnd.INTERRUPTED);
+    }
+
+    /** Returns the result of a run that an exception has ended. */
+    public static RunResult error(String scenario, long seed, String reason, Throwable thrown) {
+        var trace = new StringWriter();
+        thrown.printStackTrace(new PrintWriter(trace));
+        return withoutVerdict(
+                scenario, seed, reason, Duration.ZERO, List.of(), new EarlyEnd(EarlyEnd.Kind.ERROR, trace.toString()));
+    }
+
+    private static RunResult withoutVerdict(
+            String scenario, long seed, String reason, Duration now, List<NodeRun> nodes, EarlyEnd end) {
         return new RunResult(
                 scenario,
                 seed,
@@ -125,12 +140,12 @@ public record RunResult(
                 Optional.empty(),
                 List.of(),
                 List.of(),
-                Optional.of(EarlyEnd.INTERRUPTED));
+                Optional.of(end));
     }
 
-    /** Returns whether the run was interrupted or killed before it had a verdict. */
+    /** Returns whether the run was interrupted, killed or ended by an exception before it had a verdict. */
     public boolean isPartial() {
-        return outcome == Verdict.UNDECIDED && endedBy(EarlyEnd.Kind.INTERRUPTED);
+        return outcome == Verdict.UNDECIDED && (endedBy(EarlyEnd.Kind.INTERRUPTED) || endedBy(EarlyEnd.Kind.ERROR));
     }
 
     public boolean endedBy(EarlyEnd.Kind kind) {

@@ -1,0 +1,170 @@
+package io.ringsim.experiment;
+
+import static io.ringsim.report.Markup.element;
+
+import io.ringsim.data.Amounts;
+import io.ringsim.experiment.ScenarioResult.Status;
+import io.ringsim.report.FolderFiles;
+import io.ringsim.report.HtmlPage;
+import io.ringsim.report.Json;
+import io.ringsim.report.JunitXml;
+import io.ringsim.report.Markup.Element;
+import io.ringsim.report.RunJson;
+import io.ringsim.report.StyleSheet;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Writes the results of a command for CI: one JUnit report, one Markdown summary, one index page, and the JSON. */
+public final class SuiteFiles {
+    public static final String PAGE = "index.html";
+    public static final String JUNIT = "junit.xml";
+
+    private static final String SUMMARY = "summary.md";
+    private static final String CSS = """
+        h1 { font-size: 1.5rem; } header p { margin: .3rem 0 0; color: var(--ink); font-weight: 400; } table { width: 100%; }
+        article { margin: .8rem 0; padding: 0 .9rem; border-left: 3px solid var(--bad); overflow-wrap: anywhere; }
+        article p { margin: .2rem 0; white-space: pre-line; } td a { margin-right: .6em; display: inline-block; }
+        """;
+
+    private final SuiteResult suite;
+
+    private SuiteFiles(SuiteResult suite) {
+        this.suite = suite;
+    }
+
+    /** Removes the files of an earlier command, so that they are not mistaken for the results of one that was killed. */
+    public static void remove(Path out) {
+        FolderFiles.create(out);
+        try {
+            for (String name : List.of(PAGE, JUNIT, SUMMARY, SuiteResult.FILE)) {
+                Files.deleteIfExists(out.resolve(name));
+            }
+        } catch (IOException failed) {
+            throw new UncheckedIOException(failed);
+        }
+    }
+
+    /** Writes the files. {@code variants} has the runs of the suite's scenarios, in the same order. */
+    public static void write(Path out, SuiteResult suite, List<VariantResult> variants) {
+        var files = new SuiteFiles(suite);
+        try { // FolderFiles.write would fail if concurrent commands shared the directory
+            Files.writeString(out.resolve(SuiteResult.FILE), Json.pretty(suite));
+            Files.writeString(out.resolve(JUNIT), files.junit(variants));
+            Files.writeString(out.resolve(SUMMARY), files.summary());
+            Files.writeString(out.resolve(PAGE), files.page());
+        } catch (IOException failed) {
+            throw new UncheckedIOException(failed);
+        }
+    }
+
+    private String junit(List<VariantResult> variants) {
+        var suites = new ArrayList<Element>();
+        variants.forEach(variant -> suites.add(testsuite(suite.scenarios().get(suites.size()), variant)));
+        for (String name : suite.baseline().map(Baseline.Comparison::missing).orElse(List.of())) {
+            suites.add(JunitXml.group(
+                    "testsuite",
+                    name,
+                    List.of(testcase(name, "baseline", "skipped", "missing: only in the baseline"))));
+        }
+        return JunitXml.document(JunitXml.group("testsuites", "ringsim", suites));
+    }
+
+    private Element testsuite(ScenarioResult scenario, VariantResult variant) {
+        String name = scenario.name();
+        var cases = new ArrayList<Element>();
+        variant.runs()
+                .filter(run -> !ScenarioResult.isInterrupted(run))
+                .forEach(run -> cases.add(JunitXml.testcase(name, run, scenario.command() + " --seed " + run.seed())
+                        .with("file", scenario.file())));
+        if (scenario.notRun() > 0) {
+            cases.add(testcase(name, "remaining runs", suite.interrupted() ? "error" : "skipped", scenario.counts()));
+        }
+        if (!suite.regressions(scenario).isEmpty()) {
+            // A run that did not pass already counts as a failure.
+            String tag = suite.status(scenario) == Status.REGRESSED ? "failure" : "system-out";
+            cases.add(testcase(name, "baseline", tag, "regressed: " + String.join("; ", suite.regressions(scenario))));
+        }
+        return JunitXml.group("testsuite", name, cases);
+    }
+
+    private static Element testcase(String scenario, String name, String tag, String text) {
+        var result = element(tag).text(text);
+        return JunitXml.testcase(scenario, name, Duration.ZERO)
+                .add(tag.equals("system-out") ? result : result.with("message", text));
+    }
+
+    private String summary() {
+        var text = new StringBuilder("## " + suite.totals() + "\n\n");
+        suite.notes().forEach(note -> text.append(escaped(note) + "\n\n"));
+        for (var finding : suite.findings()) {
+            // The reader of a job summary has the scenario file, but not the lock file.
+            String replay = finding.failure()
+                    .map(failure -> "\n" + finding.scenario().command() + " --seed "
+                            + failure.seeds().get(0))
+                    .orElse("");
+            text.append("### " + escaped(finding.heading()) + "\n\n" + (finding.text() + replay).indent(4) + "\n");
+        }
+        text.append("| Outcome | Scenario | Runs | Wall time |\n|---|---|---|--:|\n");
+        suite.worstFirst()
+                .forEach(one -> text.append("| " + RunJson.word(suite.status(one)) + " | " + escaped(one.name()) + " | "
+                        + one.counts() + " | " + Amounts.duration(one.wallTime()) + " |\n"));
+        return text.toString();
+    }
+
+    private static String escaped(String text) {
+        return text.replaceAll("[\\\\`*_<|\\[&~]", "\\\\$0");
+    }
+
+    private String page() {
+        boolean passed =
+                !suite.interrupted() && suite.scenarios().stream().allMatch(one -> suite.status(one) == Status.PASSED);
+        var head = element("tr")
+                .add(Stream.of("Outcome", "Scenario", "Runs", "Wall time", "Reports")
+                        .map(element("th")::text)
+                        .toList());
+        var rows =
+                element("tbody").add(suite.worstFirst().stream().map(this::row).toList());
+        var body = List.of(
+                element("header", passed ? "good" : "bad")
+                        .add(element("h1").text(suite.totals()))
+                        .add(suite.notes().stream().map(element("p")::text).toList()),
+                element("section")
+                        .add(suite.findings().stream().map(SuiteFiles::article).toList()),
+                element("h2").text("All scenarios"),
+                element("div", "wide").add(element("table").add(element("thead").add(head), rows)));
+        return HtmlPage.of(suite.totals(), StyleSheet.read("ring.css") + StyleSheet.read("report.css") + CSS, body);
+    }
+
+    private static Element article(SuiteResult.Finding finding) {
+        var report = finding.failure()
+                .map(failure -> finding.scenario().reports().get(failure.seeds().get(0)));
+        var heading = report.map(link -> element("a").with("href", link))
+                .orElse(element("span"))
+                .text(finding.heading());
+        return element("article")
+                .add(element("h3").add(heading), element("p").text(finding.text()))
+                .add(finding.failure().stream()
+                        .map(failure -> element("code").text(failure.replay()))
+                        .toList());
+    }
+
+    private Element row(ScenarioResult scenario) {
+        var status = suite.status(scenario);
+        var links = scenario.reports().entrySet().stream()
+                .map(report -> element("a").with("href", report.getValue()).text("seed " + report.getKey()))
+                .toList();
+        return element("tr")
+                .add(
+                        element("td", status == Status.PASSED ? "good" : "bad").text(RunJson.word(status)),
+                        element("td").with("title", scenario.file()).text(scenario.name()),
+                        element("td").text(scenario.counts()),
+                        element("td").text(Amounts.duration(scenario.wallTime())),
+                        element("td").add(links));
+    }
+}
