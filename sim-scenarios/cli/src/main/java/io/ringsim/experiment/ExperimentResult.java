@@ -58,7 +58,7 @@ public record ExperimentResult(List<VariantResult> variants) {
     public List<String> warnings() {
         var warnings = new ArrayList<String>();
         for (String name : names()) {
-            variedKeys().stream()
+            keys().stream()
                     .filter(key -> hasNoEffect(name, key))
                     .forEach(key -> warnings.add(name + ": varying " + key
                             + " changed nothing: all its values give the same trace, outcome and metrics"));
@@ -70,7 +70,7 @@ public record ExperimentResult(List<VariantResult> variants) {
 
     /** Returns whether the variants of a scenario that differ only in the key have the same results. */
     private boolean hasNoEffect(String name, String key) {
-        var others = variedKeys().stream().filter(other -> !other.equals(key)).toList();
+        var others = keys().stream().filter(other -> !other.equals(key)).toList();
         var groups = variants.stream()
                 .filter(variant -> variant.folder().name().equals(name))
                 .collect(Collectors.groupingBy(

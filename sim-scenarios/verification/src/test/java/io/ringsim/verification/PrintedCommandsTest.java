@@ -97,6 +97,7 @@ class PrintedCommandsTest {
                         "README.md",
                         "docs/guides/write-a-scenario.md",
                         "docs/guides/test-whole-hosts.md",
+                        "docs/guides/run-a-suite.md",
                         "docs/reference/client-metrics.md",
                         "docs/reference/experiments.md",
                         "docs/guides/test-from-any-language.md",
