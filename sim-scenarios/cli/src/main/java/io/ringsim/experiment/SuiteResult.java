@@ -90,7 +90,13 @@ public record SuiteResult(
 
     /** Returns the lines that name the scenarios that did not finish, and the differences from the baseline. */
     public List<String> notes() {
-        var notes = new ArrayList<String>();
+        var warnings = scenarios.stream()
+                .flatMap(one -> one.warnings().stream().map(text -> "Warning: " + one.name() + ": " + text))
+                .toList();
+        var notes = new ArrayList<>(warnings.subList(0, Math.min(warnings.size(), NAMES_SHOWN)));
+        if (warnings.size() > NAMES_SHOWN) {
+            notes.add(FILE + " has " + Amounts.count(warnings.size() - NAMES_SHOWN, "more warning"));
+        }
         note(
                 notes,
                 "Not run or not finished",

@@ -65,7 +65,7 @@ import picocli.CommandLine.Option;
             "Examples:",
             "  ringsim run bootstrap",
             "  ringsim run cassandra-pitfalls",
-            "  ringsim run examples/internals --name stream --seeds 1..3",
+            "  ringsim run examples/recipes --tag replication --seeds 1..3",
             "  ringsim run examples/internals/join.yaml --seed 7 --set model.ring_delay=10s",
             "  ringsim run bootstrap --vary model.stream_throughput_outbound=25MiB/s,100MiB/s --seeds 1..3",
             "  ringsim run bootstrap-under-faults --seeds 1..200 --stop-at-first",

@@ -18,6 +18,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
+import java.util.stream.Collectors;
 
 /** Loads scenarios from files by path, and built-in scenarios by name. */
 public final class ScenarioFiles {
@@ -58,6 +59,21 @@ public final class ScenarioFiles {
                     "add a .yaml file; run folders and names that begin with '_' or '.' are skipped");
         }
         return files.isEmpty() ? builtIn : files;
+    }
+
+    /** Leaves out the base files that a shell pattern has matched along with scenarios, and says so. */
+    static List<String> withoutBases(List<String> names, Shell shell) {
+        var isBase = names.stream()
+                .collect(Collectors.partitioningBy(
+                        name -> ScenarioReader.isBase(Path.of(name)) && !Files.isDirectory(Path.of(name))));
+        var scenarios = isBase.getOrDefault(false, List.of());
+        if (scenarios.isEmpty()) {
+            return names;
+        }
+        isBase.getOrDefault(true, List.of())
+                .forEach(
+                        base -> shell.printErr(base + ": a base, which is read only through the files that extend it"));
+        return scenarios;
     }
 
     /** Returns the scenario of a stored run. */

@@ -92,7 +92,7 @@ final class ScenarioOptions {
         var seen = new HashSet<Path>();
         var experiments = new LinkedHashMap<String, Experiment>();
         var naming = new ScenarioNames();
-        for (String name : names) {
+        for (String name : ScenarioFiles.withoutBases(names, shell)) {
             for (String file : ScenarioFiles.expand(name)) {
                 if (!seen.add(ScenarioNames.absolute(file))) {
                     continue;

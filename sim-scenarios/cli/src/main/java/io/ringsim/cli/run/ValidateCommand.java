@@ -14,9 +14,7 @@ import io.ringsim.report.Csv;
 import io.ringsim.scenario.Scenario;
 import io.ringsim.scenario.file.Experiment;
 import io.ringsim.scenario.file.PluginChecks;
-import io.ringsim.scenario.file.ScenarioReader;
 import io.ringsim.scenario.file.ScenarioSchema;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -56,9 +54,6 @@ public final class ValidateCommand implements Callable<Integer> {
     @Mixin
     private OutputOptions output = new OutputOptions();
 
-    /** A base file has the same problems in every scenario that extends it. */
-    private final Set<Problem> printed = new HashSet<>();
-
     ValidateCommand(Shell shell) {
         this.shell = shell;
     }
@@ -89,15 +84,7 @@ public final class ValidateCommand implements Callable<Integer> {
         if (files.isEmpty()) {
             throw BadInput.in("--schema", "no file was given", "specify scenario files, or use --schema");
         }
-        var bases = files.stream()
-                .filter(file -> ScenarioReader.isBase(Path.of(file)))
-                .toList();
-        if (bases.size() < files.size()) {
-            bases.forEach(base ->
-                    shell.printErr(base + ": a base, which is validated only through the files that extend it"));
-            files.removeAll(bases);
-        }
-        var checked = files.stream()
+        var checked = ScenarioFiles.withoutBases(files, shell).stream()
                 .flatMap(name -> ScenarioFiles.expand(name).stream())
                 .map(this::check)
                 .toList();
