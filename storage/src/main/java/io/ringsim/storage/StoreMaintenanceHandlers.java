@@ -50,6 +50,10 @@ final class StoreMaintenanceHandlers {
                     stops.incrementAndGet();
                     return Behaviors.same();
                 })
+                .onMessage(Maintenance.SetCompactionThroughput.class, throttle -> {
+                    engine.setCompactionThroughput(throttle.bytesPerSecond());
+                    return Behaviors.same();
+                })
                 .onMessage(Maintenance.Validate.class, this::onValidate)
                 .onMessage(Maintenance.GetSplitToken.class, this::onHalve);
     }

@@ -157,7 +157,7 @@ final class DataChannelContent implements SessionContent {
      * limit. With larger pieces, a throttled stream would alternate between bursts and pauses that look like a stall.
      */
     private int pieceBytes() {
-        return (int) Math.min(MAX_PIECE_BYTES, limits.settings().throughput().lowest(wire.toOtherDatacenter()));
+        return (int) Math.min(MAX_PIECE_BYTES, limits.throttles().limits().lowest(wire.toOtherDatacenter()));
     }
 
     private RunnableGraph<Pair<AsyncCallback<Outgoing>, AsyncCallback<Listening>>> sendingGraph(

@@ -79,6 +79,9 @@ public final class Streamer extends AbstractBehavior<RangeStreamer.Command> {
 
     public record Sessions(int open) {}
 
+    /** Changes the limits of all sessions, including those in progress, like {@code nodetool setstreamthroughput}. */
+    public record SetThroughput(Throughput limits) implements RangeStreamer.Extension {}
+
     record FromPeer(NodeId peer, StreamMessage message) implements RangeStreamer.Extension {}
 
     record ConnectionLost(NodeId peer, String reason) implements RangeStreamer.Extension {}
@@ -102,6 +105,7 @@ public final class Streamer extends AbstractBehavior<RangeStreamer.Command> {
     private final Setup setup;
     private final Consumer<SessionStep> steps;
     private final Clock clock;
+    private final Throttles throttles;
     private final SessionContent.Factory content;
     private final Map<Key, ActorRef<StreamSession.Command>> sessions = new LinkedHashMap<>();
     private final Map<String, Running> plans = new LinkedHashMap<>();
@@ -113,6 +117,7 @@ public final class Streamer extends AbstractBehavior<RangeStreamer.Command> {
         this.setup = setup;
         this.clock = Clock.of(context.getSystem());
         var limits = StreamLimits.of(setup.settings(), clock);
+        this.throttles = limits.throttles();
         this.content = setup.channels()
                 .map(channels -> DataChannelContent.over(channels, limits, setup.store()))
                 .orElseGet(() -> ChunkedContent.over(limits, setup.store()));
@@ -147,6 +152,10 @@ public final class Streamer extends AbstractBehavior<RangeStreamer.Command> {
                 .onMessage(StreamSession.Ended.class, this::onEnded)
                 .onMessage(ConnectionLost.class, this::onConnectionLost)
                 .onMessage(GetSessions.class, this::onGetSessions)
+                .onMessage(SetThroughput.class, change -> {
+                    throttles.setLimits(change.limits());
+                    return this;
+                })
                 .build();
     }
 

@@ -10,24 +10,21 @@ import java.util.concurrent.atomic.AtomicLong;
 final class Throttle {
     private static final double NANOS_PER_SECOND = 1e9;
 
-    private final long bytesPerSecond;
     private final AtomicLong freeAt = new AtomicLong();
+    private volatile long bytesPerSecond;
 
-    /** Creates a limiter with a rate in bytes per second, or 0 for no limit. */
-    Throttle(long bytesPerSecond) {
-        this.bytesPerSecond = bytesPerSecond;
-    }
-
-    boolean isUnlimited() {
-        return bytesPerSecond == 0;
+    /** Sets the rate of later reservations in bytes per second, or 0 for no limit, which is the initial rate. */
+    void setRate(long rate) {
+        bytesPerSecond = rate;
     }
 
     /** Reserves the bytes, and returns how many nanoseconds after {@code now} they may be sent. */
     long reserve(long bytes, long now) {
-        if (isUnlimited()) {
+        long rate = bytesPerSecond;
+        if (rate == 0) {
             return 0;
         }
-        long cost = (long) (bytes * NANOS_PER_SECOND / bytesPerSecond);
+        long cost = (long) (bytes * NANOS_PER_SECOND / rate);
         long begin = freeAt.getAndUpdate(free -> Math.max(free, now) + cost);
         return Math.max(0, begin - now);
     }

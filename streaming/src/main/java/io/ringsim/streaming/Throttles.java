@@ -4,27 +4,33 @@ import java.util.List;
 
 /** The throttles that all sessions of a node share. */
 final class Throttles {
-    private final Throttle outbound;
-    private final Throttle interDc;
-    private final Throttle entireOutbound;
-    private final Throttle entireInterDc;
+    private final Throttle outbound = new Throttle();
+    private final Throttle interDc = new Throttle();
+    private final Throttle entireOutbound = new Throttle();
+    private final Throttle entireInterDc = new Throttle();
+    private volatile Throughput limits = Throughput.UNLIMITED;
 
     Throttles(Throughput throughput) {
-        this.outbound = new Throttle(throughput.outbound());
-        this.interDc = new Throttle(throughput.interDc());
-        this.entireOutbound = throughput
-                .entire()
-                .map(limits -> new Throttle(limits.outbound()))
-                .orElse(outbound);
-        this.entireInterDc = throughput
-                .entire()
-                .map(limits -> new Throttle(limits.interDc()))
-                .orElse(interDc);
+        setLimits(throughput);
+    }
+
+    Throughput limits() {
+        return limits;
+    }
+
+    void setLimits(Throughput throughput) {
+        outbound.setRate(throughput.outbound());
+        interDc.setRate(throughput.interDc());
+        throughput.entire().ifPresent(entire -> {
+            entireOutbound.setRate(entire.outbound());
+            entireInterDc.setRate(entire.interDc());
+        });
+        limits = throughput;
     }
 
     /** Returns the throttles that apply to a piece, depending on its file type and destination. */
     List<Throttle> of(Piece piece, boolean toOtherDatacenter) {
-        if (piece.file().file().isEntire()) {
+        if (piece.file().file().isEntire() && limits.entire().isPresent()) {
             return toOtherDatacenter ? List.of(entireOutbound, entireInterDc) : List.of(entireOutbound);
         }
         return toOtherDatacenter ? List.of(outbound, interDc) : List.of(outbound);

@@ -132,7 +132,8 @@ final class ClientWrites {
     }
 
     private Optional<Consumer<NodeId>> hints(Mutation mutation) {
-        return hints.map(hintsActor -> replica -> hintsActor.tell(new Hints.Store(replica, mutation)));
+        return hints.filter(any -> setup.settings().hints().isEnabled())
+                .map(hintsActor -> replica -> hintsActor.tell(new Hints.Store(replica, mutation)));
     }
 
     void writeBatch(Coordinator.WriteBatch batch, WaitingClient.OnObsolete onObsolete) {

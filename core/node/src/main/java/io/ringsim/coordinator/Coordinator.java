@@ -30,6 +30,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /**
  * The actor that coordinates a node's client requests and serves replica requests from other coordinators. Each client
@@ -61,8 +62,12 @@ public final class Coordinator extends AbstractBehavior<Coordinator.Command> {
             ActorRef<LocalStore.Command> store,
             Schema schema,
             ActorRef<? super ForNode> node,
-            CoordinatorSettings settings,
-            RequestListener requests) {}
+            Supplier<CoordinatorSettings> currentSettings,
+            RequestListener requests) {
+        CoordinatorSettings settings() {
+            return currentSettings.get();
+        }
+    }
 
     /**
      * A snapshot of the node's view of the ring, taken when a request starts.
@@ -200,6 +205,11 @@ public final class Coordinator extends AbstractBehavior<Coordinator.Command> {
         INSTANCE
     }
 
+    /** Signals that {@link Setup#currentSettings} returns other settings from now on. */
+    public enum SettingsChanged implements Command {
+        INSTANCE
+    }
+
     /** Delivers a hint to the replica that missed the write. */
     record DeliverHint(NodeId replica, Mutation mutation, ActorRef<WriteOutcome> replyTo) implements Command {}
 
@@ -238,6 +248,7 @@ public final class Coordinator extends AbstractBehavior<Coordinator.Command> {
     private final PeerRequests peers;
     private final SchemaWaits waits;
     private Optional<ActorRef<Hints.Command>> hints = Optional.empty();
+    private Optional<RingChanged> lastRingChange = Optional.empty();
 
     private Coordinator(ActorContext<Command> context, Setup setup) {
         super(context);
@@ -283,6 +294,7 @@ public final class Coordinator extends AbstractBehavior<Coordinator.Command> {
                 .onMessage(Restart.class, then(this::restart))
                 .onMessage(WaitExpired.class, then(expired -> waits.onExpired(expired.number())))
                 .onMessage(RingChanged.class, this::onRingChanged)
+                .onMessageEquals(SettingsChanged.INSTANCE, this::onSettingsChanged)
                 .onMessage(DeliverHint.class, then(writes::deliver))
                 .onMessageEquals(TransferHints.INSTANCE, () -> {
                     hints.ifPresent(hintsActor -> hintsActor.tell(Hints.Transfer.INSTANCE));
@@ -372,7 +384,13 @@ public final class Coordinator extends AbstractBehavior<Coordinator.Command> {
     /**
      * Starts the batchlog and hinted handoff on the first ring update, and forwards every update to the hints actor.
      */
+    /** Hints may have been enabled, and their actor starts with the ring. */
+    private Behavior<Command> onSettingsChanged() {
+        return lastRingChange.map(this::onRingChanged).orElse(this);
+    }
+
     private Behavior<Command> onRingChanged(RingChanged change) {
+        lastRingChange = Optional.of(change);
         peers.enableBatchlog(change.ring().view().ring().partitioner());
         if (hints.isEmpty() && setup.settings().hints().isEnabled()) {
             var hintsActor = Hints.create(

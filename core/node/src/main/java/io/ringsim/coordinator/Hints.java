@@ -81,7 +81,6 @@ final class Hints extends AbstractBehavior<Hints.Command> {
 
     private final TimerScheduler<Command> timers;
     private final Coordinator.Setup setup;
-    private final HintSettings settings;
     private final Clock clock;
     private final DiscardLog discards;
     private final ActorRef<? super Coordinator.DeliverHint> coordinator;
@@ -113,7 +112,6 @@ final class Hints extends AbstractBehavior<Hints.Command> {
         super(context);
         this.timers = timers;
         this.setup = setup;
-        this.settings = setup.settings().hints();
         this.table = new PeerTable<>(
                 LocalStore.HINTS,
                 Mutation.class,
@@ -126,7 +124,7 @@ final class Hints extends AbstractBehavior<Hints.Command> {
         this.discards = discards;
         this.coordinator = coordinator;
         setup.requests().onPendingHints(setup.self(), 0);
-        table.load(settings.maxHints(), context.messageAdapter(LocalStore.ReadOutcome.class, Loaded::new));
+        table.load(settings().maxHints(), context.messageAdapter(LocalStore.ReadOutcome.class, Loaded::new));
     }
 
     /**
@@ -273,6 +271,10 @@ final class Hints extends AbstractBehavior<Hints.Command> {
         return clock.instant().getEpochSecond();
     }
 
+    private HintSettings settings() {
+        return setup.settings().hints();
+    }
+
     private Deque<Hint> hintsFor(NodeId replica) {
         return hintsByReplica.computeIfAbsent(replica, any -> new ArrayDeque<>());
     }
@@ -284,11 +286,11 @@ final class Hints extends AbstractBehavior<Hints.Command> {
 
     private Behavior<Command> onStore(Store store) {
         long down = elapsedNanos() - downSince.getOrDefault(store.replica(), elapsedNanos());
-        if (down > settings.window().toNanos()) {
+        if (down > settings().window().toNanos()) {
             discards.add(Discard.EXPIRED, 1, "a hint for " + store.replica());
             return this;
         }
-        if (count >= settings.maxHints()) {
+        if (count >= settings().maxHints()) {
             hintsByReplica.entrySet().stream()
                     .filter(hints -> !hints.getValue().isEmpty())
                     .max(Comparator.comparingInt(hints -> hints.getValue().size()))
@@ -312,7 +314,7 @@ final class Hints extends AbstractBehavior<Hints.Command> {
 
     private void scheduleDelivery() {
         if (!timers.isTimerActive(DeliveryTick.INSTANCE)) {
-            timers.startSingleTimer(DeliveryTick.INSTANCE, settings.period());
+            timers.startSingleTimer(DeliveryTick.INSTANCE, settings().period());
         }
     }
 
@@ -390,7 +392,7 @@ final class Hints extends AbstractBehavior<Hints.Command> {
             return deliver(replica); // the hint was discarded or transferred while it was in flight
         }
         int others = Math.max(1, ring.view().ring().nodes().size() - 1);
-        long throttle = settings.bytesPerSecond();
+        long throttle = settings().bytesPerSecond();
         double seconds = throttle == 0 ? 0 : (double) WireSizes.of(hint.mutation()) * others / throttle;
         long pauseNanos = (long) (seconds * 1e9);
         if (delivered.outcome() instanceof WriteOutcome.Written) {

@@ -50,7 +50,9 @@ final class ReadLatencies {
 
     /** Returns how long a partition read waits before it asks one more replica, or empty if it never does. */
     Optional<Duration> speculationDelay(TableId table) {
-        return delays.computeIfAbsent(table.named(), this::newDelay).at(clock.nanos());
+        var delay = delays.computeIfAbsent(table.named(), this::newDelay);
+        delay.setTimeout(setup.settings().readRequestTimeout());
+        return delay.at(clock.nanos());
     }
 
     private SpeculationDelay newDelay(TableId table) {

@@ -3,6 +3,8 @@ package io.ringsim.coordinator;
 import io.ringsim.data.SpeculativeRetry;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.Collections;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.LongStream;
 
@@ -22,7 +24,7 @@ final class SpeculationDelay {
 
     private final double[] weights = new double[BOUNDS.length];
     private final ReadRouting.Speculation rules;
-    private final Duration timeout;
+    private Duration timeout;
     private SpeculativeRetry policy = SpeculativeRetry.NEVER;
     private Duration percentile;
     private Optional<Duration> delay = Optional.empty();
@@ -40,6 +42,15 @@ final class SpeculationDelay {
     void use(SpeculativeRetry other) {
         policy = rules == ReadRouting.Speculation.NONE ? SpeculativeRetry.NEVER : other;
         delay = policy.delay(any -> percentile);
+    }
+
+    /** Follows a change of the read timeout. Until the next update, a percentile is at most half the new timeout. */
+    void setTimeout(Duration other) {
+        if (!other.equals(timeout)) {
+            timeout = other;
+            percentile = Collections.min(List.of(percentile, other.dividedBy(2)));
+            use(policy);
+        }
     }
 
     /** Records the latency of a read, whether it succeeded or not. */

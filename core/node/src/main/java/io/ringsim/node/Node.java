@@ -12,6 +12,7 @@ import akka.actor.typed.javadsl.StashBuffer;
 import akka.actor.typed.javadsl.TimerScheduler;
 import io.ringsim.client.RequestListener;
 import io.ringsim.coordinator.Coordinator;
+import io.ringsim.coordinator.CoordinatorSettings;
 import io.ringsim.metadata.MetadataRequest;
 import io.ringsim.metadata.SavedMetadata;
 import io.ringsim.network.Network;
@@ -30,12 +31,14 @@ import io.ringsim.runtime.Clock;
 import io.ringsim.schema.Schema;
 import io.ringsim.schema.SchemaOutcome;
 import io.ringsim.spi.LocalStore;
+import io.ringsim.spi.Maintenance;
 import io.ringsim.spi.Membership;
 import io.ringsim.spi.NodeRecord;
 import io.ringsim.spi.NodeRecord.Stage;
 import io.ringsim.spi.RangeStreamer;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
@@ -57,6 +60,7 @@ public final class Node extends AbstractBehavior<Node.Command> {
                     Operate,
                     ForceRemoval,
                     CancelOperation,
+                    Reconfigure,
                     ChangeSchema,
                     Watch,
                     GetState,
@@ -80,6 +84,19 @@ public final class Node extends AbstractBehavior<Node.Command> {
 
     /** Cancels the running operation, which then fails. */
     public record CancelOperation(String reason) implements Command {}
+
+    /**
+     * Changes settings until the node restarts, as the {@code set} commands of nodetool do. The throttles apply to work
+     * in progress, and the timeouts to later requests.
+     *
+     * @param requests the coordinator's settings, of which only the timeouts and those of hints may differ
+     * @param streaming the command that changes the throttles of the node's streamer
+     * @param compactionThroughput the throttle of compaction and cleanup in bytes per second, or 0 for no limit
+     */
+    @API(status = API.Status.INTERNAL)
+    public record Reconfigure(
+            CoordinatorSettings requests, RangeStreamer.Extension streaming, long compactionThroughput)
+            implements Command {}
 
     /**
      * Changes the schema by agreement of a majority of the ring's voters. Replies when all live nodes have applied the
@@ -159,6 +176,7 @@ public final class Node extends AbstractBehavior<Node.Command> {
     public record Streamed(NodeId node, RangeStreamer.Event event) implements Event {}
 
     private final NodeSettings settings;
+    private final AtomicReference<CoordinatorSettings> requestSettings;
     private final Network network;
     private final int generation;
     private final ActorRef<? super Event> watcher;
@@ -227,6 +245,7 @@ public final class Node extends AbstractBehavior<Node.Command> {
             NodeRecord last) {
         super(context);
         this.settings = settings;
+        this.requestSettings = new AtomicReference<>(settings.requests());
         this.watcher = watcher;
         this.operations = new OperationSlot(context);
         var kept = subsystems.resumesJoinAfterRestart() ? last : last.withDone(List.of());
@@ -275,7 +294,7 @@ public final class Node extends AbstractBehavior<Node.Command> {
     private ActorRef<Coordinator.Command> spawnCoordinator(RequestListener requests) {
         var self = getContext().messageAdapter(Coordinator.ForNode.class, PeerRequest::new);
         var setup = new Coordinator.Setup(
-                settings.node(), generation, network, store, localState.schema(), self, settings.requests(), requests);
+                settings.node(), generation, network, store, localState.schema(), self, requestSettings::get, requests);
         return getContext().spawn(Coordinator.create(setup), Coordinator.NAME);
     }
 
@@ -349,6 +368,7 @@ public final class Node extends AbstractBehavior<Node.Command> {
                     return this;
                 })
                 .onMessage(Watch.class, this::onWatch)
+                .onMessage(Reconfigure.class, this::onReconfigure)
                 .onMessage(ChangeSchema.class, this::onChangeSchema)
                 .onMessage(PeerRequest.class, target -> onPeerRequest(target.message()))
                 .onMessage(MetadataLog.Event.class, this::onMetadata)
@@ -383,6 +403,13 @@ public final class Node extends AbstractBehavior<Node.Command> {
         getContext().watch(watch.watcher());
         localState.watch(watch.watcher());
         return this;
+    }
+
+    private Behavior<Command> onReconfigure(Reconfigure change) {
+        requestSettings.set(change.requests());
+        streamer.tell(change.streaming());
+        store.tell(new Maintenance.SetCompactionThroughput(change.compactionThroughput()));
+        return coordinate(Coordinator.SettingsChanged.INSTANCE);
     }
 
     private Behavior<Command> onChangeSchema(ChangeSchema change) {

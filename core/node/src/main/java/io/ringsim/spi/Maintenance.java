@@ -19,6 +19,7 @@ public interface Maintenance {
                     Compact,
                     Cleanup,
                     StopCleanup,
+                    SetCompactionThroughput,
                     Validate,
                     GetSplitToken,
                     GetOpenResources {}
@@ -46,6 +47,9 @@ public interface Maintenance {
     enum StopCleanup implements Command {
         INSTANCE
     }
+
+    /** Changes the throttle of compaction and cleanup, also of those in progress. 0 means no limit. */
+    record SetCompactionThroughput(long bytesPerSecond) implements Command {}
 
     /**
      * Builds Merkle trees for repair over ranges of a keyspace, table by table. Tree depth grows with the number of

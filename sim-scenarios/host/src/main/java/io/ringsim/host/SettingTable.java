@@ -258,6 +258,21 @@ public final class SettingTable {
         return List.copyOf(ALL);
     }
 
+    /** Returns the settings that nodetool can change on a running node, in the order in which they are applied. */
+    public static List<Setting<?>> changeableAtRunTime() {
+        return List.of(
+                STREAM_THROUGHPUT,
+                INTER_DC_THROUGHPUT,
+                ENTIRE_THROUGHPUT,
+                ENTIRE_INTER_DC_THROUGHPUT,
+                WRITE_REQUEST_TIMEOUT,
+                READ_REQUEST_TIMEOUT,
+                RANGE_REQUEST_TIMEOUT,
+                MAX_HINT_WINDOW,
+                HINTED_HANDOFF_THROTTLE,
+                COMPACTION_THROUGHPUT);
+    }
+
     /**
      * Returns the settings that have one key in the configuration file of a real node. The sync mode has three keys there,
      * and only a simulated write can be delayed.

@@ -8,18 +8,17 @@ import io.ringsim.storage.sized.StorageSettings;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.function.Function;
 
 /** The checks of disk space, on the state after an operation. A disk of unknown capacity passes all of them. */
-record Disks(StorageSettings storage, ClusterState after) {
+record Disks(Function<NodeId, StorageSettings> storage, ClusterState after) {
     /** Size-tiered compaction may rewrite a whole table at once. Other strategies are given this share of a table. */
     private static final double INCREMENTAL_HEADROOM = 0.2;
 
     Optional<Plan.DiskUse> fullest() {
         return after.topology().ring().nodes().stream()
                 .map(node -> new Plan.DiskUse(
-                        node,
-                        after.load(node),
-                        Optional.of(storage.capacityOf(node)).filter(bytes -> bytes < Long.MAX_VALUE)))
+                        node, after.load(node), Optional.of(capacity(node)).filter(bytes -> bytes < Long.MAX_VALUE)))
                 .max(Plan.DiskUse.BY_FULLNESS);
     }
 
@@ -36,12 +35,12 @@ record Disks(StorageSettings storage, ClusterState after) {
             long stored =
                     files.getValue().stream().mapToLong(StreamableFile::stored).sum();
             long held = after.load(node) - stored;
-            long free = Math.max(0, storage.capacityOf(node) - held);
-            boolean isRefused = storage.refusesStream(sent + others, free);
+            long free = Math.max(0, capacity(node) - held);
+            boolean isRefused = storage.apply(node).refusesStream(sent + others, free);
             if (stored > 0 && (isRefused || stored + others > free)) {
                 return Optional.of(
                         node + " holds " + Amounts.bytes(held) + " and would receive " + Amounts.bytes(stored + others)
-                                + " on a disk of " + Amounts.bytes(storage.capacityOf(node)) + ": "
+                                + " on a disk of " + Amounts.bytes(capacity(node)) + ": "
                                 + (isRefused
                                         ? "it rejects the session with \"Not enough disk space for stream\""
                                         : "the disk will fill up")
@@ -52,7 +51,7 @@ record Disks(StorageSettings storage, ClusterState after) {
     }
 
     Optional<String> headroomWarning(NodeId node) {
-        long free = storage.capacityOf(node) - after.load(node);
+        long free = capacity(node) - after.load(node);
         long needed = after.tables().stream()
                 .mapToLong(
                         table -> Math.round(after.store(node).table(table.id()).bytes()
@@ -63,5 +62,9 @@ record Disks(StorageSettings storage, ClusterState after) {
                 ? Optional.of(node + " is left with " + Amounts.bytes(free) + " free, but compaction may need "
                         + Amounts.bytes(needed))
                 : Optional.empty();
+    }
+
+    private long capacity(NodeId node) {
+        return storage.apply(node).capacityOf(node);
     }
 }

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
@@ -43,6 +44,7 @@ public record Estimate(
         COMPACTION("compaction", "compaction_throughput"),
         NETWORK_OUT("network", ""),
         NETWORK_IN("network", ""),
+        LINK("link between datacenters", ""),
         DISK_READ("disk read", ""),
         DISK_WRITE("disk write", ""),
         CPU("CPU, rewriting rows at", ""),
@@ -108,10 +110,15 @@ public record Estimate(
 
     /** Returns the seconds of work that streams cause on each limited resource ({@code StreamManager.StreamRateLimiter}). */
     static Map<Limit, Double> work(
-            List<Plan.PeerPlan> peers, Speeds speeds, StorageSettings disk, Predicate<Plan.PeerPlan> isRemote) {
+            List<Plan.PeerPlan> peers,
+            Function<NodeId, Speeds> speedsOf,
+            Function<NodeId, StorageSettings> disks,
+            Predicate<Plan.PeerPlan> isRemote) {
         var work = new LinkedHashMap<Limit, Double>();
-        var whole = speeds.entire().orElse(speeds.streams());
         for (var peer : peers) {
+            var speeds = speedsOf.apply(peer.from());
+            var receiver = speedsOf.apply(peer.to());
+            var whole = speeds.entire().orElse(speeds.streams());
             long entire = speeds.entire().isPresent() ? peer.entireBytes() : 0;
             add(work, new Limit(peer.from(), Resource.STREAM, speeds.streams().outbound()), peer.bytes() - entire);
             add(work, new Limit(peer.from(), Resource.ENTIRE, whole.outbound()), entire);
@@ -124,20 +131,37 @@ public record Estimate(
                 add(work, new Limit(peer.from(), Resource.ENTIRE_INTER_DC, whole.interDc()), entire);
             }
             add(work, new Limit(peer.from(), Resource.NETWORK_OUT, speeds.bandwidth()), peer.bytes());
-            add(work, new Limit(peer.from(), Resource.DISK_READ, disk.readBytesPerSecond()), peer.bytes());
-            add(work, new Limit(peer.to(), Resource.NETWORK_IN, speeds.bandwidth()), peer.bytes());
-            add(work, new Limit(peer.to(), Resource.DISK_WRITE, disk.writeBytesPerSecond()), peer.bytes());
+            add(
+                    work,
+                    new Limit(
+                            peer.from(),
+                            Resource.DISK_READ,
+                            disks.apply(peer.from()).readBytesPerSecond()),
+                    peer.bytes());
+            add(work, new Limit(peer.to(), Resource.NETWORK_IN, receiver.bandwidth()), peer.bytes());
+            add(
+                    work,
+                    new Limit(
+                            peer.to(),
+                            Resource.DISK_WRITE,
+                            disks.apply(peer.to()).writeBytesPerSecond()),
+                    peer.bytes());
             long sections = peer.bytes() - peer.entireBytes();
-            add(work, new Limit(peer.to(), Resource.CPU, speeds.rewriting() * speeds.cores()), sections);
-            if (speeds.rewriting() > 0 && sections > 0) {
+            add(work, new Limit(peer.to(), Resource.CPU, receiver.rewriting() * receiver.cores()), sections);
+            if (receiver.rewriting() > 0 && sections > 0) {
                 work.merge(
-                        new Limit(peer.to(), Resource.CORE, speeds.rewriting()),
-                        (double) sections / speeds.rewriting(),
+                        new Limit(peer.to(), Resource.CORE, receiver.rewriting()),
+                        (double) sections / receiver.rewriting(),
                         Math::max);
             }
         }
         // A session sends one file at a time, so its two kinds of files add up although their limits are separate.
-        for (var peer : speeds.entire().isPresent() ? peers : List.<Plan.PeerPlan>of()) {
+        for (var peer : peers) {
+            var speeds = speedsOf.apply(peer.from());
+            if (speeds.entire().isEmpty()) {
+                continue;
+            }
+            var whole = speeds.entire().get();
             var session = new LinkedHashMap<Limit, Double>();
             add(
                     session,

@@ -37,10 +37,19 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.ToLongBiFunction;
 import java.util.function.UnaryOperator;
 
-/** Maps a cluster state and an operation to a plan and the next state, by the rules that simulated nodes follow. */
-public record Planner(OperationSettings operations, StorageSettings storage, Speeds speeds) {
+/**
+ * Maps a cluster state and an operation to a plan and the next state, by the rules that simulated nodes follow.
+ *
+ * @param links the bytes per second that all streams from one datacenter to another share, or 0 for no limit
+ */
+public record Planner(
+        OperationSettings operations,
+        Function<NodeId, StorageSettings> storage,
+        Function<NodeId, Speeds> speeds,
+        ToLongBiFunction<String, String> links) {
     /**
      * A plan with its effect.
      *
@@ -144,7 +153,9 @@ public record Planner(OperationSettings operations, StorageSettings storage, Spe
             ClusterState cluster, Request request, RangeMovement movement, List<Plan.PeerPlan> competing) {
         // The transfers of an ALTER KEYSPACE are those of the rebuilds or repairs that must follow it.
         var streams = PlannedStreams.of(
-                cluster, request instanceof Alter ? List.of() : movement.transfers(), storage.model());
+                cluster,
+                request instanceof Alter ? List.of() : movement.transfers(),
+                storage.apply(request.node()).model());
         UnaryOperator<ClusterState> completion = state -> state.after(
                 request,
                 request instanceof Alter alter
@@ -211,6 +222,14 @@ public record Planner(OperationSettings operations, StorageSettings storage, Spe
         Estimate.work(competing, speeds, storage, isRemote)
                 .forEach((limit, seconds) -> work.computeIfPresent(
                         limit, (any, own) -> limit.resource() == Estimate.Resource.CORE ? own : own + seconds));
+        Function<Plan.PeerPlan, Estimate.Limit> link = peer -> new Estimate.Limit(
+                request.node(),
+                Estimate.Resource.LINK,
+                links.applyAsLong(datacenter.apply(peer.from()), datacenter.apply(peer.to())));
+        peers.forEach(peer -> Estimate.add(work, link.apply(peer), peer.bytes()));
+        competing.stream()
+                .filter(peer -> work.containsKey(link.apply(peer)))
+                .forEach(peer -> Estimate.add(work, link.apply(peer), peer.bytes()));
         return Estimate.of(request.fixedDelay(operations), work);
     }
 
@@ -287,7 +306,7 @@ public record Planner(OperationSettings operations, StorageSettings storage, Spe
                         .toList());
         boolean isAssumed = cluster.isUntouched(node);
         long rewritten = isAssumed ? cluster.load(node) : cleanup.bytesRewritten();
-        double seconds = storage.cleanupTime(rewritten).toNanos() / 1e9;
+        double seconds = storage.apply(node).cleanupTime(rewritten).toNanos() / 1e9;
         var work = new LinkedHashMap<Estimate.Limit, Double>();
         if (seconds > 0) {
             work.put(new Estimate.Limit(node, Estimate.Resource.COMPACTION, Math.round(rewritten / seconds)), seconds);
@@ -311,7 +330,7 @@ public record Planner(OperationSettings operations, StorageSettings storage, Spe
                         ? List.of(
                                 "the ring's history is unknown, so cleanup is assumed to rewrite every SSTable; it skips those with nothing to drop")
                         : List.of());
-        long free = storage.capacityOf(node) - cluster.load(node);
+        long free = storage.apply(node).capacityOf(node) - cluster.load(node);
         return new Transition(
                 cleanup.room() > Math.max(0, free)
                         ? plan.failing("cleanup needs " + Amounts.bytes(cleanup.room()) + " to rewrite an SSTable, but "

@@ -35,9 +35,9 @@ public interface FaultContext {
     @API(status = API.Status.INTERNAL)
     void run(FaultPlugin plugin);
 
-    /** Returns the scenario's normal disk settings, which apply when no fault is active. */
+    /** Returns a node's normal disk settings, which apply when no fault is active. */
     @API(status = API.Status.INTERNAL)
-    Model.Disk disk();
+    Model.Disk disk(SimulatedNode node);
 
     /**
      * Records the start of a fault that has a duration.

@@ -5,6 +5,7 @@ import io.ringsim.host.HostSettings.Tuning;
 import io.ringsim.host.Profile;
 import io.ringsim.host.SettingTable;
 import io.ringsim.network.simulated.Latency;
+import io.ringsim.ring.Location;
 import io.ringsim.ring.NodeId;
 import io.ringsim.sim.RingSettings;
 import io.ringsim.sim.ServiceCosts;
@@ -14,13 +15,18 @@ import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The {@code model} of a scenario: the settings that a host has too, and those that only a simulation has.
  *
  * @param tuning the values of the {@link SettingTable}
  * @param gcGrace the minimum time for which the tables with rows keep tombstones
- * @param hasRandomStorage whether the storage settings of the tuning are yet to be generated from the seed
+ * @param hasRandomStorage whether the storage settings of the tuning  are yet to be generated from the seed
+ * @param overrides the exceptions from the CPU, disk and network settings; a later one takes precedence
+ *
  */
 public record Model(
         Tuning tuning,
@@ -31,7 +37,8 @@ public record Model(
         ServiceCosts costs,
         Duration gcGrace,
         boolean hasRandomStorage,
-        ModelPlugins plugins) {
+        ModelPlugins plugins,
+        List<ModelOverride> overrides) {
     /**
      * The network between the nodes.
      *
@@ -78,22 +85,100 @@ public record Model(
 
     /** Returns a copy with the given tuning, whose storage settings are final. */
     public Model with(Tuning other) {
-        return new Model(other, gossipInterval, phiConvictThreshold, network, disk, costs, gcGrace, false, plugins);
+        return new Model(
+                other, gossipInterval, phiConvictThreshold, network, disk, costs, gcGrace, false, plugins, overrides);
     }
 
     public Model with(Network other) {
         return new Model(
-                tuning, gossipInterval, phiConvictThreshold, other, disk, costs, gcGrace, hasRandomStorage, plugins);
+                tuning,
+                gossipInterval,
+                phiConvictThreshold,
+                other,
+                disk,
+                costs,
+                gcGrace,
+                hasRandomStorage,
+                plugins,
+                overrides);
     }
 
     public Model with(Disk other) {
         return new Model(
-                tuning, gossipInterval, phiConvictThreshold, network, other, costs, gcGrace, hasRandomStorage, plugins);
+                tuning,
+                gossipInterval,
+                phiConvictThreshold,
+                network,
+                other,
+                costs,
+                gcGrace,
+                hasRandomStorage,
+                plugins,
+                overrides);
     }
 
     public Model with(ModelPlugins other) {
         return new Model(
-                tuning, gossipInterval, phiConvictThreshold, network, disk, costs, gcGrace, hasRandomStorage, other);
+                tuning,
+                gossipInterval,
+                phiConvictThreshold,
+                network,
+                disk,
+                costs,
+                gcGrace,
+                hasRandomStorage,
+                other,
+                overrides);
+    }
+
+    public Model with(ServiceCosts other) {
+        return new Model(
+                tuning,
+                gossipInterval,
+                phiConvictThreshold,
+                network,
+                disk,
+                other,
+                gcGrace,
+                hasRandomStorage,
+                plugins,
+                overrides);
+    }
+
+    /** Returns the model with the overrides that apply to a node. A node without a location has none. */
+    public Model of(NodeId node, @Nullable Location location) {
+        return overridden(override -> location != null && override.matches(node, location));
+    }
+
+    /**
+     * Returns the links from one datacenter to another, or within one. Both latencies are theirs, and the bandwidth is the
+     * one that they all share.
+     */
+    public Network links(String from, String to) {
+        var latency = from.equals(to) ? network.latency() : network.interDcLatency();
+        return with(new Network(latency, latency, Rate.UNLIMITED, network.loss()))
+                .overridden(override -> override.connects(from, to))
+                .network();
+    }
+
+    private Model overridden(Predicate<ModelOverride> applies) {
+        var model = this;
+        for (var override : overrides) {
+            model = applies.test(override) ? override.change().apply(model) : model;
+        }
+        return model;
+    }
+
+    /** Returns the common network settings, followed by those that each override makes of them. */
+    public Stream<Network> networks() {
+        return Stream.concat(
+                Stream.of(network),
+                overrides.stream().map(override -> override.change().apply(this).network()));
+    }
+
+    /** Returns whether no link loses messages without a fault. */
+    public boolean isLossless() {
+        return networks().allMatch(any -> any.loss() == 0);
     }
 
     /** Returns the default model of the profile, which describes {@link RingSettings#of}. */
@@ -114,14 +199,7 @@ public record Model(
                 settings.costs(),
                 TableOptions.defaults().gcGrace(),
                 false,
-                ModelPlugins.NONE);
-    }
-
-    /** Returns the timeout of the clients of steps, which exceeds all timeouts of a coordinator. */
-    public Duration clientTimeout() {
-        var limits = tuning.requests();
-        return Collections.max(List.of(
-                        limits.writeRequestTimeout(), limits.readRequestTimeout(), limits.rangeRequestTimeout()))
-                .plusSeconds(2);
+                ModelPlugins.NONE,
+                List.of());
     }
 }

@@ -1,13 +1,18 @@
 package io.ringsim.scenario;
 
+import io.ringsim.host.HostSettings.Tuning;
 import io.ringsim.host.Profile;
 import io.ringsim.input.BadInput;
+import io.ringsim.ring.Location;
 import io.ringsim.ring.NodeId;
 import io.ringsim.sim.MembershipKind;
 import io.ringsim.sim.ServiceCosts;
 import io.ringsim.workload.Workload;
 import java.time.Duration;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -198,8 +203,47 @@ public record Scenario(
                 .anyMatch(table -> !table.traffic().isIdle());
     }
 
+    /** Returns the location of each initial member, and of each node that the timeline adds. */
+    public Map<NodeId, Location> locations() {
+        var locations = new LinkedHashMap<NodeId, Location>();
+        ring.nodes().forEach(node -> locations.put(node.node(), node.location()));
+        for (var step : timeline) {
+            if (step.action() instanceof OperatorAction.Bootstrap joining) {
+                locations.put(joining.node(), joining.location());
+            } else if (step.action() instanceof OperatorAction.Replace replacing) {
+                locations.put(replacing.node(), replacing.location());
+            }
+        }
+        return locations;
+    }
+
+    /** Returns the configured settings, followed by those that each {@code set} step makes of them. */
+    public Stream<Tuning> tunings() {
+        return Stream.concat(
+                Stream.of(model.tuning()),
+                timeline.stream()
+                        .flatMap(step -> step.action() instanceof SettingChange change
+                                ? Stream.of(change.applyTo(model.tuning()))
+                                : Stream.empty()));
+    }
+
+    /** Returns the timeout of the clients of steps, which exceeds all timeouts of a coordinator. */
+    public Duration clientTimeout() {
+        return tunings()
+                .map(Tuning::requests)
+                .flatMap(limits -> Stream.of(
+                        limits.writeRequestTimeout(), limits.readRequestTimeout(), limits.rangeRequestTimeout()))
+                .max(Comparator.naturalOrder())
+                .orElseThrow()
+                .plusSeconds(2);
+    }
+
     /** Returns a warning for plans if the scenario has load that only a run takes into account. */
     public Optional<String> unplannedLoad() {
+        if (tunings().count() > 1) {
+            return Optional.of(
+                    "a plan estimates each operation on idle nodes with the settings at its start, so a run can differ");
+        }
         return hasBackgroundTraffic() || model.costs().perMebibyte().compareTo(ServiceCosts.DEFAULTS.perMebibyte()) > 0
                 ? Optional.of("a plan leaves out background traffic and per_streamed_mib, so a run can take longer")
                 : Optional.empty();

@@ -223,7 +223,7 @@ public final class ScenarioSymbols {
         return groups;
     }
 
-    private static String qualified(Location rack) {
+    static String qualified(Location rack) {
         return rack.datacenter() + "/" + rack.rack();
     }
 

@@ -56,8 +56,8 @@ public record Step(Start start, Action action, Optional<Duration> retry, Optiona
                 : Optional.empty();
     }
 
-    /** An operator action, a fault, a client step or a CQL statement. */
-    public sealed interface Action permits OperatorAction, Fault, ClientStep, Statement {
+    /** An operator action, a fault, a client step, a CQL statement or a change of settings. */
+    public sealed interface Action permits OperatorAction, Fault, ClientStep, Statement, SettingChange {
         /** Returns the name used in scenario files and reports. */
         String name();
 

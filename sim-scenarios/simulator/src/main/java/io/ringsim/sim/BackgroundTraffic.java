@@ -2,11 +2,11 @@ package io.ringsim.sim;
 
 import static java.util.Objects.requireNonNull;
 
+import io.ringsim.coordinator.HintSettings;
 import io.ringsim.coordinator.StorageMessage;
 import io.ringsim.data.Amounts;
 import io.ringsim.data.TableId;
 import io.ringsim.network.simulated.CutLinks;
-import io.ringsim.network.simulated.LatencySampler;
 import io.ringsim.network.simulated.NetworkObserver;
 import io.ringsim.network.simulated.SimulatedNetwork.MessageRate;
 import io.ringsim.node.Node;
@@ -20,6 +20,7 @@ import io.ringsim.storage.Coverage;
 import io.ringsim.storage.disk.DiskQueue;
 import io.ringsim.storage.engine.SyncMode;
 import io.ringsim.workload.NodeTimelines.Role;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -99,8 +100,6 @@ final class BackgroundTraffic implements NetworkObserver {
 
     private final SimulatedRing ring;
     private final RingSettings settings;
-    private final LatencySampler requestTime;
-    private final double meanRequestTime;
     private final long arrivalSeed;
     private final List<RingDesign.Table> tables;
     private final Map<NodeId, Node.State> states = new HashMap<>();
@@ -115,11 +114,9 @@ final class BackgroundTraffic implements NetworkObserver {
     private long seconds;
     private boolean isStopped;
 
-    BackgroundTraffic(SimulatedRing ring, LatencySampler requestTime) {
+    BackgroundTraffic(SimulatedRing ring) {
         this.ring = ring;
         this.settings = ring.settings();
-        this.requestTime = requestTime;
-        this.meanRequestTime = requestTime.mean();
         this.arrivalSeed =
                 ring.simulation().randomness().fork("shared arrivals").nextLong();
         this.tables = ring.design().tables().stream()
@@ -202,7 +199,7 @@ final class BackgroundTraffic implements NetworkObserver {
                 .mapToDouble(table -> table.traffic().reads() + table.traffic().writes())
                 .sum();
         var topology = topology();
-        if (!topology.equals(routed)) {
+        if (!topology.equals(routed) || !tables.stream().allMatch(this::hasCurrentShares)) {
             topology.ifPresent(this::route);
         }
         routed = topology;
@@ -212,6 +209,16 @@ final class BackgroundTraffic implements NetworkObserver {
         topology.ifPresent(current -> tables.forEach(table -> advance(table, current, work)));
         work.forEach(this::apply);
         ring.simulation().events().schedule(SECOND, this::tick);
+    }
+
+    /** Returns the time from the start of the traffic to the middle of the coming second. */
+    private Duration elapsed() {
+        return Duration.ofSeconds(seconds).minusMillis(500);
+    }
+
+    private boolean hasCurrentShares(RingDesign.Table table) {
+        var known = shares.get(table.id());
+        return known != null && known.isCurrent(table.traffic(), elapsed());
     }
 
     private static Role roleOf(SimulatedNode node) {
@@ -245,14 +252,17 @@ final class BackgroundTraffic implements NetworkObserver {
             return List.of();
         }
         long now = ring.simulation().clock().nanos();
-        long cost = settings.costs().readNanos(0, settings.storage());
         ToLongFunction<NodeId> readTime =
-                node -> ring.node(node).sizedDisk().queue().readNanos(now, cost);
+                node -> ring.node(node).sizedDisk().queue().readNanos(now, readNanos(ring.node(node), 0));
         long median = serving.stream().mapToLong(readTime).sorted().toArray()[(serving.size() - 1) / 2];
         return serving.stream()
                 .filter(node -> readTime.applyAsLong(node)
                         > (1 + settings.requests().routing().badnessThreshold()) * median)
                 .toList();
+    }
+
+    private static long readNanos(SimulatedNode node, int bytes) {
+        return node.settings().costs().readNanos(bytes, node.settings().storage());
     }
 
     private void route(Topology topology) {
@@ -266,6 +276,7 @@ final class BackgroundTraffic implements NetworkObserver {
                     table.id(),
                     new TrafficShares(
                             table.traffic(),
+                            elapsed(),
                             topology.view(),
                             keyspace,
                             topology.serving(),
@@ -283,7 +294,13 @@ final class BackgroundTraffic implements NetworkObserver {
     private void advance(RingDesign.Table table, Topology topology, Map<SimulatedNode, Work> all) {
         int rowBytes = table.traffic().rowBytes();
         int entryBytes = rowBytes + HEADER_BYTES;
-        var hints = settings.requests().hints();
+        var hints = topology.serving().stream()
+                .map(node -> ring.node(node).tuningAt(ring.now()).requests().hints())
+                .toList();
+        double throttle = hints.stream()
+                .mapToDouble(own -> orUnlimited(own.bytesPerSecond()))
+                .average()
+                .orElseThrow();
         var ofTable = requireNonNull(shares.get(table.id()));
         var known = replicas.computeIfAbsent(table.id(), any -> new HashMap<>());
         double stored = 0;
@@ -294,11 +311,13 @@ final class BackgroundTraffic implements NetworkObserver {
             var replica = known.computeIfAbsent(
                     node.id(), any -> new Replica(new CompactionBacklog(table.compaction(), settings.engine())));
             replica.secondsDown = share.missed > 0 ? replica.secondsDown + 1 : 0;
-            double hinted = replica.secondsDown <= hints.window().toSeconds() ? share.missed : 0;
+            double hinted = share.missed > 0 ? share.missed * hinting(hints, replica.secondsDown) : 0;
+            boolean isReached = ofTable.hasWrites()
+                    ? share.writes > 0
+                    : topology.responding().contains(node.id());
             // Cassandra divides the throttle among the senders (HintsDispatchExecutor), so it limits each receiver.
-            double replayed = share.missed == 0 && share.writes > 0
-                    ? Math.min(replica.hints, orUnlimited(hints.bytesPerSecond()) / entryBytes / tables.size())
-                    : 0;
+            double replayed =
+                    share.missed == 0 && isReached ? Math.min(replica.hints, throttle / entryBytes / tables.size()) : 0;
             // The hints for a node that has left the ring are discarded.
             replica.hints = share.ranges.isEmpty() ? 0 : replica.hints + hinted - replayed;
             pendingHints += replica.hints;
@@ -313,8 +332,7 @@ final class BackgroundTraffic implements NetworkObserver {
             work.sstables += share.reads * sstables;
             work.sharedRequests += Math.min(ofTable.commonRate(), share.reads + share.writes);
             work.writes += writes;
-            work.disk.add(Arrivals.of(
-                    share.reads, (long) (settings.costs().readNanos(rowBytes, settings.storage()) * sstables)));
+            work.disk.add(Arrivals.of(share.reads, (long) (readNanos(node, rowBytes) * sstables)));
             work.bytesWritten += writes * (entryBytes + rowBytes); // the commit log, and the flush
             exchange(work.sent, work.received, share.rowsSent, entryBytes);
             exchange(work.received, work.sent, share.rowsReceived + replayed, entryBytes);
@@ -337,6 +355,14 @@ final class BackgroundTraffic implements NetworkObserver {
         }
     }
 
+    /** Returns the fraction of the coordinators that store hints for a replica that has been down for so long. */
+    private static double hinting(List<HintSettings> coordinators, int secondsDown) {
+        return (double) coordinators.stream()
+                        .filter(hints -> secondsDown <= hints.window().toSeconds())
+                        .count()
+                / coordinators.size();
+    }
+
     private static void exchange(List<MessageRate> rows, List<MessageRate> headers, double perSecond, int bytes) {
         if (perSecond > 0) {
             rows.add(new MessageRate(perSecond, bytes));
@@ -347,8 +373,8 @@ final class BackgroundTraffic implements NetworkObserver {
     /** Grows the table, and returns the bytes that streams and cleanups have written since the previous flush. */
     private long flush(SimulatedNode node, TableId table, Coverage ranges, Replica replica) {
         var disk = node.sizedDisk();
-        long bytes =
-                Math.min((long) replica.unflushed, disk.free(settings.storage().capacityOf(node.id())));
+        long bytes = Math.min(
+                (long) replica.unflushed, disk.free(node.settings().storage().capacityOf(node.id())));
         if (bytes > 0 && !ranges.isEmpty() && !disk.faults().isReadOnly()) {
             disk.grow(newRowsOf(table), ranges, bytes);
         }
@@ -366,21 +392,22 @@ final class BackgroundTraffic implements NetworkObserver {
         long now = ring.simulation().clock().nanos();
         var disk = node.sizedDisk().queue().resource();
         var cpu = node.cpu().queue();
-        double perRead = 1 / orUnlimited(settings.storage().readBytesPerSecond());
-        double perWritten = 1 / orUnlimited(settings.storage().writeBytesPerSecond());
-        double cpuPerByte = (double) settings.costs().rewriteNanos(MEBIBYTE) / MEBIBYTE / SECOND;
+        var storage = node.settings().storage();
+        double perRead = 1 / orUnlimited(storage.readBytesPerSecond());
+        double perWritten = 1 / orUnlimited(storage.writeBytesPerSecond());
+        double cpuPerByte = (double) node.settings().costs().rewriteNanos(MEBIBYTE) / MEBIBYTE / SECOND;
         double sequential = work.bytesRead * perRead
                 + work.bytesWritten * perWritten
                 + work.writes * NodeDisks.NANOS_PER_OPERATION / SECOND;
 
         double possible = Math.min(
                 disk.availableToBackground(now) / (perRead + perWritten), cpu.availableToBackground(now) / cpuPerByte);
-        double throttle = orUnlimited(settings.engine().compaction().throughput());
+        double throttle =
+                orUnlimited(node.tuningAt(ring.now()).engine().compaction().throughput());
         double compacted = roleOf(node) == Role.STOPPED ? 0 : compact(work.backlogs, Math.min(possible, throttle));
 
         // Unlike compaction, the commit log and flushes cannot be postponed, so they queue like requests.
-        long slice =
-                DiskQueue.nanosFor(ResourceQueue.SLICE_BYTES, settings.storage().readBytesPerSecond());
+        long slice = DiskQueue.nanosFor(ResourceQueue.SLICE_BYTES, storage.readBytesPerSecond());
         if (sequential > 0 && slice > 0) {
             work.disk.add(Arrivals.of(sequential * SECOND / slice, slice));
         }
@@ -391,19 +418,15 @@ final class BackgroundTraffic implements NetworkObserver {
                 requests == 0 ? 1 : (work.reads * ServiceCosts.readCpuFactor(sstables) + work.writes) / requests;
         cpu.setBackground(
                 now,
-                List.of(cpuArrivals(requests - work.sharedRequests, factor)),
-                new SharedArrivals(arrivalSeed, commonRate, cpuArrivals(work.sharedRequests, factor)),
+                List.of(node.cpu().arrivals(requests - work.sharedRequests, factor)),
+                new SharedArrivals(arrivalSeed, commonRate, node.cpu().arrivals(work.sharedRequests, factor)),
                 compacted * cpuPerByte);
         node.cpu().setSSTablesPerRead(sstables);
         node.sizedDisk().queue().setSSTablesPerRead(sstables);
         if (settings.engine().sync() instanceof SyncMode.Batch) {
-            node.cpu().awaitSyncsOf(work.writes, settings.storage().syncTime());
+            node.cpu().awaitSyncsOf(work.writes, storage.syncTime());
         }
         ring.network().setBackground(node.id(), StorageMessage.CHANNEL, work.sent, work.received);
-    }
-
-    private Arrivals cpuArrivals(double perSecond, double factor) {
-        return new Arrivals(perSecond, meanRequestTime * factor, bits -> (long) (requestTime.sample(bits) * factor));
     }
 
     /** Compacts up to {@code limit} bytes, flushed data before streamed data, and returns the bytes compacted. */

@@ -1,5 +1,7 @@
 package io.ringsim.sim;
 
+import static java.util.Objects.requireNonNull;
+
 import io.ringsim.network.Channel;
 import io.ringsim.network.WireMessage;
 import io.ringsim.network.simulated.LinkSet;
@@ -125,8 +127,9 @@ final class HostAddresses implements VirtualNetwork.Links, NetworkObserver {
             return CLIENT_LATENCY_NANOS;
         }
         long now = ring.simulation().clock().nanos();
-        long sending =
-                (long) ((HEADERS + bytes) * 1e9 / ring.settings().network().egress());
+        long egress =
+                ring.node(requireNonNull(nodes.get(from))).settings().network().egress();
+        long sending = (long) ((HEADERS + bytes) * 1e9 / egress);
         long sent = Math.max(now, sendingUntil.getOrDefault(from, now)) + sending;
         sendingUntil.put(from, sent);
         return sent - now + route.transit(new Segment(HEADERS + bytes));

@@ -5,6 +5,7 @@ import akka.actor.typed.BehaviorInterceptor;
 import akka.actor.typed.TypedActorContext;
 import akka.actor.typed.javadsl.Behaviors;
 import io.ringsim.network.simulated.LatencySampler;
+import io.ringsim.resource.Arrivals;
 import io.ringsim.resource.ResourceQueue;
 import io.ringsim.runtime.BusyTime;
 import io.ringsim.runtime.Clock;
@@ -22,6 +23,7 @@ final class NodeCpu {
 
     private final ServiceCosts costs;
     private final LatencySampler requestTime;
+    private final double meanRequestTime;
     private final Clock clock;
     private final Randomness random;
     private final ResourceQueue queue;
@@ -33,6 +35,7 @@ final class NodeCpu {
     NodeCpu(ServiceCosts costs, LatencySampler requestTime, Clock clock, Randomness random) {
         this.costs = costs;
         this.requestTime = requestTime;
+        this.meanRequestTime = requestTime.mean();
         this.clock = clock;
         this.random = random;
         this.queue = new ResourceQueue(costs.cores(), costs.cpuNanos(ResourceQueue.SLICE_BYTES), random);
@@ -40,6 +43,11 @@ final class NodeCpu {
 
     ResourceQueue queue() {
         return queue;
+    }
+
+    /** Returns background requests whose CPU time is a multiple of that of a request. */
+    Arrivals arrivals(double perSecond, double factor) {
+        return new Arrivals(perSecond, meanRequestTime * factor, bits -> (long) (requestTime.sample(bits) * factor));
     }
 
     /** Returns the time since the process started during which a command was waiting for the CPU or using it. */

@@ -1,6 +1,7 @@
 package io.ringsim.sim;
 
 import io.ringsim.data.TableId;
+import io.ringsim.ring.Location;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.TokenRing;
 import io.ringsim.runtime.Simulation;
@@ -11,9 +12,9 @@ import io.ringsim.storage.disk.SimulatedDisk;
 import io.ringsim.storage.disk.SimulatedDiskSettings;
 import io.ringsim.storage.sized.SizedDisk;
 import io.ringsim.storage.sized.SizedStore;
-import io.ringsim.storage.sized.StorageSettings;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.BiFunction;
 import java.util.stream.Stream;
 
 /** Creates the disks of a ring's nodes, which hold size-only tables, tables with rows, or both. */
@@ -29,28 +30,34 @@ final class NodeDisks {
     private final boolean hasEngine;
 
     private final TokenRing members;
-    private final StorageSettings settings;
+    private final BiFunction<NodeId, Location, RingSettings> settingsOf;
     private final Simulation simulation;
     private final SortedMap<NodeId, SizedStore> initial;
-    private final RowsNodeDisk.Shared shared;
+    private final SortedMap<TableId, TableRows> tables = new TreeMap<>();
 
-    NodeDisks(RingDesign design, RingSettings ring, boolean hasEngine, Simulation simulation) {
+    NodeDisks(
+            RingDesign design,
+            BiFunction<NodeId, Location, RingSettings> settingsOf,
+            boolean hasEngine,
+            Simulation simulation) {
         this.design = design;
         this.hasEngine = hasEngine;
         this.members = design.ring();
-        this.settings = ring.storage();
+        this.settingsOf = settingsOf;
         this.simulation = simulation;
         this.initial = design.tables().isEmpty() ? new TreeMap<>() : design.stores();
-        var tables = new TreeMap<TableId, TableRows>();
         for (var table : design.rowTables()) {
             tables.put(table.id(), TableRows.of(table, design.partitioner(), simulation.randomness()));
         }
-        this.shared = new RowsNodeDisk.Shared(
+    }
+
+    private RowsNodeDisk.Shared shared(RingSettings ring) {
+        return new RowsNodeDisk.Shared(
                 simulation.clock(),
                 design.partitioner(),
                 ring.engine()
                         .withMemory(MEMORY)
-                        .withEntireSSTables(settings.model().entireSSTables()),
+                        .withEntireSSTables(ring.storage().model().entireSSTables()),
                 tables,
                 design.tables().stream()
                         .flatMap(table -> Stream.of(table.id(), BackgroundTraffic.newRowsOf(table.id())))
@@ -69,13 +76,13 @@ final class NodeDisks {
 
     /** Creates the disk of an initial member, loaded with its data. */
     NodeDisk ofMember(NodeId member) {
-        var disk = disk(member, initial.getOrDefault(member, SizedStore.EMPTY));
+        var disk = disk(member, members.location(member), initial.getOrDefault(member, SizedStore.EMPTY));
         if (disk instanceof RowsNodeDisk withRows) {
 
             for (var keyspace : design.keyspaces()) {
                 var owned = Coverage.of(keyspace.replication().rangesOf(members, member));
                 design.tablesOf(keyspace.name()).stream()
-                        .flatMap(table -> Stream.ofNullable(shared.tables().get(table)))
+                        .flatMap(table -> Stream.ofNullable(tables.get(table)))
                         .forEach(rows -> withRows.load(rows, owned));
             }
         }
@@ -83,11 +90,13 @@ final class NodeDisks {
     }
 
     /** Creates an empty disk. */
-    NodeDisk empty(NodeId node) {
-        return disk(node, SizedStore.EMPTY);
+    NodeDisk empty(NodeId node, Location location) {
+        return disk(node, location, SizedStore.EMPTY);
     }
 
-    private NodeDisk disk(NodeId node, SizedStore store) {
+    private NodeDisk disk(NodeId node, Location location, SizedStore store) {
+        var own = settingsOf.apply(node, location);
+        var settings = own.storage();
         var queue = new DiskQueue(
                 settings.readBytesPerSecond(), simulation.randomness().fork("disk queue of " + node));
         var sized = new SizedNodeDisk(
@@ -104,6 +113,6 @@ final class NodeDisks {
                 NANOS_PER_OPERATION,
                 settings.syncTime().toNanos()));
         return new RowsNodeDisk(
-                node, shared, files, sized, simulation.randomness().fork("disk of " + node));
+                node, shared(own), files, sized, simulation.randomness().fork("disk of " + node));
     }
 }

@@ -370,6 +370,9 @@ public final class SimulatedHost implements HostDisks {
             var node = ring.node(own.node());
             return Behaviors.setup(context -> {
                 actors.put(node.id(), context.getSelf());
+                if (!early.containsKey(node.id())) {
+                    node.resetTuning(); // a host can restart one of its nodes
+                }
                 if (!isStopping) {
                     Optional.ofNullable(early.remove(node.id()))
                             .ifPresent(waiting -> waiting.forEach(context.getSelf()::tell));

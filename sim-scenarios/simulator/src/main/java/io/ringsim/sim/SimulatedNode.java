@@ -1,11 +1,15 @@
 package io.ringsim.sim;
 
+import static java.util.Objects.requireNonNull;
+
 import akka.actor.typed.ActorRef;
 import io.ringsim.client.ConsistencyLevel;
 import io.ringsim.client.ReadOutcome;
 import io.ringsim.client.WriteOutcome;
 import io.ringsim.data.Mutation;
 import io.ringsim.data.PartitionQuery;
+import io.ringsim.host.HostSettings.Tuning;
+import io.ringsim.host.SettingTable;
 import io.ringsim.input.Units;
 import io.ringsim.node.ClientCommand;
 import io.ringsim.node.Launch;
@@ -24,6 +28,7 @@ import io.ringsim.ring.Token;
 import io.ringsim.spi.Membership;
 import io.ringsim.spi.StartupLog;
 import io.ringsim.storage.sized.SizedDisk;
+import io.ringsim.streaming.Streamer;
 import io.ringsim.workload.NodeTimelines;
 import io.ringsim.yaml.YamlText;
 import java.net.URLEncoder;
@@ -31,8 +36,11 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.BitSet;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
+import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.apiguardian.api.API;
@@ -59,6 +67,11 @@ public final class SimulatedNode {
     private final NodeId id;
     private final Location location;
     private final NodeCpu cpu;
+    private final RingSettings settings;
+
+    /** The settings of the node, by the time from which they applied. */
+    private final NavigableMap<Duration, Tuning> tunings = new TreeMap<>();
+
     private List<Token> tokens;
     private NodeDisk disk;
     private Mode mode = Mode.STARTING;
@@ -81,7 +94,15 @@ public final class SimulatedNode {
     private Duration clockAhead = Duration.ZERO;
     private StartupLog startupLog = StartupLog.discarding();
 
-    SimulatedNode(SimulatedRing ring, NodeId id, Location location, List<Token> tokens, NodeDisk disk, NodeCpu cpu) {
+    SimulatedNode(
+            SimulatedRing ring,
+            NodeId id,
+            Location location,
+            List<Token> tokens,
+            NodeDisk disk,
+            NodeCpu cpu,
+            RingSettings settings) {
+        this.settings = settings;
         this.cpu = cpu;
         this.ring = ring;
         this.id = id;
@@ -89,6 +110,7 @@ public final class SimulatedNode {
         this.location = location;
         this.tokens = List.copyOf(tokens);
         this.disk = disk;
+        tunings.put(Duration.ZERO, ring.settings().tuning());
     }
 
     /** {@return the node's name} */
@@ -425,7 +447,7 @@ public final class SimulatedNode {
         }
         ring.deployment().erase(this);
         ring.directly(() -> sharingProcess().forEach(node -> {
-            node.disk = ring.emptyDisk(node.id);
+            node.disk = ring.emptyDisk(node.id, node.location);
             node.hasLostDisk = true;
         }));
     }
@@ -469,6 +491,41 @@ public final class SimulatedNode {
         return Optional.ofNullable(operation);
     }
 
+    /**
+     * Applies the {@linkplain SettingTable#changeableAtRunTime changeable} settings of a tuning until the process ends.
+     *
+     * @throws IllegalStateException if the node is not running
+     */
+    @API(status = API.Status.INTERNAL)
+    public void reconfigure(Tuning changed) {
+        var throttles = new Streamer.SetThroughput(changed.streaming().throughput());
+        process()
+                .tell(new Node.Reconfigure(
+                        changed.requests(),
+                        throttles,
+                        changed.engine().compaction().throughput()));
+        tunings.put(ring.now(), changed);
+    }
+
+    /** Records that the node's next start uses the configured settings. */
+    void resetTuning() {
+        if (!tuningAt(ring.now()).equals(ring.settings().tuning())) {
+            tunings.put(ring.now(), ring.settings().tuning());
+        }
+    }
+
+    /** {@return the settings that applied at a time of the run} */
+    @API(status = API.Status.INTERNAL)
+    public Tuning tuningAt(Duration time) {
+        return requireNonNull(tunings.floorEntry(time)).getValue();
+    }
+
+    /** {@return the settings that applied during a period, each by the time from which it applied} */
+    @API(status = API.Status.INTERNAL)
+    public NavigableMap<Duration, Tuning> tunings(Duration from, Duration until) {
+        return Collections.unmodifiableNavigableMap(tunings.subMap(tunings.floorKey(from), true, until, true));
+    }
+
     @Override
     public String toString() {
         return id.toString();
@@ -476,6 +533,11 @@ public final class SimulatedNode {
 
     NodeCpu cpu() {
         return cpu;
+    }
+
+    /** Returns the configured settings, with the node's own hardware. */
+    RingSettings settings() {
+        return settings;
     }
 
     SizedDisk sizedDisk() {
@@ -564,6 +626,7 @@ public final class SimulatedNode {
 
     void stopped() {
         process = null;
+        resetTuning();
         if (cql != null) {
             cql.close("the node has stopped"); // after a power loss, only a driver's heartbeat would notice
         }

@@ -13,6 +13,7 @@ import io.ringsim.data.TableId;
 import io.ringsim.gossip.GossipState;
 import io.ringsim.host.Profile;
 import io.ringsim.network.WireMessage;
+import io.ringsim.network.simulated.Latency;
 import io.ringsim.network.simulated.LatencySampler;
 import io.ringsim.network.simulated.LinkSet;
 import io.ringsim.network.simulated.SimulatedNetwork;
@@ -50,6 +51,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -57,6 +59,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -124,9 +127,11 @@ public final class SimulatedRing implements AutoCloseable {
     private final Workloads workloads;
     private final CqlTransport cqlTransport = new CqlTransport(this);
     private final List<DiskLoss> diskLosses = new ArrayList<>();
-    private final LatencySampler requestTime;
     private final BackgroundTraffic traffic;
     private final long seed;
+    private final Map<Latency, LatencySampler> requestTimes = new HashMap<>();
+    private BiFunction<NodeId, Location, RingSettings> overrides;
+    private Consumer<SimulatedNode> onEntered = node -> {};
     private int helpers;
     private Duration began = Duration.ZERO;
     private @Nullable RingDriver driver;
@@ -148,15 +153,15 @@ public final class SimulatedRing implements AutoCloseable {
         this.network = new SimulatedNetwork(
                 simulation.clock(), simulation.events(), simulation.randomness().fork("network"), settings.network());
 
-        this.disks = new NodeDisks(design, settings, storesRows(), simulation);
+        this.disks = new NodeDisks(design, this::settingsOf, storesRows(), simulation);
         this.deployment = hasHosts() ? new WholeHosts(this, layout, subsystems) : new SharedSystem(this, subsystems);
         this.system = simulation.start(
                 "ringsim",
                 Guardian.create(this::onNodeEvent, this::onNotStarted),
                 hasHosts() ? HostConfigs.SIMULATED.withFallback(LibraryConfig.DEFAULTS) : LibraryConfig.DEFAULTS);
         this.workloads = new Workloads(this, settings, system::tell);
-        this.requestTime = LatencySampler.of(settings.costs().request());
-        this.traffic = new BackgroundTraffic(this, requestTime);
+        this.traffic = new BackgroundTraffic(this);
+        this.overrides = (node, location) -> settings;
     }
 
     /**
@@ -343,22 +348,25 @@ public final class SimulatedRing implements AutoCloseable {
             throw new IllegalArgumentException("node " + id + " already exists");
         }
         return route(run -> run.add(id, location, tokens), () -> {
-            var node = enter(id, location, tokens, emptyDisk(id));
+            var node = enter(id, location, tokens, emptyDisk(id, location));
             start(node);
             return node;
         });
     }
 
     SimulatedNode enter(NodeId id, Location location, List<Token> tokens, NodeDisk disk) {
+        var own = settingsOf(id, location);
         var cpu = new NodeCpu(
-                settings.costs(),
-                requestTime,
+                own.costs(),
+                requestTimes.computeIfAbsent(own.costs().request(), LatencySampler::of),
                 simulation.clock(),
                 simulation.randomness().fork("cpu of " + id));
-        var node = new SimulatedNode(this, id, location, tokens, disk, cpu);
+        var node = new SimulatedNode(this, id, location, tokens, disk, cpu, own);
         nodes.put(id, node);
         processes.put(id.value(), id); // the name of its actor on a host
         network.place(id, location);
+        network.setBandwidth(id, own.network().egress(), own.network().ingress());
+        onEntered.accept(node);
         return node;
     }
 
@@ -377,12 +385,12 @@ public final class SimulatedRing implements AutoCloseable {
         return workloads.latestMembers();
     }
 
-    NodeDisk emptyDisk(NodeId id) {
+    NodeDisk emptyDisk(NodeId id, Location location) {
         if (nodes.containsKey(id)) {
             recordLoss(id, Duration.ZERO, true);
             workloads.diskLost(id);
         }
-        var disk = disks.empty(id);
+        var disk = disks.empty(id, location);
         diskObserver.ifPresent(observer -> {
             if (nodes.containsKey(id)) {
                 observer.erased(id);
@@ -447,6 +455,22 @@ public final class SimulatedRing implements AutoCloseable {
 
     RingSettings settings() {
         return settings;
+    }
+
+    /**
+     * Gives nodes their own hardware. Call this before the ring starts.
+     *
+     * @param hardware returns a node's settings, of which the costs, the storage and the bandwidths apply
+     * @param links sets the links of a node that has just been placed in the network
+     */
+    @API(status = API.Status.INTERNAL)
+    public void override(BiFunction<NodeId, Location, RingSettings> hardware, Consumer<SimulatedNode> links) {
+        overrides = hardware;
+        onEntered = links;
+    }
+
+    private RingSettings settingsOf(NodeId node, Location location) {
+        return overrides.apply(node, location);
     }
 
     NodeDisks disks() {

@@ -1,39 +1,44 @@
 package io.ringsim.sim;
 
 import io.ringsim.client.ConsistencyLevel;
+import io.ringsim.workload.RequestRate;
 
 /**
  * The background traffic of a size-only table. It occupies CPUs, disks and network interfaces, but sends no messages.
  * Keys and coordinators are uniformly distributed. Immutable and thread-safe.
  *
- * @param reads the client reads per second in the whole ring
- * @param writes the client writes per second in the whole ring; each adds a new row
+ * @param reads the rate of client reads in the whole ring
+ * @param writes the rate of client writes in the whole ring; each adds a new row
  * @param rowBytes the bytes that a request reads or writes
  * @param level the consistency level of all requests
  */
-public record TableTraffic(double reads, double writes, int rowBytes, ConsistencyLevel level) {
+public record TableTraffic(RequestRate reads, RequestRate writes, int rowBytes, ConsistencyLevel level) {
     /** No requests, with the defaults of a scenario file: rows of 1 KiB, and LOCAL_QUORUM. */
     public static final TableTraffic NONE = new TableTraffic(0, 0, 1 << 10, ConsistencyLevel.LOCAL_QUORUM);
 
     /**
      * Validates the components.
      *
-     * @throws IllegalArgumentException if a rate is negative or not finite, the row is empty, or the level is serial or ANY
+     * @throws IllegalArgumentException if the row is empty, or the level is serial or ANY
      */
     public TableTraffic {
-        if (reads < 0
-                || writes < 0
-                || !Double.isFinite(reads + writes)
-                || rowBytes < 1
-                || level.isSerial()
-                || level == ConsistencyLevel.ANY) {
-            throw new IllegalArgumentException("invalid background traffic: " + reads + " reads/s and " + writes
-                    + " writes/s of " + rowBytes + " bytes at " + level);
+        if (rowBytes < 1 || level.isSerial() || level == ConsistencyLevel.ANY) {
+            throw new IllegalArgumentException(
+                    "invalid background traffic: rows of " + rowBytes + " bytes at " + level);
         }
+    }
+
+    /**
+     * Creates traffic with constant rates, in requests per second.
+     *
+     * @throws IllegalArgumentException if a rate is negative or not finite, the row is empty, or the level is serial or ANY
+     */
+    public TableTraffic(double reads, double writes, int rowBytes, ConsistencyLevel level) {
+        this(RequestRate.of(reads), RequestRate.of(writes), rowBytes, level);
     }
 
     /** {@return whether there are neither reads nor writes} */
     public boolean isIdle() {
-        return reads + writes == 0;
+        return reads.peak() + writes.peak() == 0;
     }
 }

@@ -9,6 +9,7 @@ import io.ringsim.ring.Proximity;
 import io.ringsim.ring.RingView;
 import io.ringsim.ring.TokenRange;
 import io.ringsim.storage.Coverage;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -46,12 +47,18 @@ final class TrafficShares {
     /** Coordinators that choose the same replicas, unless they are replicas themselves. */
     private record Group(Location location, List<NodeId> unreachable) {}
 
+    /** The relative change of a rate after which the traffic is distributed again, which is too slow for every second. */
+    private static final double RATE_TOLERANCE = 0.01;
+
     private final SortedMap<NodeId, Share> shares = new TreeMap<>();
     private final double commonRate;
+    private final double readRate;
+    private final double writeRate;
 
     /**
      * Distributes the traffic.
      *
+     * @param time the time since the traffic started
      * @param serving the nodes that accept clients
      * @param nodes all nodes
      * @param slow the replicas that get reads only if no other replica of their datacenter can serve them
@@ -59,12 +66,15 @@ final class TrafficShares {
      */
     TrafficShares(
             TableTraffic traffic,
+            Duration time,
             RingView view,
             Keyspace keyspace,
             List<NodeId> serving,
             List<NodeId> nodes,
             List<NodeId> slow,
             BiPredicate<NodeId, NodeId> reaches) {
+        readRate = traffic.reads().at(time);
+        writeRate = traffic.writes().at(time);
         Proximity proximity = slow.isEmpty()
                 ? Proximity.BY_LOCATION
                 : (from, peers, locations) -> {
@@ -114,12 +124,7 @@ final class TrafficShares {
                                     node,
                                     proximity,
                                     peer -> reaches.test(node, peer));
-                            add(
-                                    targets,
-                                    node,
-                                    coordinating,
-                                    traffic.reads() * weight * count,
-                                    traffic.writes() * weight * count);
+                            add(targets, node, coordinating, readRate * weight * count, writeRate * weight * count);
                         });
             }
             for (var node : group) {
@@ -132,6 +137,16 @@ final class TrafficShares {
 
     Share of(NodeId node) {
         return shares.computeIfAbsent(node, any -> new Share());
+    }
+
+    /** Returns whether the shares still describe the rates at a time since the traffic started. */
+    boolean isCurrent(TableTraffic traffic, Duration time) {
+        return Math.abs(traffic.reads().at(time) - readRate) <= RATE_TOLERANCE * readRate
+                && Math.abs(traffic.writes().at(time) - writeRate) <= RATE_TOLERANCE * writeRate;
+    }
+
+    boolean hasWrites() {
+        return writeRate > 0;
     }
 
     /** Returns the requests per second that two replicas of the same request have in common, as a mean over requests. */

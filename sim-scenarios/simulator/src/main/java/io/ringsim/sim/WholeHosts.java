@@ -65,8 +65,9 @@ final class WholeHosts implements Deployment {
 
     private void add(HostLayout.Host host) {
         var nodes = host.nodes().stream()
-                .map(id ->
-                        ring.find(id).orElseGet(() -> ring.enter(id, host.location(), List.of(), ring.emptyDisk(id))))
+                .map(id -> ring.find(id)
+                        .orElseGet(
+                                () -> ring.enter(id, host.location(), List.of(), ring.emptyDisk(id, host.location()))))
                 .toList();
         add(nodes, HostSettings.Joining.defaults().withTokens(host.numTokens(), host.allocateFor()));
     }

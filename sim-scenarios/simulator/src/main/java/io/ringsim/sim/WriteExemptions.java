@@ -1,5 +1,6 @@
 package io.ringsim.sim;
 
+import io.ringsim.coordinator.CoordinatorSettings;
 import io.ringsim.operation.Cleanup;
 import io.ringsim.operation.Decommission;
 import io.ringsim.operation.Replace;
@@ -20,8 +21,11 @@ import java.util.function.Predicate;
  * they gave a key to.
  */
 final class WriteExemptions {
-    /** The time within which a write times out, and its coordinator stores the hints. */
+    /** The time within which a write times out after the default 2 s, and its coordinator stores the hints. */
     private static final Duration HINT_DELAY = Duration.ofSeconds(5);
+
+    private static final Duration DEFAULT_TIMEOUT =
+            CoordinatorSettings.defaults().writeRequestTimeout();
 
     private final SimulatedRing ring;
     private final RingClients clients;
@@ -52,7 +56,7 @@ final class WriteExemptions {
      */
     Optional<String> fromDelivery(
             Attempt write, NodeId replica, Optional<Duration> firstFault, boolean hasOnlyCrashes) {
-        var hinted = write.ended().plus(HINT_DELAY);
+        var hinted = hintedAt(write);
         if (disk(replica).wasFull(ago(write.began()), ago(hinted))) {
             return Optional.of("the disk of " + replica + " was full, and a rejected write gets no hint");
         }
@@ -69,6 +73,9 @@ final class WriteExemptions {
             }
         }
         boolean isBeforeFaults = !isAtOrBefore(firstFault, hinted) && clients.wereAllHealthyUntil(hinted);
+        if (!isBeforeFaults && !clients.isAcknowledgedBy(write, replica) && hadHintsDisabled(write)) {
+            return Optional.of("hinted handoff was disabled");
+        }
         boolean wereMovesUndisturbed = !isAtOrBefore(firstFault, lastMove);
         boolean survivesDecommission = hasOnlyCrashes
                 && isAfter(write, lastEnd(move -> moves.contains(move) && !move.is(Decommission.class)))
@@ -98,13 +105,35 @@ final class WriteExemptions {
     /** Returns whether the coordinator had time to store a hint, and is still a member with the same disk. */
     private boolean isHintOnDisk(Attempt write) {
         var node = ring.node(write.coordinator());
-        var hinted = write.ended().plus(HINT_DELAY);
+        var hinted = hintedAt(write);
         return clients.wasResponsive(node.id(), write.began(), hinted)
                 && !clients.mayHaveLostUnsynced(node.id(), write.began(), hinted)
                 && !disk(node.id()).hadFault(ago(hinted))
                 && node.isRunning()
                 && !hasLeft(node.id(), write)
                 && isAfter(write, lastReplacement(node.id()));
+    }
+
+    private Duration hintedAt(Attempt write) {
+        var timeout = ring.node(write.coordinator())
+                .tuningAt(write.began())
+                .requests()
+                .writeRequestTimeout();
+        var longer = timeout.minus(DEFAULT_TIMEOUT);
+        return write.ended().plus(HINT_DELAY).plus(longer.isNegative() ? Duration.ZERO : longer);
+    }
+
+    /** A coordinator that leaves the ring transfers its hints to another node. */
+    private boolean hadHintsDisabled(Attempt write) {
+        var coordinator = ring.node(write.coordinator());
+        return coordinator.isPresent()
+                ? hadHintsDisabled(coordinator, write.began(), hintedAt(write))
+                : ring.nodes().stream().anyMatch(node -> hadHintsDisabled(node, write.began(), ring.now()));
+    }
+
+    private static boolean hadHintsDisabled(SimulatedNode node, Duration from, Duration until) {
+        return node.tunings(from, until).values().stream()
+                .anyMatch(tuning -> tuning.requests().hints().window().isZero());
     }
 
     private boolean hasLeft(NodeId coordinator, Attempt write) {
@@ -165,6 +194,9 @@ final class WriteExemptions {
             return Optional.of("a node that may have held the batchlog left the ring or was replaced");
         }
         for (var node : ring.nodes()) {
+            if (hadHintsDisabled(node, batch.began(), ring.now())) {
+                return Optional.of("hinted handoff was disabled");
+            }
             if (clients.mayHaveLostUnsynced(node.id(), batch.began(), ring.now())) {
                 return Optional.of(unsynced(node.id()));
             }

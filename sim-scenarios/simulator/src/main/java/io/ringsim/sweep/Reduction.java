@@ -80,7 +80,8 @@ enum Reduction {
         var candidates = new ArrayList<Scenario>();
         candidates.add(replaced.apply(List.of()));
         for (int clients = 1; clients < whole.clients(); clients *= 2) {
-            double rate = Math.ceil(whole.rate() * clients / whole.clients());
+            int fewer = clients;
+            var rate = whole.rate().map(all -> Math.ceil(all * fewer / whole.clients()));
             candidates.add(replaced.apply(List.of(whole.with(clients, rate))));
         }
         for (int keys = 1; keys < whole.keys().count(); keys *= 4) {

@@ -15,6 +15,7 @@ final class ArrivalSchedule {
     static final Duration BACKOFF = Duration.ofMillis(100);
 
     private final Workload.Arrivals arrivals;
+    private final RequestRate rate;
     private final double intervalNanos;
     private final Randomness random;
     private final Duration start;
@@ -22,21 +23,30 @@ final class ArrivalSchedule {
     private Optional<Duration> next;
     private Optional<Duration> end = Optional.empty();
 
-    /** Creates a schedule with the given mean time between arrivals, which only a closed loop may set to 0. */
-    ArrivalSchedule(Workload.Arrivals arrivals, double intervalSeconds, Randomness random, Duration start) {
+    /** Creates a closed loop with the given mean pause, which may be 0. */
+    ArrivalSchedule(double pauseSeconds, Randomness random, Duration start) {
+        this(Workload.Arrivals.CLOSED, RequestRate.of(1), pauseSeconds, random, start);
+    }
+
+    /** Creates a schedule that follows the stages of a rate, with the given mean time between arrivals at its peak. */
+    ArrivalSchedule(
+            Workload.Arrivals arrivals, RequestRate rate, double intervalSeconds, Randomness random, Duration start) {
         this.arrivals = arrivals;
+        this.rate = rate;
         this.intervalNanos = intervalSeconds * 1e9;
         this.random = random;
         this.start = start;
-        this.next = Optional.of(after(start));
+        this.next = after(start);
     }
 
-    private Duration after(Duration previous) {
-        return switch (arrivals) {
-            case FIXED -> start.plusNanos((long) (intervalNanos * (slots++ + random.nextDouble())));
-            case POISSON -> previous.plusNanos((long) (intervalNanos * random.nextExponential()));
-            case CLOSED -> previous.plusNanos((long) (intervalNanos * 2 * random.nextDouble()));
+    private Optional<Duration> after(Duration previous) {
+        var since = previous.minus(start);
+        var offset = switch (arrivals) {
+            case FIXED -> rate.advance(Duration.ZERO, intervalNanos * (slots++ + random.nextDouble()));
+            case POISSON -> rate.advance(since, intervalNanos * random.nextExponential());
+            case CLOSED -> rate.advance(since, intervalNanos * 2 * random.nextDouble());
         };
+        return offset.map(start::plus);
     }
 
     /** Returns the next arrival. It is empty after the end, and while a closed-loop client waits for a response. */
@@ -52,7 +62,7 @@ final class ArrivalSchedule {
     /** Removes the next arrival, and returns its time. */
     Duration take() {
         var arrival = next.orElseThrow();
-        next = arrivals == Workload.Arrivals.CLOSED ? Optional.empty() : Optional.of(after(arrival));
+        next = arrivals == Workload.Arrivals.CLOSED ? Optional.empty() : after(arrival);
         return arrival;
     }
 
@@ -60,7 +70,7 @@ final class ArrivalSchedule {
     void completed(MeasuredRequest request) {
         if (arrivals == Workload.Arrivals.CLOSED) {
             var earliest = request.ended().plus(request.isSuccess() ? Duration.ZERO : BACKOFF);
-            next = Optional.of(Collections.max(List.of(earliest, after(request.ended()))));
+            next = after(request.ended()).map(time -> Collections.max(List.of(earliest, time)));
         }
     }
 

@@ -224,9 +224,14 @@ public final class Clients extends AbstractBehavior<Clients.Command> {
     private ArrivalSchedule schedule(int client) {
         var workload = setup.workload();
         var random = setup.random().fork("arrivals " + client);
-        return readsLast || workload.rate() == 0
-                ? new ArrivalSchedule(Workload.Arrivals.CLOSED, 0, random, now())
-                : new ArrivalSchedule(workload.arrivals(), workload.clients() / workload.rate(), random, now());
+        return readsLast || workload.rate().peak() == 0
+                ? new ArrivalSchedule(0, random, now())
+                : new ArrivalSchedule(
+                        workload.arrivals(),
+                        workload.rate(),
+                        workload.clients() / workload.rate().peak(),
+                        random,
+                        now());
     }
 
     private void start(IntFunction<RequestSource> requests) {

@@ -88,14 +88,14 @@ final class SideClients extends AbstractBehavior<SideClients.Command> {
         this.counter = counter;
         this.tolerated = new ToleratedAnomalies(setup.replication());
         this.clock = Clock.of(context.getSystem());
-        double rate = setup.workload().rate() * work.share();
+        double rate = setup.workload().rate().peak() * work.share();
         for (int client = 1; client <= work.clients(); client++) {
             schedules.add(
                     rate == 0
-                            ? new ArrivalSchedule(
-                                    Workload.Arrivals.CLOSED, 0.5, random.fork("arrivals " + client), now())
+                            ? new ArrivalSchedule(0.5, random.fork("arrivals " + client), now())
                             : new ArrivalSchedule(
                                     setup.workload().arrivals(),
+                                    setup.workload().rate(),
                                     work.clients() / rate,
                                     random.fork("arrivals " + client),
                                     now()));

@@ -16,7 +16,7 @@ import org.apiguardian.api.API;
  *
  * @param table the table to use, which must store real rows
  * @param clients the number of clients, at least 1
- * @param rate the total requests per second of all clients; 0 for a closed loop without pauses
+ * @param rate the total rate of all clients, whose stages begin when they start; a constant 0 for a closed loop without pauses
  * @param mix the proportions of the request kinds
  * @param keys the number and distribution of the keys
  * @param writeLevels the consistency levels from which each write picks one at random; not empty
@@ -38,7 +38,7 @@ import org.apiguardian.api.API;
 public record Workload(
         TableId table,
         int clients,
-        double rate,
+        RequestRate rate,
         Mix mix,
         KeyChoice keys,
         List<ConsistencyLevel> writeLevels,
@@ -142,9 +142,9 @@ public record Workload(
             throw new IllegalArgumentException(
                     "a workload name is a letter and up to 39 letters, digits, '_' or '-', but got '" + name + "'");
         }
-        if (clients < 1 || rate < 0 || valueBytes < VALUE_BYTES_MIN || requests < 1) {
-            throw new IllegalArgumentException("invalid workload: " + clients + " clients, rate " + rate
-                    + ", values of " + valueBytes + " bytes, " + requests + " requests");
+        if (clients < 1 || valueBytes < VALUE_BYTES_MIN || requests < 1) {
+            throw new IllegalArgumentException("invalid workload: " + clients + " clients, values of " + valueBytes
+                    + " bytes, " + requests + " requests");
         }
         if (transport == Transport.CQL && (generator.isPresent() || mix.scans() + mix.adds() + mix.queues() > 0)) {
             throw new IllegalArgumentException(
@@ -165,7 +165,7 @@ public record Workload(
         return new Workload(
                 table,
                 5,
-                20,
+                RequestRate.of(20),
                 Mix.DEFAULTS,
                 KeyChoice.DEFAULTS,
                 List.of(ConsistencyLevel.QUORUM),
@@ -191,6 +191,17 @@ public record Workload(
      * @throws IllegalArgumentException if a value is out of range
      */
     public Workload with(int otherClients, double otherRate) {
+        return with(otherClients, RequestRate.of(otherRate));
+    }
+
+    /**
+     * {@return a copy with the given number of clients and a rate that can have stages}
+     *
+     * @param otherClients the number of clients; at least 1
+     * @param otherRate the total rate of all clients
+     * @throws IllegalArgumentException if there is no client
+     */
+    public Workload with(int otherClients, RequestRate otherRate) {
         return copy(otherClients, otherRate, keys, policy);
     }
 
@@ -366,7 +377,7 @@ public record Workload(
                 transport);
     }
 
-    private Workload copy(int clients, double rate, KeyChoice keys, ClientPolicy policy) {
+    private Workload copy(int clients, RequestRate rate, KeyChoice keys, ClientPolicy policy) {
         return new Workload(
                 table,
                 clients,

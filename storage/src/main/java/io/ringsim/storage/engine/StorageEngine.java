@@ -17,6 +17,7 @@ import io.ringsim.storage.commitlog.ReplayReport;
 import io.ringsim.storage.disk.Disk;
 import io.ringsim.storage.memtable.OpOrder;
 import io.ringsim.storage.sstable.SSTableWriter;
+import io.ringsim.storage.table.CompactionSettings;
 import io.ringsim.storage.table.DiskWorkMetrics;
 import io.ringsim.storage.table.Io;
 import io.ringsim.storage.table.MemtablePool;
@@ -29,6 +30,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 
 /**
@@ -47,6 +49,7 @@ public final class StorageEngine implements Closeable {
     private final DiskSpaceSampler sampler;
     private final Io io;
     private final EngineSettings settings;
+    private final AtomicReference<CompactionSettings> compaction;
     private final Partitioner partitioner;
     private final OpOrder writes;
     private final MemtablePool memory;
@@ -66,6 +69,7 @@ public final class StorageEngine implements Closeable {
             ReplayReport replayed,
             Closeable lock) {
         this.work = context.work();
+        this.compaction = context.compaction();
         this.sampler = new DiskSpaceSampler(context.disk(), log, work);
         this.io = context.io();
         this.settings = settings;
@@ -140,7 +144,7 @@ public final class StorageEngine implements Closeable {
                 new OpOrder(),
                 marks,
                 new MemtablePool(settings.memory()),
-                settings.compaction(),
+                new AtomicReference<>(settings.compaction()),
                 new DiskWorkMetrics(clock),
                 writing,
                 settings.limits());
@@ -157,6 +161,11 @@ public final class StorageEngine implements Closeable {
 
     public Tables tables() {
         return tables;
+    }
+
+    /** Changes the throttle of compactions, from the next step of those in progress. 0 means no limit. */
+    public void setCompactionThroughput(long bytesPerSecond) {
+        compaction.updateAndGet(old -> new CompactionSettings(old.strategy(), old.automatic(), bytesPerSecond));
     }
 
     /**

@@ -109,6 +109,7 @@ public final class MixedStorage extends BehaviorInterceptor<Command, Command> {
             toSized(new LocalStore.SaveRecord(save.record()));
         } else if (command instanceof LocalStore.SaveRecord
                 || command instanceof Maintenance.StopCleanup
+                || command instanceof Maintenance.SetCompactionThroughput
                 || command instanceof StreamStore.ReleaseAll
                 || command instanceof StreamStore.Abort) {
             toSized(command);

@@ -59,7 +59,7 @@ public final class SizedStorage extends AbstractBehavior<LocalStore.Command> {
             new StreamStore.IoFailed(FailureCause.NO_SPACE, "No space left on device");
 
     private final SizedDisk disk;
-    private final StorageSettings settings;
+    private StorageSettings settings;
     private final Clock clock;
     private final SortedMap<String, List<Reference>> selections = new TreeMap<>();
     private final SortedMap<Reference, Integer> references = new TreeMap<>();
@@ -101,6 +101,10 @@ public final class SizedStorage extends AbstractBehavior<LocalStore.Command> {
                 .onMessage(LocalStore.SaveRecord.class, this::onRemember)
                 .onMessage(Maintenance.Cleanup.class, this::onCleanup)
                 .onMessageEquals(Maintenance.StopCleanup.INSTANCE, this::onStopCleanup)
+                .onMessage(Maintenance.SetCompactionThroughput.class, throttle -> {
+                    settings = settings.withCleanupThroughput(throttle.bytesPerSecond());
+                    return this;
+                })
                 .onMessage(SliceCopied.class, this::onSliceCopied)
                 .onMessage(Maintenance.Validate.class, this::onValidate)
                 .onMessage(Maintenance.GetSplitToken.class, this::onHalve)

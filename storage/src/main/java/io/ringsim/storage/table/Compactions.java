@@ -35,13 +35,13 @@ final class Compactions {
 
     /** Starts a compaction if the strategy selects any SSTables. */
     void maybeStart() {
-        if (!context.compaction().automatic() || store.quarantined().isPresent()) {
+        if (!context.currentCompaction().automatic() || store.quarantined().isPresent()) {
             return;
         }
         List<SSTableReader> chosen;
         synchronized (this) {
             var idle = store.view().sstables().stream().filter(this::isIdle).toList();
-            chosen = context.compaction().strategy().next(idle, SSTableReader::onDiskBytes);
+            chosen = context.currentCompaction().strategy().next(idle, SSTableReader::onDiskBytes);
             if (chosen.isEmpty() || !claim(chosen)) {
                 return;
             }
@@ -173,7 +173,7 @@ final class Compactions {
 
     /** Returns the delay before each step that limits reads to the compaction throughput. */
     private Duration pause() {
-        long throughput = context.compaction().throughput();
+        long throughput = context.currentCompaction().throughput();
         return throughput == 0 ? Duration.ZERO : Duration.ofNanos(STEP_BYTES * NANOS_PER_SECOND / throughput);
     }
 

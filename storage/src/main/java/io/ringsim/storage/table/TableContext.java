@@ -1,10 +1,13 @@
 package io.ringsim.storage.table;
 
+import static java.util.Objects.requireNonNull;
+
 import io.ringsim.ring.Partitioner;
 import io.ringsim.runtime.Clock;
 import io.ringsim.storage.disk.Disk;
 import io.ringsim.storage.memtable.OpOrder;
 import io.ringsim.storage.sstable.SSTableWriter;
+import java.util.concurrent.atomic.AtomicReference;
 
 /**
  * The components that all tables of a store share.
@@ -21,7 +24,7 @@ public record TableContext(
         OpOrder writes,
         CommitLogAccess log,
         MemtablePool memory,
-        CompactionSettings compaction,
+        AtomicReference<CompactionSettings> compaction,
         DiskWorkMetrics work,
         SSTableWriter.Options writing,
         ResourceLimits limits) {
@@ -29,5 +32,9 @@ public record TableContext(
     /** Returns the current time, in seconds since the epoch. */
     long nowSeconds() {
         return clock.instant().getEpochSecond();
+    }
+
+    CompactionSettings currentCompaction() {
+        return requireNonNull(compaction.get());
     }
 }

@@ -24,6 +24,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
+import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -124,7 +125,7 @@ class FlushTest {
                         writes,
                         log,
                         new MemtablePool(Long.MAX_VALUE),
-                        CompactionSettings.defaults(),
+                        new AtomicReference<>(CompactionSettings.defaults()),
                         new DiskWorkMetrics(NOON),
                         SSTableWriter.Options.DEFAULT,
                         ResourceLimits.defaults()),

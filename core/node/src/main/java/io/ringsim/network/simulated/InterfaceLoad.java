@@ -16,7 +16,7 @@ final class InterfaceLoad {
 
     private final BusyTime busy = new BusyTime();
     private final ResourceQueue background;
-    private final Bandwidth bandwidth;
+    Bandwidth bandwidth;
     private @Nullable OpenChannel loaded;
     private double share = 1;
     private long countedBusy;

@@ -4,7 +4,10 @@ import io.ringsim.network.WireMessage;
 import io.ringsim.ring.Location;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** The quality of all links and the faults injected into them. Stores nothing for a link with default settings. */
@@ -21,6 +24,15 @@ final class LinkStates {
         boolean isQuiet(long nanos) {
             return quality.loss() == 0 && sampler.max() <= nanos;
         }
+
+        /** Returns the link with the higher median latency and the higher loss of the two. */
+        Link worst(Link other) {
+            var slower = other.median > median ? other : this;
+            double loss = Math.max(quality.loss(), other.quality.loss());
+            return loss == slower.quality.loss()
+                    ? slower
+                    : new Link(slower.quality.withLoss(loss), slower.sampler, slower.median);
+        }
     }
 
     /** Loss, duplication and reordering probabilities that apply in addition to the links' own. */
@@ -32,6 +44,10 @@ final class LinkStates {
     private final Link sameRack;
     private final Link sameDatacenter;
     private final Link betweenDatacenters;
+    private final Map<LinkQuality, Link> overridden = new LinkedHashMap<>();
+
+    /** The links with a bandwidth of their own, by the datacenters of the sender and the receiver. */
+    final Map<List<String>, SharedLink> shared = new HashMap<>();
 
     final List<CutLinks> partitions = new ArrayList<>();
     final List<HeldLinks> holds = new ArrayList<>();
@@ -55,11 +71,27 @@ final class LinkStates {
                 && impairments.isEmpty()
                 && sameRack.isQuiet(nanos)
                 && sameDatacenter.isQuiet(nanos)
-                && betweenDatacenters.isQuiet(nanos);
+                && betweenDatacenters.isQuiet(nanos)
+                && overridden.values().stream().allMatch(link -> link.isQuiet(nanos));
     }
 
     Link between(NetworkNode from, NetworkNode to) {
-        return defaultLink(from.location, to.location);
+        var usual = defaultLink(from.location, to.location);
+        return overridden.isEmpty()
+                ? usual
+                : from.links
+                        .getOrDefault(to.location.datacenter(), usual)
+                        .worst(to.links.getOrDefault(from.location.datacenter(), usual));
+    }
+
+    void override(NetworkNode node, String datacenter, LinkQuality quality) {
+        node.links.put(datacenter, overridden.computeIfAbsent(quality, Link::of));
+    }
+
+    /** Queues a message on the shared link between two datacenters, if there is one, and returns its delay in nanoseconds. */
+    long transfer(NetworkNode from, NetworkNode to, long now, long bytes) {
+        var link = shared.isEmpty() ? null : shared.get(List.of(from.location.datacenter(), to.location.datacenter()));
+        return link == null ? 0 : link.transfer(now, bytes);
     }
 
     private Link defaultLink(Location from, Location to) {

@@ -21,6 +21,9 @@ final class NetworkNode {
     final Ingress ingress;
     Location location;
 
+    /** The links that differ from the defaults at this end, by the datacenter of the other end. */
+    final Map<String, LinkStates.Link> links = new HashMap<>();
+
     /** Whether the node's process is running. A stopped node neither sends nor receives. */
     boolean up = true;
 

@@ -59,6 +59,22 @@ public final class SimulatedNetwork implements Network {
         networkNode(node).location = location;
     }
 
+    /** Sets the bandwidth of a node's interface in each direction, in bytes per second. */
+    public void setBandwidth(NodeId node, long outbound, long inbound) {
+        networkNode(node).egress.load.bandwidth = Bandwidth.of(outbound);
+        networkNode(node).ingress.load.bandwidth = Bandwidth.of(inbound);
+    }
+
+    /** Sets a node's end of its links to a datacenter. A link has the higher latency and loss of its two ends. */
+    public void setQuality(NodeId node, String datacenter, LinkQuality quality) {
+        wire.links.override(networkNode(node), datacenter, quality);
+    }
+
+    /** Limits all messages from one datacenter to another together, in bytes per second. */
+    public void shareBandwidth(String from, String to, long bytesPerSecond) {
+        wire.links.shared.put(List.of(from, to), new SharedLink(Bandwidth.of(bytesPerSecond)));
+    }
+
     /**
      * Serializes all later messages between nodes: a receiver gets only what the codec reads from the bytes. Faults,
      * observers and transmission times still use the original message and its {@link WireMessage#wireBytes}.

@@ -103,11 +103,12 @@ final class Wire {
 
     /** Returns the latency of the segment that {@link #loses} has just let pass, in nanoseconds. */
     long latency(NetworkNode from, NetworkNode to, OpenChannel channel, WireMessage segment) {
+        long queued = links.transfer(from, to, now(), segment.wireBytes());
         if (links.evaluateRules(from, to, channel, segment) instanceof Verdict.DeliverAfter after) {
-            return after.delay().toNanos();
+            return queued + after.delay().toNanos();
         }
         var link = links.between(from, to);
-        long latency = link.sampler().sample(random.bits()) + from.egress.busyFor() + to.ingress.busyFor();
+        long latency = queued + link.sampler().sample(random.bits()) + from.egress.busyFor() + to.ingress.busyFor();
         return links.reorders(from, to, link, random) ? latency + lateness(link) : latency;
     }
 
@@ -144,6 +145,7 @@ final class Wire {
     private void arriveAfter(Packet packet, long latency, boolean overtakable) {
         long arrival = packet.sentAt
                 + latency
+                + links.transfer(packet.flow.from, packet.flow.to, now(), packet.bytes)
                 + packet.flow.from.egress.load.backgroundWait(now(), packet)
                 + packet.flow.to.ingress.load.backgroundWait(now(), packet);
         if (!overtakable) {

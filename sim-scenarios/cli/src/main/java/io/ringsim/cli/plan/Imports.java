@@ -256,7 +256,8 @@ final class Imports {
                                                 ? OptionalInt.empty()
                                                 : topology.allocationFactor(),
                                         allocationKeyspace)
-                        : model.plugins());
+                        : model.plugins(),
+                model.overrides());
     }
 
     /** Returns a warning for each setting of the file that the profile cannot use. */

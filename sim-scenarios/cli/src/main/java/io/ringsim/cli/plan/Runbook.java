@@ -458,7 +458,7 @@ final class Runbook {
                     case ENTIRE -> "setstreamthroughput -e " + mebibytes;
                     case ENTIRE_INTER_DC -> "setinterdcstreamthroughput -e " + mebibytes;
                     case COMPACTION -> "setcompactionthroughput " + mebibytes;
-                    case NETWORK_IN, NETWORK_OUT, DISK_READ, DISK_WRITE, CPU, CORE ->
+                    case NETWORK_IN, NETWORK_OUT, LINK, DISK_READ, DISK_WRITE, CPU, CORE ->
                         throw new IllegalArgumentException(limit + " is not a setting");
                 };
     }

@@ -52,6 +52,7 @@ final class Suites {
             "stress/hints",
             "stress/quorums",
             "stress/repairs",
+            "stress/settings",
             "stress/streams",
             "host-regressions/alter-on-the-minority-side",
             "host-regressions/concurrent-alters",

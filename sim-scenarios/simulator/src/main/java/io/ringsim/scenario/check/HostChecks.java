@@ -61,7 +61,7 @@ public final class HostChecks implements RingListener {
     @Override
     public void onProcessExit(Duration now, SimulatedNode node, String reason) {
         var since = now.minus(AFTERMATH);
-        boolean hasCause = scenario.model().network().loss() > 0
+        boolean hasCause = !scenario.model().isLossless()
                 || log.faults().stream().anyMatch(fault -> mayEndHosts(fault, since, now))
                 || ring.operations().stream()
                         .anyMatch(operation -> operation.isRestart()

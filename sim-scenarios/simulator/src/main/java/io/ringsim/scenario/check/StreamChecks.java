@@ -5,13 +5,11 @@ import io.ringsim.check.CheckResult;
 import io.ringsim.scenario.Fault;
 import io.ringsim.scenario.FaultTarget;
 import io.ringsim.scenario.Impact;
-import io.ringsim.scenario.Rate;
 import io.ringsim.scenario.Scenario;
 import io.ringsim.scenario.log.RunLog;
 import io.ringsim.scenario.log.RunResult;
 import io.ringsim.sim.SimulatedRing;
 import io.ringsim.spi.RangeStreamer.FailureCause;
-import io.ringsim.streaming.Throughput;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -19,9 +17,8 @@ import java.util.stream.Collectors;
 
 /** Checks the streaming invariants at the end of a run. */
 public record StreamChecks(Scenario scenario, SimulatedRing ring, RunLog log, InvariantChecks invariants) {
-    public void check() {
+    public void check(SendingRates rates) {
         var settings = scenario.model().streaming();
-        var limit = totalLimit(settings.throughput());
         var ended = log.endedSessions();
         var causes = new ArrayList<>(log.faults());
         causes.addAll(log.exits());
@@ -48,9 +45,9 @@ public record StreamChecks(Scenario scenario, SimulatedRing ring, RunLog log, In
                                         log.sessions().silences(), log.faults(), settings.socketTimeout())));
         invariants.report(
                 Check.THROUGHPUT_IS_LIMITED,
-                limit.isUnlimited()
+                scenario.tunings().allMatch(tuning -> SendingRates.limit(tuning).isUnlimited())
                         ? CheckResult.notApplicable("stream throughput is unlimited")
-                        : CheckResult.of(ended.size(), SendingRates.tooFast(ended, limit)));
+                        : CheckResult.of(ended.size(), rates.violations(ended)));
     }
 
     private List<FailedStreams.Failure> failures() {
@@ -69,13 +66,5 @@ public record StreamChecks(Scenario scenario, SimulatedRing ring, RunLog log, In
                         && ends.contains(end.result().peer()))
                 .map(end -> end.result().cause())
                 .collect(Collectors.toSet());
-    }
-
-    /** Returns the most that a node may send. Entire SSTables with a separate limit do not count against the other one. */
-    private static Rate totalLimit(Throughput limits) {
-        return new Rate(limits.entire()
-                .map(entire ->
-                        entire.outbound() == 0 || limits.outbound() == 0 ? 0 : entire.outbound() + limits.outbound())
-                .orElse(limits.outbound()));
     }
 }

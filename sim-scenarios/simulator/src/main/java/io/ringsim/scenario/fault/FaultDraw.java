@@ -98,8 +98,8 @@ public final class FaultDraw {
                 .anyMatch(keyspace -> !keyspace.rowTables().isEmpty());
     }
 
-    Model.Disk disk() {
-        return scenario.model().disk();
+    Model.Disk disk(NodeId node) {
+        return scenario.model().of(node, scenario.locations().get(node)).disk();
     }
 
     NodeId node() {

@@ -8,7 +8,6 @@ import io.ringsim.scenario.FaultContext;
 import io.ringsim.scenario.FaultTarget;
 import io.ringsim.scenario.Impact;
 import io.ringsim.scenario.Rate;
-import io.ringsim.sim.SimulatedNode;
 import io.ringsim.yaml.InlineYaml;
 import io.ringsim.yaml.MappingSchema;
 import java.time.Duration;
@@ -42,7 +41,11 @@ public record SlowDisk(NodeId node, Rate read, Rate write, Optional<Duration> du
 
     static Optional<SlowDisk> read(FaultKeys step) {
         var duration = step.duration();
-        var normal = step.model().disk();
+        var target = step.node();
+        var normal = target.map(
+                        node -> step.model().of(node, step.known().locations().get(node)))
+                .orElse(step.model())
+                .disk();
         var ways = step.keys().present(List.of("factor", "rate", "read", "write"));
         if (ways.isEmpty() || (ways.size() > 1 && !ways.equals(List.of("read", "write")))) {
             step.error(
@@ -50,7 +53,6 @@ public record SlowDisk(NodeId node, Rate read, Rate write, Optional<Duration> du
                             ? "the step does not specify the disk's speed"
                             : String.join(" and ", ways) + " are mutually exclusive",
                     REMEDY);
-            step.node();
             return Optional.empty();
         }
         var rates = switch (ways.get(0)) {
@@ -58,7 +60,7 @@ public record SlowDisk(NodeId node, Rate read, Rate write, Optional<Duration> du
             case "rate" -> both(step.rate("rate", normal.read()));
             default -> new Rate[] {step.rate("read", normal.read()), step.rate("write", normal.write())};
         };
-        return step.node().map(node -> new SlowDisk(node, rates[0], rates[1], duration));
+        return target.map(node -> new SlowDisk(node, rates[0], rates[1], duration));
     }
 
     private static Rate[] both(Rate rate) {
@@ -89,12 +91,10 @@ public record SlowDisk(NodeId node, Rate read, Rate write, Optional<Duration> du
 
     static Optional<SlowDisk> generate(FaultDraw faultDraw) {
         double factor = faultDraw.between(FACTOR_MIN, FACTOR_MAX);
-        var normal = faultDraw.disk();
+        var node = faultDraw.node();
+        var normal = faultDraw.disk(node);
         return Optional.of(new SlowDisk(
-                faultDraw.node(),
-                divided(normal.read(), factor),
-                divided(normal.write(), factor),
-                faultDraw.duration()));
+                node, divided(normal.read(), factor), divided(normal.write(), factor), faultDraw.duration()));
     }
 
     @Override
@@ -127,8 +127,9 @@ public record SlowDisk(NodeId node, Rate read, Rate write, Optional<Duration> du
 
     @Override
     public void inject(FaultContext context) {
-        context.find(this, node).map(SimulatedNode::disk).ifPresent(disk -> {
-            var normal = context.disk();
+        context.find(this, node).ifPresent(target -> {
+            var disk = target.disk();
+            var normal = context.disk(target);
             double factor = Math.max(slowdown(normal.read(), read), slowdown(normal.write(), write));
             disk.slowDown(factor, duration);
             var detail = String.format(Locale.ROOT, "%s, %.3g times slower", node, factor);

@@ -21,7 +21,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -31,7 +30,6 @@ final class KeyspaceReader {
     private static final int MAX_ROWS = 1_000_000;
     private static final int MAX_ROW_BYTES = 256 << 10;
     private static final long MAX_TABLE_BYTES = 1L << 30;
-    private static final Pattern REQUEST_RATE = Pattern.compile("(\\d+(?:\\.\\d+)?) ?([kM]?)/s");
     private static final List<String> USUAL_STRATEGIES = List.of("SimpleStrategy", "NetworkTopologyStrategy");
     private static final String OTHERS = "others";
     private static final String IMPORTED = "imported";
@@ -181,23 +179,10 @@ final class KeyspaceReader {
             }
         }
         return new TableTraffic(
-                keys.read("reads", KeyspaceReader::requestRate).orElse(0.0),
-                keys.read("writes", KeyspaceReader::requestRate).orElse(0.0),
+                RequestRates.read(keys, "reads").orElse(none.reads()),
+                RequestRates.read(keys, "writes").orElse(none.writes()),
                 keys.read("row", KeyspaceReader::rowBytes).orElse(none.rowBytes()),
                 keys.read("consistency", KeyspaceReader::level).orElse(none.level()));
-    }
-
-    private static double requestRate(String text) {
-        var rate = REQUEST_RATE.matcher(text.strip());
-        if (!rate.matches()) {
-            throw new MalformedText("'" + text + "' is not a request rate", "use 500/s, 20k/s or 1.5M/s");
-        }
-        double perSecond = Double.parseDouble(
-                rate.group(1) + rate.group(2).replace("k", "e3").replace("M", "e6"));
-        if (perSecond > 1e9) {
-            throw new MalformedText("'" + text + "' is out of range", "use at most 1000M/s");
-        }
-        return perSecond;
     }
 
     private static ConsistencyLevel level(String text) {

@@ -57,7 +57,7 @@ final class ModelReader {
 
     private static final MappingSchema STORAGE = shape(STORAGE_SETTINGS).optionalKey("gc_grace", "time");
 
-    static final MappingSchema SHAPE = shape(SETTINGS)
+    static final MappingSchema SHAPE = OverrideReader.addedTo(shape(SETTINGS)
             .optionalKey("gossip_interval", "time")
             .optionalKey("phi_convict_threshold", "{ \"type\": \"number\", \"minimum\": 5, \"maximum\": 16 }")
             .optionalKey("failure_detector", "plugin")
@@ -94,14 +94,16 @@ final class ModelReader {
                             .optionalKey("per_streamed_mib", "time")
                             .optionalKey("per_rewritten_mib", "time")
                             .json())
-            .optionalKey("storage", "{ \"anyOf\": [ { \"const\": \"drawn\" }, " + STORAGE.json() + " ] }");
+            .optionalKey("storage", "{ \"anyOf\": [ { \"const\": \"drawn\" }, " + STORAGE.json() + " ] }"));
 
     private final Latencies latencies;
     private final Problems problems;
     private final List<Yaml> namedNodes = new ArrayList<>();
+    private final OverrideReader overrides;
 
-    ModelReader(Problems problems) {
-        this.problems = problems;
+    ModelReader(ScenarioSymbols known) {
+        this.problems = known.problems();
+        this.overrides = new OverrideReader(known, this);
         this.latencies = new Latencies(problems);
     }
 
@@ -129,21 +131,20 @@ final class ModelReader {
     Model read(Keys keys, Profile profile, MembershipKind membership, List<KeyspaceSpec> keyspaces) {
         var model = Model.defaults(profile);
         var tuning = tuning(keys, SETTINGS, model.tuning(), profile);
-        Optional<Keys> network = keys.map("network");
-        Optional<Keys> disk = keys.map("disk");
+        var hardware = hardware(keys, model);
         Optional<Keys> storage = mapping(keys, "storage");
-        var costs = costs(keys.map("cpu"), disk, model.costs());
         var read = new Model(
                 storage.map(map -> tuning(map, STORAGE_SETTINGS, tuning, profile))
                         .orElse(tuning),
                 keys.read("gossip_interval", ModelReader::interval).orElse(model.gossipInterval()),
                 keys.read("phi_convict_threshold", NodeConfig::phi).orElse(model.phiConvictThreshold()),
-                network.map(map -> network(map, model.network())).orElse(model.network()),
-                disk.map(map -> disk(map, model.disk())).orElse(model.disk()),
-                costs,
+                hardware.network(),
+                hardware.disk(),
+                hardware.costs(),
                 storage.flatMap(map -> map.read("gc_grace", Units::time)).orElse(model.gcGrace()),
                 storage.isEmpty() && keys.read("storage", ModelReader::drawn).isPresent(),
-                plugins(keys, keyspaces));
+                plugins(keys, keyspaces),
+                overrides.read(keys, model));
         storage.ifPresent(Keys::finish);
         keys.finish();
         var detector = read.plugins().failureDetector();
@@ -166,9 +167,19 @@ final class ModelReader {
         return read;
     }
 
+    /** Returns the model with the values that the keys {@code network}, {@code disk} and {@code cpu} give. */
+    Model hardware(Keys keys, Model model) {
+        var network = OverrideReader.section(keys, "network");
+        var disk = OverrideReader.section(keys, "disk");
+        return model.with(costs(OverrideReader.section(keys, "cpu"), disk, model.costs()))
+                .with(network.map(map -> network(map, model.network())).orElse(model.network()))
+                .with(disk.map(map -> disk(map, model.disk())).orElse(model.disk()));
+    }
+
     /** Reports the unknown nodes that the settings name. Call this after the timeline has declared its nodes. */
     void checkNodes(ScenarioSymbols known) {
         namedNodes.forEach(node -> known.node(node, "capacity"));
+        overrides.checkTargets();
     }
 
     private ModelPlugins plugins(Keys keys, List<KeyspaceSpec> keyspaces) {
@@ -275,7 +286,7 @@ final class ModelReader {
     }
 
     private Model.Disk disk(Keys keys, Model.Disk disk) {
-        var capacities = new TreeMap<NodeId, Long>();
+        var capacities = new TreeMap<>(disk.capacities());
         var byNode = mapping(keys, "capacity");
         var capacity = byNode.isPresent()
                 ? byNode.get().read(OTHERS, ModelReader::capacity)
@@ -341,6 +352,7 @@ final class ModelReader {
             STORAGE_SETTINGS.forEach((key, setting) -> yaml.line(2, key, setting.text(model.tuning())));
             yaml.line(2, "gc_grace", Units.formatDuration(model.gcGrace()));
         }
+        OverrideReader.write(model.overrides(), yaml);
         model.plugins().failureDetector().ifPresent(plugin -> write("failure_detector", plugin, yaml));
         model.plugins().tokenAllocator().ifPresent(plugin -> write("token_allocator", plugin, yaml));
         model.plugins()

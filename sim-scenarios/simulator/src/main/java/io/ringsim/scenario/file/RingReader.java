@@ -30,6 +30,10 @@ final class RingReader {
         this.profile = profile;
     }
 
+    Profile profile() {
+        return profile;
+    }
+
     static Partitioner partitioner(Keys keys, Profile profile) {
         return keys.read("partitioner", Partitioner::named).orElse(profile.partitioner());
     }

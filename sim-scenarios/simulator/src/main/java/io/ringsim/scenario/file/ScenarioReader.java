@@ -176,7 +176,7 @@ public final class ScenarioReader {
                         .count());
         keys.peek("timeline").ifPresent(steps -> NewDatacenters.declare(steps, known));
         List<KeyspaceSpec> keyspaces = keyspaces(keys, imported, profile);
-        var modelReader = new ModelReader(problems);
+        var modelReader = new ModelReader(known);
         Optional<Keys> modelKeys = keys.map("model");
         Model model = modelKeys
                 .map(map -> modelReader.read(map, profile, membership, keyspaces))
@@ -413,12 +413,13 @@ public final class ScenarioReader {
                     .mapToLong(table -> TABLE_OVERHEAD + table.rows() * (table.rowBytes() + ROW_OVERHEAD))
                     .sum();
             long all = sum(sizes, rows);
-            if (all > model.disk().capacityOf(node.node())) {
+            long capacity = model.of(node.node(), node.location()).disk().capacityOf(node.node());
+            if (all > capacity) {
                 keys.error(
                         keys.has("model") ? "model" : "keyspaces",
                         node.node() + (rows > 0 ? " may hold " : " holds ") + Units.formatSize(all)
                                 + " on a disk of "
-                                + Units.formatSize(model.disk().capacityOf(node.node())),
+                                + Units.formatSize(capacity),
                         "lower " + (rows > 0 ? "rows" : "data_per_node") + " or raise model.disk.capacity");
                 return;
             }

@@ -9,6 +9,7 @@ import io.ringsim.host.SettingTable;
 import io.ringsim.operation.RequestForm;
 import io.ringsim.operation.RequestForms;
 import io.ringsim.scenario.ClientStep;
+import io.ringsim.scenario.SettingChange;
 import io.ringsim.scenario.Statement;
 import io.ringsim.scenario.expectation.Expectations;
 import io.ringsim.scenario.fault.Faults;
@@ -54,7 +55,7 @@ public final class ScenarioSchema {
                                     "\"OPERATIONS\"",
                                     all(Stream.concat(
                                             RequestForms.ALL.stream().map(ScenarioSchema::operation),
-                                            Stream.concat(restarts(), clientSteps()))))
+                                            Stream.concat(nodeSteps(), clientSteps()))))
                             .replace("\"STEP_KEYS\": {}", STEP_KEYS.properties())
                             .replace("\"TRIGGERS\"", TRIGGERS)
                             .replace("\"FAULTS\"", all(faults()))
@@ -75,6 +76,8 @@ public final class ScenarioSchema {
             SettingTable.all()
                     .forEach(setting ->
                             descriptions.put("model." + setting.name(), setting.description() + defaults(setting)));
+            SettingTable.changeableAtRunTime()
+                    .forEach(setting -> descriptions.put("set." + setting.name(), setting.description()));
             describe(schema, "scenario", descriptions);
             schema.path("$defs").properties().forEach(type -> describe(type.getValue(), type.getKey(), descriptions));
             return schema.toPrettyString() + "\n";
@@ -128,9 +131,10 @@ public final class ScenarioSchema {
         return shapes.map(NodeCount::addTo).map(MappingSchema::json).collect(Collectors.joining(",\n        "));
     }
 
-    private static Stream<MappingSchema> restarts() {
+    private static Stream<MappingSchema> nodeSteps() {
         var keys = MappingSchema.EMPTY.optionalKey("down", "time").optionalKey("retry", "time");
         return Stream.of(
+                step("do", SettingChange.NAME).and(SettingChangeReader.shape()),
                 step("do", "restart").requiredKey("node", "nodes").and(keys),
                 step("do", TimelineReader.ROLLING_RESTART)
                         .optionalKey("node", "nodes")

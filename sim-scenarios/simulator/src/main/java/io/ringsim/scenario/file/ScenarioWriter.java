@@ -11,7 +11,6 @@ import io.ringsim.sim.TableTraffic;
 import io.ringsim.storage.sized.Compaction;
 import io.ringsim.yaml.InlineYaml;
 import io.ringsim.yaml.YamlText;
-import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -202,14 +201,8 @@ public final class ScenarioWriter {
             yaml.line(4, "sstables", Integer.toString(table.sstables()));
         }
         if (!traffic.equals(TableTraffic.NONE)) {
-            yaml.line(
-                    4,
-                    "reads",
-                    BigDecimal.valueOf(traffic.reads()).stripTrailingZeros().toPlainString() + "/s");
-            yaml.line(
-                    4,
-                    "writes",
-                    BigDecimal.valueOf(traffic.writes()).stripTrailingZeros().toPlainString() + "/s");
+            yaml.line(4, "reads", RequestRates.write(traffic.reads()));
+            yaml.line(4, "writes", RequestRates.write(traffic.writes()));
             yaml.line(4, "row", Units.formatSize(traffic.rowBytes()));
             yaml.line(4, "consistency", traffic.level().name());
         }

@@ -5,6 +5,7 @@ import io.ringsim.scenario.ClientStep;
 import io.ringsim.scenario.Fault;
 import io.ringsim.scenario.OperatorAction;
 import io.ringsim.scenario.RingSpec;
+import io.ringsim.scenario.SettingChange;
 import io.ringsim.scenario.Statement;
 import io.ringsim.scenario.Step;
 import io.ringsim.scenario.fault.Faults;
@@ -41,6 +42,8 @@ public final class StepText {
             yaml.put("do", operation.name()).text("node", operation.node().value());
             operation.write(yaml, ring);
             step.retry().ifPresent(after -> yaml.put("retry", Units.formatDuration(after)));
+        } else if (step.action() instanceof SettingChange change) {
+            change.write(yaml.put("do", change.name()));
         } else if (step.action() instanceof ClientStep client) {
             client.write(yaml.put("do", client.name()));
         } else if (step.action() instanceof Statement statement) {

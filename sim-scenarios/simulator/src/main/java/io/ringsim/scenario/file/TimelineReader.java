@@ -18,6 +18,7 @@ import io.ringsim.scenario.Model;
 import io.ringsim.scenario.OperatorAction;
 import io.ringsim.scenario.RingSpec;
 import io.ringsim.scenario.ScenarioSymbols;
+import io.ringsim.scenario.SettingChange;
 import io.ringsim.scenario.Statement;
 import io.ringsim.scenario.Step;
 import io.ringsim.scenario.condition.Conditions;
@@ -47,7 +48,7 @@ final class TimelineReader {
     static final String ROLLING_RESTART = "rolling-restart";
     static final List<String> OPERATIONS = Stream.of(
                     OperatorAction.NAMES.stream(),
-                    Stream.of(ROLLING_RESTART),
+                    Stream.of(ROLLING_RESTART, SettingChange.NAME),
                     ClientStep.NAMES.stream(),
                     Stream.of(Statement.Kind.values()).map(Statement.Kind::word),
                     Faults.shapes().keySet().stream()
@@ -130,6 +131,10 @@ final class TimelineReader {
 
     /** Reads the action of a step once for each node that the step targets. */
     private Optional<StepSequence.Actions> actions(Keys written, Optional<Duration> retry, StepSequence earlier) {
+        if (is(written, "do", SettingChange.NAME)) {
+            return SettingChangeReader.read(written, known, model.tuning(), rings.profile())
+                    .map(one -> new StepSequence.Actions(List.of(List.of(one)), one.name(), retry, false));
+        }
         var statement = StatementReader.kindOf(written);
         if (statement.isPresent()) {
             written.text("do");

@@ -19,13 +19,14 @@ import io.ringsim.workload.ClientPolicy.Routing;
 import io.ringsim.workload.KeyChoice;
 import io.ringsim.workload.KeyChoice.Spread;
 import io.ringsim.workload.RequestGenerator;
+import io.ringsim.workload.RequestRate;
 import io.ringsim.workload.Workload;
 import io.ringsim.yaml.Keys;
 import io.ringsim.yaml.Yaml;
 import io.ringsim.yaml.YamlText;
-import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -33,14 +34,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.regex.Pattern;
 
 /** Reads and writes {@code workload:} and {@code workloads:}. */
 final class WorkloadReader {
     static final PluginKind<RequestGenerator> GENERATORS =
             new PluginKind<>("workload", RequestGenerator.class, List.of(), List.of("mix"));
 
-    private static final Pattern RATE = Pattern.compile("(\\d{1,9}(?:\\.\\d{1,9})?)\\s*/\\s*s");
     private static final String NO_PAUSE = "unlimited";
     private static final int MAX_CLIENTS = 10_000;
     private static final int MAX_RETRIES = 100;
@@ -107,10 +106,11 @@ final class WorkloadReader {
         var mix = keys.map("mix").flatMap(this::mix).orElse(base.mix());
         var levels = levels(keys, base);
         var home = keys.read("datacenter", text -> constant(text, "datacenter", datacenters, name -> name));
+        var rate = rate(keys).orElse(base.rate());
         var read = new Workload(
                 base.table(),
                 keys.read("clients", text -> number(text, 1, MAX_CLIENTS)).orElse(base.clients()),
-                keys.read("rate", WorkloadReader::rate).orElse(base.rate()),
+                rate,
                 mix,
                 keyChoice,
                 levels.get(0),
@@ -119,7 +119,7 @@ final class WorkloadReader {
                 policy(keys, base.policy(), home),
                 keys.read("equal_timestamps", Units::fraction).orElse(base.equalTimestamps()),
                 keys.read("value", WorkloadReader::valueBytes).orElse(base.valueBytes()),
-                keys.read("for", Units::time).orElse(base.duration()),
+                keys.read("for", Units::time).orElse(Collections.max(List.of(base.duration(), rate.length()))),
                 keys.read("requests", text -> (long) number(text, 1, Integer.MAX_VALUE))
                         .orElse(base.requests()),
                 generator(keys),
@@ -134,7 +134,7 @@ final class WorkloadReader {
                                         WorkloadReader::word))
                         .orElse(base.arrivals()),
                 base.transport());
-        if (read.rate() == 0 && keys.has("arrivals") && read.arrivals() != Workload.Arrivals.CLOSED) {
+        if (rate.peak() == 0 && keys.has("arrivals") && read.arrivals() != Workload.Arrivals.CLOSED) {
             keys.error("arrivals", "an open loop needs a finite rate", "use a rate such as 20/s, or arrivals: closed");
         }
         var carried = withTransport(read, keys);
@@ -339,16 +339,15 @@ final class WorkloadReader {
                         new MalformedText("'" + text + "' is not a valid " + what, Suggestion.remedy(text, names)));
     }
 
-    private static double rate(String text) {
-        if (text.equals(NO_PAUSE)) {
-            return 0;
+    private static Optional<RequestRate> rate(Keys keys) {
+        if (TimelineReader.is(keys, "rate", NO_PAUSE)) {
+            return Optional.of(RequestRate.of(0));
         }
-        var matcher = RATE.matcher(text.strip());
-        double rate = matcher.matches() ? Double.parseDouble(matcher.group(1)) : 0;
-        if (rate <= 0) {
-            throw new MalformedText("'" + text + "' is not a valid request rate", "use 20/s or unlimited");
+        var rate = RequestRates.read(keys, "rate");
+        if (rate.isPresent() && rate.get().peak() == 0) {
+            keys.error("rate", "the rate is never above zero", "use 20/s or unlimited");
         }
-        return rate;
+        return rate.filter(valid -> valid.peak() > 0);
     }
 
     private static java.time.Duration time(String text) {
@@ -387,12 +386,7 @@ final class WorkloadReader {
     private static void write(Workload workload, YamlText yaml, int depth) {
         yaml.line(depth, "table", YamlText.quoted(name(workload.table())));
         yaml.line(depth, "clients", Integer.toString(workload.clients()));
-        yaml.line(
-                depth,
-                "rate",
-                workload.rate() == 0
-                        ? NO_PAUSE
-                        : BigDecimal.valueOf(workload.rate()).toPlainString() + "/s");
+        yaml.line(depth, "rate", workload.rate().peak() == 0 ? NO_PAUSE : RequestRates.write(workload.rate()));
         if (workload.generator().orElse(null) instanceof ConfiguredPlugin<?> plugin) {
             yaml.line(depth, "generator", PluginSyntax.write(plugin).toString());
         } else {
@@ -430,7 +424,7 @@ final class WorkloadReader {
         if (workload.requests() != Workload.UNLIMITED) {
             yaml.line(depth, "requests", Long.toString(workload.requests()));
         }
-        if (workload.rate() > 0 || workload.arrivals() == Workload.Arrivals.CLOSED) {
+        if (workload.rate().peak() > 0 || workload.arrivals() == Workload.Arrivals.CLOSED) {
             yaml.line(depth, "arrivals", word(workload.arrivals()));
         }
         if (workload.transport() != Workload.Transport.DIRECT) {

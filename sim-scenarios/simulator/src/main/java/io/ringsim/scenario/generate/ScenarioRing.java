@@ -19,6 +19,7 @@ import io.ringsim.scenario.Scenario;
 import io.ringsim.sim.HostLayout;
 import io.ringsim.sim.RingDesign;
 import io.ringsim.sim.RingSettings;
+import io.ringsim.sim.SimulatedRing;
 import io.ringsim.sim.TokenAllocation;
 import io.ringsim.storage.sized.StorageSettings;
 import java.time.Duration;
@@ -29,6 +30,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
@@ -220,15 +222,48 @@ public record ScenarioRing(RingDesign design, RingSettings settings, SortedMap<N
                 .with(defaults.gossip()
                         .withPartitioner(scenario.ring().partitioner().name())
                         .withInterval(model.gossipInterval())
-                        .withThreshold(model.phiConvictThreshold()))
-                .with(model.costs())
-                .with(storage(defaults.storage(), model))
-                .with(network(defaults.network(), model.network()));
-        return model.plugins()
-                .failureDetector()
-                .map(custom -> settings.with(settings.cluster().withDetector(custom))
-                        .with(settings.gossip().withDetector(custom)))
-                .orElse(settings);
+                        .withThreshold(model.phiConvictThreshold()));
+        return hardware(
+                model.plugins()
+                        .failureDetector()
+                        .map(custom -> settings.with(settings.cluster().withDetector(custom))
+                                .with(settings.gossip().withDetector(custom)))
+                        .orElse(settings),
+                model);
+    }
+
+    private static RingSettings hardware(RingSettings settings, Model model) {
+        return settings.with(model.costs())
+                .with(storage(settings.storage(), model))
+                .with(network(settings.network(), model.network()));
+    }
+
+    /** Applies {@code model.overrides} to a ring that has no nodes yet. */
+    public void applyOverrides(Scenario scenario, SimulatedRing ring) {
+        var model = scenario.model();
+        if (model.overrides().isEmpty()) {
+            return;
+        }
+        var datacenters = new TreeSet<String>();
+        scenario.ring().datacenters().forEach(datacenter -> datacenters.add(datacenter.name()));
+        scenario.locations().values().forEach(location -> datacenters.add(location.datacenter()));
+        ring.override((node, location) -> hardware(settings, model.of(node, location)), node -> {
+            var own = model.of(node.id(), node.location());
+            for (var to : datacenters) {
+                var links = own.links(node.location().datacenter(), to);
+                ring.network()
+                        .setQuality(
+                                node.id(), to, LinkQuality.of(links.latency()).withLoss(links.loss()));
+            }
+        });
+        for (var from : datacenters) {
+            for (var to : datacenters) {
+                var bandwidth = model.links(from, to).bandwidth();
+                if (!bandwidth.isUnlimited()) {
+                    ring.network().shareBandwidth(from, to, bandwidth.bytesPerSecond());
+                }
+            }
+        }
     }
 
     /**
@@ -251,7 +286,8 @@ public record ScenarioRing(RingDesign design, RingSettings settings, SortedMap<N
                         usual.custom()));
     }
 
-    private static StorageSettings storage(StorageSettings defaults, Model model) {
+    /** Returns the storage settings with the disk and the compaction throttle of a model. */
+    public static StorageSettings storage(StorageSettings defaults, Model model) {
         var disk = model.disk();
         var engine = model.tuning().engine();
         return defaults.withSpeed(disk.read().bytesPerSecond(), disk.write().bytesPerSecond())

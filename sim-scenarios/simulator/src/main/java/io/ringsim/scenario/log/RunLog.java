@@ -14,6 +14,7 @@ import io.ringsim.scenario.KeyspaceSpec;
 import io.ringsim.scenario.Observations;
 import io.ringsim.scenario.OperatorAction;
 import io.ringsim.scenario.Scenario;
+import io.ringsim.scenario.SettingChange;
 import io.ringsim.scenario.Step;
 import io.ringsim.sim.RingListener;
 import io.ringsim.sim.RunningOperation;
@@ -32,6 +33,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.StringJoiner;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BiPredicate;
@@ -237,6 +239,14 @@ public final class RunLog implements RingListener {
 
     public List<Step> leftOut() {
         return List.copyOf(leftOut);
+    }
+
+    /** Logs a {@code set} step for one of its nodes. */
+    public void settingsChanged(NodeId node, SettingChange change, boolean isReached) {
+        var values = new StringJoiner(", ");
+        change.values().forEach((name, value) -> values.add(name + " = " + value));
+        var text = isReached ? values.toString() : "left out, because the node is not running or is paused";
+        events.accept(new RunEvent.StepReached(ring.now(), node, change.name(), text));
     }
 
     public void faultBegan(RunEvent.FaultStarted start) {

@@ -1,6 +1,7 @@
 package io.ringsim.scenario.plan;
 
 import io.ringsim.data.Amounts;
+import io.ringsim.host.HostSettings.Tuning;
 import io.ringsim.operation.Alter;
 import io.ringsim.operation.Assassinate;
 import io.ringsim.operation.Drain;
@@ -13,15 +14,18 @@ import io.ringsim.plan.Planner;
 import io.ringsim.plan.Speeds;
 import io.ringsim.plan.TableSize;
 import io.ringsim.ring.CassandraTokenAllocator;
+import io.ringsim.ring.Location;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Token;
 import io.ringsim.ring.TokenRing;
 import io.ringsim.runtime.Randomness;
 import io.ringsim.scenario.Condition;
 import io.ringsim.scenario.Fault;
+import io.ringsim.scenario.Model;
 import io.ringsim.scenario.NodeState;
 import io.ringsim.scenario.OperatorAction;
 import io.ringsim.scenario.Scenario;
+import io.ringsim.scenario.SettingChange;
 import io.ringsim.scenario.Step;
 import io.ringsim.scenario.StepOrder;
 import io.ringsim.scenario.condition.HasStreamed;
@@ -30,6 +34,7 @@ import io.ringsim.scenario.condition.Streams;
 import io.ringsim.scenario.condition.UpOrDownMark;
 import io.ringsim.scenario.generate.ScenarioRing;
 import io.ringsim.scenario.plan.TimelinePlan.Entry;
+import io.ringsim.storage.sized.StorageSettings;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -65,6 +70,7 @@ final class TimelinePlanner {
 
     private final ScenarioRing ring;
     private final StepOrder order;
+    private final Map<NodeId, Location> locations;
     private final Planner planner;
     private final NavigableMap<Duration, ArrayDeque<Runnable>> agenda = new TreeMap<>();
     private final Map<Integer, Entry> planned = new LinkedHashMap<>();
@@ -77,6 +83,7 @@ final class TimelinePlanner {
     private final List<Integer> skipped = new ArrayList<>();
     private final Set<String> unplanned = new LinkedHashSet<>();
     private final Set<NodeId> hasStopped = new TreeSet<>();
+    private final Map<NodeId, Tuning> changedTunings = new TreeMap<>();
     private final ArrayDeque<Entry> justEnded = new ArrayDeque<>();
     private ClusterState cluster;
     private Duration now = Duration.ZERO;
@@ -95,24 +102,41 @@ final class TimelinePlanner {
                         .toList()),
                 seed);
         order = new StepOrder(scenario.timeline());
-        var limits = scenario.model().streaming().throughput();
-        var costs = scenario.model().costs();
-        long perMebibyte = costs.perRewrittenMebibyte().toNanos();
+        locations = scenario.locations();
         planner = new Planner(
                 ring.settings().operations(),
-                ring.settings().storage(),
-                new Speeds(
-                        new Speeds.Throttle(limits.outbound(), limits.interDc()),
-                        limits.entire().map(entire -> new Speeds.Throttle(entire.outbound(), entire.interDc())),
-                        scenario.model().network().bandwidth().bytesPerSecond(),
-                        perMebibyte == 0 ? 0 : (long) Math.ceil(1e9 * (1 << 20) / perMebibyte),
-                        costs.cores()));
+                this::storage,
+                this::speeds,
+                (from, to) -> scenario.model().links(from, to).bandwidth().bytesPerSecond());
         cluster = ClusterState.of(
                 ring.design().ring(),
                 ring.design().keyspaces(),
                 ring.design().sizes().stream()
                         .map(table -> new TableSize(table.id(), table.bytes(), table.sstables(), table.compaction()))
                         .toList());
+    }
+
+    /** Returns the model of a node, with the settings that it has now. */
+    private Model model(NodeId node) {
+        return scenario.model()
+                .of(node, locations.get(node))
+                .with(changedTunings.getOrDefault(node, scenario.model().tuning()));
+    }
+
+    private StorageSettings storage(NodeId node) {
+        return ScenarioRing.storage(ring.settings().storage(), model(node));
+    }
+
+    private Speeds speeds(NodeId node) {
+        var model = model(node);
+        var limits = model.streaming().throughput();
+        long perMebibyte = model.costs().perRewrittenMebibyte().toNanos();
+        return new Speeds(
+                new Speeds.Throttle(limits.outbound(), limits.interDc()),
+                limits.entire().map(entire -> new Speeds.Throttle(entire.outbound(), entire.interDc())),
+                model.network().bandwidth().bytesPerSecond(),
+                perMebibyte == 0 ? 0 : (long) Math.ceil(1e9 * (1 << 20) / perMebibyte),
+                model.costs().cores());
     }
 
     TimelinePlan plan(Predicate<Entry> isLast) {
@@ -253,6 +277,14 @@ final class TimelinePlanner {
             }
             fault.restarted().forEach(this::restart);
             stop(index, fault.crashed(), fault.restartAfter());
+        } else if (step.action() instanceof SettingChange change) {
+            (change.nodes().isEmpty() ? scenario.nodes() : change.nodes())
+                    .stream()
+                            .filter(node -> cluster.view().knows(node)
+                                    && cluster.topology().isUp(node))
+                            .forEach(node -> changedTunings.put(
+                                    node, change.applyTo(model(node).tuning())));
+            finished.set(index);
         } else {
             finished.set(index);
         }
@@ -262,6 +294,7 @@ final class TimelinePlanner {
         for (NodeId node : nodes) {
             cluster = cluster.stopped(node);
             hasStopped.add(node);
+            changedTunings.remove(node);
             List.copyOf(running.values()).stream()
                     .filter(entry -> needs(entry, node))
                     .forEach(entry -> interrupt(entry, node));

@@ -16,6 +16,7 @@ import io.ringsim.scenario.fault.Faults;
 import io.ringsim.scenario.log.RunEvent.FaultStarted;
 import io.ringsim.scenario.log.RunLog;
 import io.ringsim.sim.InjectedFault;
+import io.ringsim.sim.SimulatedNode;
 import io.ringsim.sim.SimulatedRing;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -109,8 +110,8 @@ final class FaultInjector implements FaultContext {
     }
 
     @Override
-    public Model.Disk disk() {
-        return model.disk();
+    public Model.Disk disk(SimulatedNode node) {
+        return model.of(node.id(), node.location()).disk();
     }
 
     @Override

@@ -21,12 +21,14 @@ import io.ringsim.scenario.Expectation;
 import io.ringsim.scenario.Fault;
 import io.ringsim.scenario.OperatorAction;
 import io.ringsim.scenario.Scenario;
+import io.ringsim.scenario.SettingChange;
 import io.ringsim.scenario.Statement;
 import io.ringsim.scenario.Step;
 import io.ringsim.scenario.check.DiskChecks;
 import io.ringsim.scenario.check.HostChecks;
 import io.ringsim.scenario.check.InvariantChecks;
 import io.ringsim.scenario.check.Quarantines;
+import io.ringsim.scenario.check.SendingRates;
 import io.ringsim.scenario.check.StreamChecks;
 import io.ringsim.scenario.check.StrictSources;
 import io.ringsim.scenario.check.availability.AvailabilityChecker;
@@ -113,6 +115,7 @@ final class RingRun implements AutoCloseable {
     private final StepScheduler timeline;
     private final InvariantChecks invariants;
     private final StrictSources sources;
+    private final SendingRates sendingRates;
     private final OperationDriver operations;
 
     private final StepClient stepClient;
@@ -146,11 +149,11 @@ final class RingRun implements AutoCloseable {
                 subsystems,
                 empty -> {
                     setTokenOrigins(empty, scenario, seed);
+                    start.applyOverrides(scenario, empty);
                     listener.beforeStart(empty);
                 });
         this.log = new RunLog(listener, ring);
-        this.stepClient =
-                new StepClient(ring, agenda, listener, scenario.model().clientTimeout());
+        this.stepClient = new StepClient(ring, agenda, listener, scenario.clientTimeout());
         this.health = new RingHealth(scenario);
         this.faults = new FaultInjector(ring, agenda, log, scenario.model(), health);
         this.settling = new SettlingTracker(ring, faults);
@@ -178,6 +181,7 @@ final class RingRun implements AutoCloseable {
         this.sources = new StrictSources(
                 ring, invariants, start.settings().operations().consistentRangeMovement());
 
+        this.sendingRates = new SendingRates(ring);
         this.timeline = new StepScheduler(scenario.timeline(), checker, log, agenda, settling, this::act);
         ring.listen(log);
         ring.listen(operations);
@@ -187,6 +191,7 @@ final class RingRun implements AutoCloseable {
         ring.listen(hosts);
         faults.listen(membership::onFault);
         ring.network().observe(log.sessions());
+        ring.network().observe(sendingRates);
     }
 
     /** A lock file lists generated tokens like configured ones, so they are recognized by generating them again. */
@@ -329,6 +334,12 @@ final class RingRun implements AutoCloseable {
         listener.onStart(nodes());
         log.began(scenario);
         timeline.begin();
+        start.design().tables().stream()
+                .flatMap(table -> Stream.of(
+                        table.traffic().reads().length(),
+                        table.traffic().writes().length()))
+                .filter(stages -> !stages.isZero())
+                .forEach(stages -> agenda.at(stages, () -> {}));
         checker.comparisonTimes().forEach(dueTime -> scheduledChecks.at(dueTime, () -> checker.compareViews(dueTime)));
         scenario.invariants().forEach(this::schedule);
         pollHangs();
@@ -400,7 +411,7 @@ final class RingRun implements AutoCloseable {
         faults.close();
         log.sessions().close(ring.now());
         sources.finish();
-        new StreamChecks(scenario, ring, log, invariants).check();
+        new StreamChecks(scenario, ring, log, invariants).check(sendingRates);
         clients.forEach(this::checkClients);
         var counts = Stream.concat(
                         availability.stream().flatMap(judged -> judged.counts().stream()), statements.check().stream())
@@ -682,8 +693,9 @@ final class RingRun implements AutoCloseable {
      * interrupted.
      */
     private boolean awaitHints(RingClients workloadClients) {
-        var hints = scenario.model().tuning().requests().hints();
-        if (hints.window().isZero() || settling.faultFreeSince().isEmpty()) {
+        var hints = scenario.tunings().map(tuning -> tuning.requests().hints()).toList();
+        if (hints.stream().allMatch(any -> any.window().isZero())
+                || settling.faultFreeSince().isEmpty()) {
             var reason = settling.faultFreeSince().isEmpty() ? FAULT_AT_END : "hinted handoff is disabled";
             invariants.skip(Check.WRITES_REACH_REPLICAS, reason);
             if (workloadClients.workload().mix().batches() > 0) {
@@ -693,8 +705,11 @@ final class RingRun implements AutoCloseable {
         }
 
         // Delivery takes longer in proportion to a lower throttle.
-        long slowdown =
-                hints.bytesPerSecond() == 0 ? 1 : HintSettings.defaults().bytesPerSecond() / hints.bytesPerSecond();
+        long slowdown = hints.stream()
+                .filter(any -> any.bytesPerSecond() > 0)
+                .mapToLong(any -> HintSettings.defaults().bytesPerSecond() / any.bytesPerSecond())
+                .max()
+                .orElse(1);
         var end = ring.now().plus(HINTS_MAX.multipliedBy(Math.max(1, slowdown)));
         var firstFault = operations.hasStoppedNodes() ? Optional.of(Duration.ZERO) : RunClients.firstFault(scenario);
         var arrive = Invariant.replicasGetEveryWrite(workloadClients, firstFault, RunClients.hasOnlyCrashes(scenario));
@@ -787,12 +802,27 @@ final class RingRun implements AutoCloseable {
         if (step.action() instanceof Statement statement) {
             return statements.start(statement, step.retry())::get;
         }
+        if (step.action() instanceof SettingChange change) {
+            return changeSettings(change);
+        }
         if (step.action() instanceof ClientStep client) {
             return stepClient.start(client);
         }
         return step.action() instanceof Fault fault
                 ? faults.start(fault)
                 : operations.start(step, (OperatorAction) step.action());
+    }
+
+    /** Changes the nodes that nodetool could reach, and logs the result for each node. */
+    private StepProgress changeSettings(SettingChange change) {
+        var now = ring.now();
+        var present = ring.nodes().stream().filter(SimulatedNode::isPresent).map(SimulatedNode::id);
+        for (var id : change.nodes().isEmpty() ? present.toList() : change.nodes()) {
+            var reached = ring.find(id).filter(node -> node.isRunning() && !node.isPaused());
+            reached.ifPresent(node -> node.reconfigure(change.applyTo(node.tuningAt(now))));
+            log.settingsChanged(id, change, reached.isPresent());
+        }
+        return () -> Optional.of(now);
     }
 
     /** Returns the time after the given delay, or the settling deadline if that is earlier. */

@@ -78,7 +78,7 @@ final class RunClients {
 
     /** Returns whether crashes are the only faults, so that all messages between running nodes are delivered. */
     static boolean hasOnlyCrashes(Scenario scenario) {
-        return scenario.model().network().loss() == 0
+        return scenario.model().isLossless()
                 && scenario.timeline().stream()
                         .noneMatch(step -> step.action() instanceof Fault fault
                                 && fault.crashed().isEmpty());

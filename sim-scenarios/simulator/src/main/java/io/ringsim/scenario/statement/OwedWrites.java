@@ -2,7 +2,6 @@ package io.ringsim.scenario.statement;
 
 import io.ringsim.check.CheckResult;
 import io.ringsim.check.CheckTally;
-import io.ringsim.coordinator.CoordinatorSettings;
 import io.ringsim.data.Amounts;
 import io.ringsim.data.Bytes;
 import io.ringsim.data.Key;
@@ -40,20 +39,13 @@ final class OwedWrites {
 
     private final SimulatedRing ring;
     private final Health health;
-    private final CoordinatorSettings settings;
     private final Map<Copy, Write> missing = new LinkedHashMap<>();
     private final CheckTally tally = new CheckTally();
 
     /** Determines what the replicas of a settled ring are owed. */
-    OwedWrites(
-            SimulatedRing ring,
-            Health health,
-            CoordinatorSettings settings,
-            List<Write> writes,
-            Function<TableId, TableHistory> tables) {
+    OwedWrites(SimulatedRing ring, Health health, List<Write> writes, Function<TableId, TableHistory> tables) {
         this.ring = ring;
         this.health = health;
-        this.settings = settings;
         for (var write : writes) {
             var call = write.call();
             var table = tables.apply(call.table().id());
@@ -67,12 +59,14 @@ final class OwedWrites {
     }
 
     private Optional<String> excuse(Call call) {
-        var hinted = call.end().plus(settings.writeRequestTimeout()).plus(HINTING);
-        if (settings.hints().window().isZero()
-                || health.hadAnyFault(hinted.minus(settings.hints().window()))) {
+        var coordinator = ring.node(call.via());
+        var timeout = coordinator.tuningAt(call.start()).requests().writeRequestTimeout();
+        var hinted = call.end().plus(timeout).plus(HINTING);
+        if (coordinator.tunings(call.start(), hinted).values().stream()
+                .map(tuning -> tuning.requests().hints().window())
+                .anyMatch(window -> window.isZero() || health.hadAnyFault(hinted.minus(window)))) {
             return Optional.of("writes for which a replica may have been down for longer than max_hint_window");
         }
-        var coordinator = ring.node(call.via());
         return coordinator.ownsTokens()
                         && coordinator.isRunning()
                         && !health.wasImpaired(call.via(), call.start(), hinted)

@@ -58,6 +58,7 @@ public final class Statements {
     private static final String PROBE = "Probe";
 
     private final Scenario scenario;
+    private final Duration clientTimeout;
     private final SimulatedRing ring;
     private final RunLog log;
     private final InvariantChecks invariants;
@@ -77,6 +78,7 @@ public final class Statements {
 
     public Statements(Scenario scenario, SimulatedRing ring, RunLog log, InvariantChecks invariants) {
         this.scenario = scenario;
+        this.clientTimeout = scenario.clientTimeout();
         this.ring = ring;
         this.log = log;
         this.invariants = invariants;
@@ -215,7 +217,7 @@ public final class Statements {
                         node -> node.cql().send(cql, level, timestamp, first -> end(reply, first, callback)),
                         () -> end(reply, CqlReply.notSent(via + " is not running"), callback));
         after(
-                scenario.model().clientTimeout(),
+                clientTimeout,
                 () -> end(
                         reply,
                         CqlReply.failed(
@@ -255,12 +257,7 @@ public final class Statements {
         }
         settled = Optional.of(ring.now());
         var histories = histories();
-        var owed = new OwedWrites(
-                ring,
-                health,
-                scenario.model().tuning().requests(),
-                writes,
-                table -> requireNonNull(histories.get(table)));
+        var owed = new OwedWrites(ring, health, writes, table -> requireNonNull(histories.get(table)));
         if (!await(owed::areDelivered, HINTS_MAX, runFor)) {
             return;
         }
@@ -306,7 +303,7 @@ public final class Statements {
     }
 
     private void awaitResponses(Predicate<Duration> runFor) {
-        await(() -> calls.size() == sent, scenario.model().clientTimeout().multipliedBy(2), runFor);
+        await(() -> calls.size() == sent, clientTimeout.multipliedBy(2), runFor);
     }
 
     /** Runs until a condition holds or the timeout expires. Returns false if the run has been interrupted. */

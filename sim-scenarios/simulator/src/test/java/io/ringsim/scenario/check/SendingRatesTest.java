@@ -28,7 +28,7 @@ class SendingRatesTest {
     }
 
     private static List<String> tooFast(SessionRun... sessions) {
-        return SendingRates.tooFast(List.of(sessions), new Rate(10_000_000));
+        return SendingRates.tooFast(List.of(sessions), (node, sent) -> new Rate(10_000_000));
     }
 
     @Test

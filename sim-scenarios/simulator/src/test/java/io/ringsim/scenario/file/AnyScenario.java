@@ -61,6 +61,7 @@ import io.ringsim.sim.TableTraffic;
 import io.ringsim.spi.RangeStreamer.Direction;
 import io.ringsim.workload.ClientPolicy;
 import io.ringsim.workload.KeyChoice;
+import io.ringsim.workload.RequestRate;
 import io.ringsim.workload.Workload;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -217,7 +218,8 @@ final class AnyScenario {
                         random.nextInt(1 << 16)),
                 hasRandomStorage ? Model.defaults(profile).gcGrace() : time(),
                 hasRandomStorage,
-                ModelPlugins.NONE);
+                ModelPlugins.NONE,
+                List.of());
     }
 
     /** Gives each setting the first of some random values that it accepts with the profile. */
@@ -258,7 +260,7 @@ final class AnyScenario {
         return List.of(new Workload(
                 new TableId(keyspaces.get(0).name(), tables.get(0).name()),
                 1 + random.nextInt(9),
-                random.nextInt(1000) / 8.0,
+                RequestRate.of(random.nextInt(1000) / 8.0),
                 new Workload.Mix(
                         random.nextInt(8) / 16.0,
                         random.nextInt(8) / 16.0,

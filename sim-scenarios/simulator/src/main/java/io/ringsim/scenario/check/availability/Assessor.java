@@ -103,7 +103,7 @@ final class Assessor {
                 placement(call, state),
                 coordinator,
                 datacenter,
-                speculations.delay(call, coordinator).isPresent())));
+                speculations.delay(call, coordinator, began).isPresent())));
         for (var need : needs) {
             assessment.add(need, replica -> {
                 var standing = standing(states, replica, need.pending().contains(replica), began);

@@ -23,12 +23,14 @@ import io.ringsim.workload.NodeTimelines;
 import io.ringsim.workload.RequestObserver;
 import io.ringsim.workload.RequestType;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * Checks that a request succeeds if its coordinator and enough replicas are up, mutually reachable and healthy. Each
@@ -87,7 +89,7 @@ public final class AvailabilityChecker implements RequestObserver, RingListener 
     /** The requests of the last read timeout, and the one before them, by their start. */
     private final TreeMap<Duration, Sent> recent = new TreeMap<>();
 
-    private final CoordinatorSettings timeouts;
+    private Duration longestReadTimeout = Duration.ZERO;
     private final long syncDelayNanos;
     private final Map<Key, Contention> contention = new HashMap<>();
     private final Map<String, Failure> lastFailedReads = new HashMap<>();
@@ -102,10 +104,9 @@ public final class AvailabilityChecker implements RequestObserver, RingListener 
         this.ring = ring;
         this.invariants = invariants;
         this.health = health;
-        this.speculations = new Speculations(settings.requests());
+        this.speculations = new Speculations(ring);
         this.assessor = new Assessor(ring, health, timelines, speculations);
         this.delays = new MessageDelays(() -> ring.now().toNanos());
-        this.timeouts = settings.requests();
         this.syncDelayNanos = settings.engine().sync() instanceof SyncMode.Group group
                 ? group.window().toNanos()
                 : 0;
@@ -135,7 +136,9 @@ public final class AvailabilityChecker implements RequestObserver, RingListener 
                 : Optional.<Contention.Round>empty();
         var sent = new Sent(call, coordinator, ring.now(), diskTimes, round, isFinalRead);
         recent.put(ring.now(), sent);
-        Optional.ofNullable(recent.floorKey(ring.now().minus(timeouts.readRequestTimeout())))
+        longestReadTimeout = Collections.max(
+                List.of(longestReadTimeout, timeouts(coordinator, ring.now()).readRequestTimeout()));
+        Optional.ofNullable(recent.floorKey(ring.now().minus(longestReadTimeout)))
                 .ifPresent(oldest -> recent.headMap(oldest).clear());
         return outcome -> onEnd(sent, outcome);
     }
@@ -149,7 +152,10 @@ public final class AvailabilityChecker implements RequestObserver, RingListener 
         var began = ring.now().minus(waited);
         var earlier = recent.floorEntry(began);
         if (earlier != null
-                && waited.compareTo(timeouts.readRequestTimeout().dividedBy(2)) >= 0
+                && waited.compareTo(timeouts(coordinator, began)
+                                .readRequestTimeout()
+                                .dividedBy(2))
+                        >= 0
                 && assessor.areHealthy(coordinator, replica, earlier.getKey())
                 && !isSlow(earlier.getValue(), coordinator, replica, waited)
                 && !isSlow(earlier.getValue(), coordinator, coordinator, waited)) {
@@ -163,6 +169,23 @@ public final class AvailabilityChecker implements RequestObserver, RingListener 
         return contention.computeIfAbsent(call.keys().get(0), any -> new Contention());
     }
 
+    private CoordinatorSettings timeouts(NodeId coordinator, Duration time) {
+        return ring.node(coordinator).tuningAt(time).requests();
+    }
+
+    private Duration writeTimeout(Sent sent) {
+        return timeouts(sent.coordinator(), sent.began()).writeRequestTimeout();
+    }
+
+    /** A request can consist of reads and writes, each of which has the timeout that applied at its own start. */
+    private boolean hasOutlastedATimeout(Sent sent, Duration waited) {
+        return ring.node(sent.coordinator()).tunings(sent.began(), ring.now()).values().stream()
+                .map(tuning -> tuning.requests())
+                .flatMap(limits -> Stream.of(
+                        limits.writeRequestTimeout(), limits.readRequestTimeout(), limits.rangeRequestTimeout()))
+                .anyMatch(timeout -> waited.compareTo(timeout) >= 0);
+    }
+
     private void onEnd(Sent sent, Optional<Outcome> outcome) {
         var result = outcome.map(Outcome::result).orElse(Result.TIMEOUT);
         var judgement = judge(sent, result, outcome.isPresent());
@@ -172,7 +195,7 @@ public final class AvailabilityChecker implements RequestObserver, RingListener 
         if (!sent.isFinalRead()) {
             count(sent, result, verdict);
         }
-        var until = outcome.isPresent() ? ring.now() : ring.now().plus(timeouts.writeRequestTimeout());
+        var until = outcome.isPresent() ? ring.now() : ring.now().plus(writeTimeout(sent));
         sent.round().ifPresent(round -> contention(sent.call()).ended(round, until));
         if (result != Result.OK) {
             onFailure(sent, verdict, describe(sent, judgement, outcome));
@@ -213,7 +236,7 @@ public final class AvailabilityChecker implements RequestObserver, RingListener 
         // A competitor whose message was dropped or delayed can have won the round and still not be decided.
         if (verdict == Verdict.CONTENTION
                 && call.kind() == RequestType.CONDITIONAL
-                && !health.isAnyRequestDisturbed(sent.began().minus(timeouts.writeRequestTimeout()))) {
+                && !health.isAnyRequestDisturbed(sent.began().minus(writeTimeout(sent)))) {
             invariants.reportAlways(
                     Check.CONDITIONAL_WRITES_PROGRESS, contention(call).timedOut(sent.began(), description));
         }
@@ -244,10 +267,10 @@ public final class AvailabilityChecker implements RequestObserver, RingListener 
             return new Judgement(Verdict.REQUIRED, Optional.of(replicas));
         }
         var waited = ring.now().minus(sent.began());
-        if (!isAnswered || waited.compareTo(timeouts.writeRequestTimeout()) >= 0) {
+        if (!isAnswered || hasOutlastedATimeout(sent, waited)) {
             // A replica that is asked in place of a faulty one has only the rest of the time.
             var available = waited.minus(speculations
-                    .delay(call, sent.coordinator())
+                    .delay(call, sent.coordinator(), sent.began())
                     .filter(any -> !replicas.nodes(Standing.SUSPECT).isEmpty())
                     .orElse(Duration.ZERO));
             var measured = assessor.assess(

@@ -73,7 +73,7 @@ public final class RingHealth {
 
     public RingHealth(Scenario scenario) {
         this.nodes = new ArrayList<>(scenario.nodes());
-        this.isLossless = scenario.model().network().loss() == 0;
+        this.isLossless = scenario.model().isLossless();
         this.detectionTime = detectionTime(scenario.model());
     }
 

@@ -1,9 +1,9 @@
 package io.ringsim.scenario.check.availability;
 
 import io.ringsim.client.ConsistencyLevel;
-import io.ringsim.coordinator.CoordinatorSettings;
 import io.ringsim.coordinator.ReadRouting;
 import io.ringsim.ring.NodeId;
+import io.ringsim.sim.SimulatedRing;
 import io.ringsim.workload.RequestType;
 import java.time.Duration;
 import java.util.HashMap;
@@ -21,15 +21,13 @@ final class Speculations {
     /** The part of the read timeout that must remain for the additional replica. */
     private static final double REMAINING_MIN = 0.25;
 
-    private final ReadRouting routing;
-    private final long timeout;
+    private final SimulatedRing ring;
 
     /** The longest time that each coordinator has taken for a request with a partition read, in nanoseconds. */
     private final Map<NodeId, Long> slowest = new HashMap<>();
 
-    Speculations(CoordinatorSettings settings) {
-        this.routing = settings.routing();
-        this.timeout = settings.readRequestTimeout().toNanos();
+    Speculations(SimulatedRing ring) {
+        this.ring = ring;
     }
 
     void ended(ObservedRequest call, NodeId coordinator, Duration latency) {
@@ -39,10 +37,13 @@ final class Speculations {
     }
 
     /** Returns the latest time at which a request speculates, or empty if it may do so too late or never. */
-    Optional<Duration> delay(ObservedRequest call, NodeId coordinator) {
+    Optional<Duration> delay(ObservedRequest call, NodeId coordinator, Duration began) {
         if (call.kind() != RequestType.READ || call.levels().contains(ConsistencyLevel.EACH_QUORUM)) {
             return Optional.empty();
         }
+        var settings = ring.node(coordinator).tuningAt(began).requests();
+        var routing = settings.routing();
+        long timeout = settings.readRequestTimeout().toNanos();
         boolean isBounded = routing.speculation() == ReadRouting.Speculation.BOUNDED;
         long measured = isBounded ? 0 : (long) (ROUNDING * slowest.getOrDefault(coordinator, 0L));
         return routing.speculativeRetry()

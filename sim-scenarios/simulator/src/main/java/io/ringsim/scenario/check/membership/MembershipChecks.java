@@ -78,7 +78,7 @@ public final class MembershipChecks implements RingListener {
                 links.set(node, Activity.STOPPED, Duration.ZERO);
             }
         }
-        this.isNetworkReliable = !isUnreliable(model.network());
+        this.isNetworkReliable = model.networks().noneMatch(this::isUnreliable);
         if (!isNetworkReliable) {
             links.disturb(LinkSet.all(), false, Duration.ZERO, Duration.ZERO);
             var reason = "the network's own loss or latency can affect any heartbeat";

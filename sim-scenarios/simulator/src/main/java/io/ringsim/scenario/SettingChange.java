@@ -1,0 +1,65 @@
+package io.ringsim.scenario;
+
+import io.ringsim.host.HostSettings.Tuning;
+import io.ringsim.host.Setting;
+import io.ringsim.host.SettingTable;
+import io.ringsim.ring.NodeId;
+import io.ringsim.yaml.InlineYaml;
+import io.ringsim.yaml.YamlText;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * The step {@code do: set}, which changes settings of running nodes as nodetool does. A restart undoes the change.
+ *
+ * @param nodes the nodes to change; empty for all nodes that the ring has at that time
+ * @param values the new values in the syntax of scenario files, by the name of their setting
+ */
+public record SettingChange(List<NodeId> nodes, SortedMap<String, String> values) implements Step.Action {
+    public static final String NAME = "set";
+
+    public SettingChange {
+        nodes = List.copyOf(nodes);
+        values = Collections.unmodifiableSortedMap(new TreeMap<>(values));
+    }
+
+    @Override
+    public String name() {
+        return NAME;
+    }
+
+    @Override
+    public Optional<String> problem(List<Step> timeline) {
+        return Optional.empty();
+    }
+
+    public Tuning applyTo(Tuning tuning) {
+        var changed = tuning;
+        for (var setting : SettingTable.changeableAtRunTime()) {
+            changed = apply(setting, changed);
+        }
+        return changed;
+    }
+
+    private <T> Tuning apply(Setting<T> setting, Tuning tuning) {
+        var text = values.get(setting.name());
+        return text == null ? tuning : setting.with(tuning, setting.parse(text));
+    }
+
+    /** Writes the YAML keys of this step, except {@code do:}. */
+    public void write(InlineYaml step) {
+        if (!nodes.isEmpty()) {
+            step.put(
+                    "node",
+                    YamlText.list(
+                            2,
+                            nodes.stream()
+                                    .map(node -> YamlText.quoted(node.value()))
+                                    .toList()));
+        }
+        values.forEach(step::put);
+    }
+}
