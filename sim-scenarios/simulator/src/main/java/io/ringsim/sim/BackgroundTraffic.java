@@ -196,7 +196,8 @@ final class BackgroundTraffic implements NetworkObserver {
         }
         seconds++;
         requestRate = tables.stream()
-                .mapToDouble(table -> table.traffic().reads() + table.traffic().writes())
+                .mapToDouble(table -> table.traffic().reads().at(elapsed())
+                        + table.traffic().writes().at(elapsed()))
                 .sum();
         var topology = topology();
         if (!topology.equals(routed) || !tables.stream().allMatch(this::hasCurrentShares)) {

@@ -5,6 +5,7 @@ import io.ringsim.runtime.EventQueue;
 import java.util.ArrayDeque;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.function.BiPredicate;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -32,16 +33,18 @@ final class Bottleneck {
         }
     }
 
-    final LinkSet links;
+    /** Whether the link from one node to another is limited. */
+    final BiPredicate<NodeId, NodeId> covers;
+
     private final Wire wire;
     private final Bandwidth bandwidth;
     private final Map<Object, Backlog> backlogs = new LinkedHashMap<>();
     private long updatedAt;
     private EventQueue.@Nullable Event next;
 
-    Bottleneck(Wire wire, LinkSet links, Bandwidth bandwidth) {
+    Bottleneck(Wire wire, BiPredicate<NodeId, NodeId> covers, Bandwidth bandwidth) {
         this.wire = wire;
-        this.links = links;
+        this.covers = covers;
         this.bandwidth = bandwidth;
     }
 

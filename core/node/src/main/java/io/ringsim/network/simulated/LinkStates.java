@@ -4,7 +4,6 @@ import io.ringsim.network.WireMessage;
 import io.ringsim.ring.Location;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -46,9 +45,6 @@ final class LinkStates {
     private final Link betweenDatacenters;
     private final Map<LinkQuality, Link> overridden = new LinkedHashMap<>();
 
-    /** The links with a bandwidth of their own, by the datacenters of the sender and the receiver. */
-    final Map<List<String>, SharedLink> shared = new HashMap<>();
-
     final List<CutLinks> partitions = new ArrayList<>();
     final List<HeldLinks> holds = new ArrayList<>();
     final List<LinkRule> rules = new ArrayList<>();
@@ -86,12 +82,6 @@ final class LinkStates {
 
     void override(NetworkNode node, String datacenter, LinkQuality quality) {
         node.links.put(datacenter, overridden.computeIfAbsent(quality, Link::of));
-    }
-
-    /** Queues a message on the shared link between two datacenters, if there is one, and returns its delay in nanoseconds. */
-    long transfer(NetworkNode from, NetworkNode to, long now, long bytes) {
-        var link = shared.isEmpty() ? null : shared.get(List.of(from.location.datacenter(), to.location.datacenter()));
-        return link == null ? 0 : link.transfer(now, bytes);
     }
 
     private Link defaultLink(Location from, Location to) {

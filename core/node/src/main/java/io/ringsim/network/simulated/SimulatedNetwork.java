@@ -72,7 +72,11 @@ public final class SimulatedNetwork implements Network {
 
     /** Limits all messages from one datacenter to another together, in bytes per second. */
     public void shareBandwidth(String from, String to, long bytesPerSecond) {
-        wire.links.shared.put(List.of(from, to), new SharedLink(Bandwidth.of(bytesPerSecond)));
+        wire.bottlenecks.add(new Bottleneck(
+                wire,
+                (sender, receiver) -> networkNode(sender).location.datacenter().equals(from)
+                        && networkNode(receiver).location.datacenter().equals(to),
+                Bandwidth.of(bytesPerSecond)));
     }
 
     /**
@@ -187,7 +191,7 @@ public final class SimulatedNetwork implements Network {
 
     /** Limits the total bandwidth of the given links, also for the messages that are in flight. */
     public Installed limit(LinkSet links, long bytesPerSecond) {
-        var bottleneck = new Bottleneck(wire, links, Bandwidth.of(bytesPerSecond));
+        var bottleneck = new Bottleneck(wire, links::contains, Bandwidth.of(bytesPerSecond));
         wire.bottlenecks.add(bottleneck);
         return bottleneck::remove;
     }

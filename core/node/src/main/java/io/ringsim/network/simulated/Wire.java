@@ -87,7 +87,7 @@ final class Wire {
                 ? after.delay().toNanos()
                 : link.sampler().sample(random.bits());
         for (var bottleneck : bottlenecks) {
-            latency += bottleneck.links.contains(from.node, to.node) ? bottleneck.nanosFor(datagram.wireBytes()) : 0;
+            latency += bottleneck.covers.test(from.node, to.node) ? bottleneck.nanosFor(datagram.wireBytes()) : 0;
         }
         var deliveries = links.evaluateFilters(from, to, datagram);
         return deliveries.isEmpty()
@@ -103,12 +103,12 @@ final class Wire {
 
     /** Returns the latency of the segment that {@link #loses} has just let pass, in nanoseconds. */
     long latency(NetworkNode from, NetworkNode to, OpenChannel channel, WireMessage segment) {
-        long queued = links.transfer(from, to, now(), segment.wireBytes());
+
         if (links.evaluateRules(from, to, channel, segment) instanceof Verdict.DeliverAfter after) {
-            return queued + after.delay().toNanos();
+            return after.delay().toNanos();
         }
         var link = links.between(from, to);
-        long latency = queued + link.sampler().sample(random.bits()) + from.egress.busyFor() + to.ingress.busyFor();
+        long latency = link.sampler().sample(random.bits()) + from.egress.busyFor() + to.ingress.busyFor();
         return links.reorders(from, to, link, random) ? latency + lateness(link) : latency;
     }
 
@@ -145,7 +145,6 @@ final class Wire {
     private void arriveAfter(Packet packet, long latency, boolean overtakable) {
         long arrival = packet.sentAt
                 + latency
-                + links.transfer(packet.flow.from, packet.flow.to, now(), packet.bytes)
                 + packet.flow.from.egress.load.backgroundWait(now(), packet)
                 + packet.flow.to.ingress.load.backgroundWait(now(), packet);
         if (!overtakable) {
@@ -171,7 +170,7 @@ final class Wire {
     /** Passes a transfer through the bottlenecks on its link, in their order, starting at the given index. */
     void limit(Bottleneck.Transfer transfer, int index) {
         for (var bottleneck : bottlenecks.subList(index, bottlenecks.size())) {
-            if (bottleneck.links.contains(transfer.from(), transfer.to())) {
+            if (bottleneck.covers.test(transfer.from(), transfer.to())) {
                 bottleneck.offer(transfer);
                 return;
             }

@@ -14,7 +14,8 @@ import java.util.stream.Stream;
 
 /** Reads and writes a {@link RequestRate}: a constant, one stage, or a list of stages. */
 final class RequestRates {
-    private static final Pattern RATE = Pattern.compile("(\\d+(?:\\.\\d+)?)\\s*([kM]?)\\s*/\\s*s");
+    private static final Pattern RATE =
+            Pattern.compile("(\\d+(?:\\.\\d+)?)\\s*([kKM]?)\\s*(?:ops|req)?\\s*/\\s*s(?:ec|econd)?");
     private static final Pattern CALL = Pattern.compile("(hold|ramp)\\s*\\(([^()]*)\\)");
 
     /** A comma outside parentheses. */
@@ -74,7 +75,7 @@ final class RequestRates {
             throw new MalformedText("'" + text + "' is not a request rate", REMEDY);
         }
         double perSecond = Double.parseDouble(
-                rate.group(1) + rate.group(2).replace("k", "e3").replace("M", "e6"));
+                rate.group(1) + rate.group(2).replaceAll("[kK]", "e3").replace("M", "e6"));
         if (perSecond > 1e9) {
             throw new MalformedText("'" + text + "' is out of range", "use at most 1000M/s");
         }
