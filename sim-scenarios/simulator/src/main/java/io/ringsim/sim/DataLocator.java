@@ -116,7 +116,7 @@ record DataLocator(SimulatedRing ring, TokenRing members, ReplicationStrategy re
                         firstReplication().replicas(ring.design().ring(), token).size());
     }
 
-    private ReplicationStrategy firstReplication() {
+    ReplicationStrategy firstReplication() {
         return ring.design().keyspaces().stream()
                 .filter(keyspace -> keyspace.name().equals(table.keyspace()))
                 .findFirst()

@@ -382,7 +382,7 @@ public interface Invariant extends Plugin {
         var tally = new CheckTally();
         tally.add(ofEveryReplica(ring, node -> !ring.node(node).hasLostDisk(), (table, node, owned) -> {
             var missing = table.missing(node, owned);
-            var excuse = missing.flatMap(any -> UnfinishedRefills.ofRanges(ring, node));
+            var excuse = missing.flatMap(any -> UnfinishedRefills.ofRanges(table, node));
             excuse.ifPresent(reason -> tally.tolerate(missing.orElseThrow().message(), reason));
             return missing.filter(any -> excuse.isEmpty());
         }));

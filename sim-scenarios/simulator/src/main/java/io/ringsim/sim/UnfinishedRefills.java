@@ -1,13 +1,16 @@
 package io.ringsim.sim;
 
+import io.ringsim.operation.Alter;
+import io.ringsim.operation.Join;
 import io.ringsim.operation.OperationKind.Effect;
+import io.ringsim.operation.Rebuild;
 import io.ringsim.operation.Repair;
 import io.ringsim.ring.NodeId;
+import io.ringsim.storage.Coverage;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 
 /**
  * The repairs and rebuilds that a run has asked for, but whose last attempt did not complete. The run reports their
@@ -25,25 +28,29 @@ record UnfinishedRefills(List<RunningOperation> operations) {
     }
 
     /**
-     * Returns why a node may lack ranges that it gained without streaming, through {@code alter} or a join without a
-     * bootstrap. Returns empty if the run had no such operation, or if nothing kept the ranges from being filled.
+     * Returns why a node may lack ranges of a table that it gained without streaming, through {@code alter} or a join
+     * without a bootstrap. Returns empty if it lacks other ranges, or if nothing kept the ranges from being filled.
      */
-    static Optional<String> ofRanges(SimulatedRing ring, NodeId node) {
-        var gains = ring.operations().stream()
-                .filter(operation -> operation.isBegun() && operation.has(Effect.SKIPS_STREAMING))
-                .filter(operation -> operation.has(Effect.REASSIGNS_RANGES)
-                        || (operation.has(Effect.JOINS) && operation.node().equals(node)))
-                .toList();
-        // An alter whose coordinator crashed can take effect after the repair that was to follow it.
-        var interrupted = gains.stream()
-                .filter(gain -> gain.wasInterrupted()
-                        && ring.operations().stream()
-                                .anyMatch(refill -> refill.has(Effect.REFILLS_REPLICAS)
-                                        && refill.started().compareTo(gain.started()) >= 0));
-        var refills = of(ring).operations.stream()
-                .filter(refill -> !gains.isEmpty()
-                        && (refill.is(Repair.class) || refill.node().equals(node)));
-        return Stream.concat(interrupted, refills).findFirst().map(UnfinishedRefills::reason);
+    static Optional<String> ofRanges(DataLocator table, NodeId node) {
+        var ring = table.ring();
+        var formerRanges = Coverage.of(table.firstReplication().rangesOf(table.members(), node));
+        boolean lacksOnlyNewRanges = table.missing(node, formerRanges).isEmpty();
+        return ring.operations().stream()
+                .filter(RunningOperation::isBegun)
+                .filter(gain -> gain.is(Alter.class)
+                        ? lacksOnlyNewRanges
+                        : gain.is(Join.class) && gain.node().equals(node))
+                .flatMap(gain -> {
+                    // An alter whose coordinator crashed can take effect after the repair that was to follow it.
+                    var candidates = gain.wasInterrupted() ? ring.operations() : of(ring).operations;
+                    return candidates.stream()
+                            .filter(refill -> refill.is(Repair.class)
+                                    || (refill.is(Rebuild.class)
+                                            && refill.node().equals(node)))
+                            .filter(refill -> refill.started().compareTo(gain.started()) >= 0)
+                            .map(refill -> reason(refill.hasCompleted() ? gain : refill));
+                })
+                .findFirst();
     }
 
     /** Returns the unfinished repair of one of the given replicas that began after the given time, as a reason. */
