@@ -381,14 +381,12 @@ public final class Coordinator extends AbstractBehavior<Coordinator.Command> {
         waits.onSchema(schema);
     }
 
-    /**
-     * Starts the batchlog and hinted handoff on the first ring update, and forwards every update to the hints actor.
-     */
     /** Hints may have been enabled, and their actor starts with the ring. */
     private Behavior<Command> onSettingsChanged() {
         return lastRingChange.map(this::onRingChanged).orElse(this);
     }
 
+    /** Starts the batchlog and hinted handoff on the first ring update, and forwards every update to the hints actor. */
     private Behavior<Command> onRingChanged(RingChanged change) {
         lastRingChange = Optional.of(change);
         peers.enableBatchlog(change.ring().view().ring().partitioner());

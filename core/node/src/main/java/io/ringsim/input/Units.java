@@ -85,8 +85,8 @@ public final class Units {
         Matcher matcher = matched(text, "rate", examples);
         String unit = matcher.group(2);
         Matcher rate = RATE_UNIT.matcher(unit);
-        // Mb/s and mbps are bits, MB/s is bytes, and mb/s could be either.
-        String amount = rate.matches() && !unit.matches("[mgt]b/.*") ? rate.group(1) : "";
+        // Mb/s and mbps are bits, MB/s is bytes, and mb/s, Mib/s and bps could be either.
+        String amount = rate.matches() && !unit.matches("[mgt]b/.*|(\\wi)?b(/|ps).*") ? rate.group(1) : "";
         String inBits = amount.replaceFirst("^([kKmMgGtT])b(its)?$", "$1bit") + "/s";
         long perSecond;
         if (RATES_IN_BITS.containsKey(inBits)) {

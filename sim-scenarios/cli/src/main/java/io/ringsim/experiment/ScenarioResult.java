@@ -20,7 +20,6 @@ import java.util.TreeMap;
  * @param notRun how many of those were not started, or were interrupted
  * @param wallTime the sum over all runs
  * @param command the shell command that runs the variant, without a seed
- * @param warnings the warnings of the runs, such as overload
  * @param metrics the mean of each metric, by its {@link RunMetric#column}
  * @param reports the report of each seed that has one, as a URI relative to the output directory
  */
@@ -34,7 +33,7 @@ public record ScenarioResult(
         Duration wallTime,
         String command,
         List<Failure> failures,
-        List<String> warnings,
+
         Map<String, Double> metrics,
         Map<Long, String> reports) {
     /** The outcomes, worst first. Only the comparison with a baseline gives {@link #REGRESSED}. */
@@ -84,7 +83,6 @@ public record ScenarioResult(
                 result.runs().map(RunResult::wallTime).reduce(Duration.ZERO, Duration::plus),
                 folder.command(),
                 failures,
-                result.warnings(),
                 metrics,
                 reports);
     }

@@ -17,7 +17,11 @@ import java.util.stream.Collectors;
 
 /** The results of all scenarios of one command. This is the content of {@code results.json}. */
 public record SuiteResult(
-        String schema, boolean interrupted, List<ScenarioResult> scenarios, Optional<Baseline.Comparison> baseline) {
+        String schema,
+        boolean interrupted,
+        List<ScenarioResult> scenarios,
+        List<String> warnings,
+        Optional<Baseline.Comparison> baseline) {
     public static final String FILE = "results.json";
 
     private static final String SCHEMA = "ringsim/suite/1";
@@ -27,8 +31,10 @@ public record SuiteResult(
     public record Finding(
             ScenarioResult scenario, String heading, String text, Optional<ScenarioResult.Failure> failure) {}
 
-    public static SuiteResult of(List<ScenarioResult> scenarios, boolean interrupted, Optional<Baseline> baseline) {
-        return new SuiteResult(SCHEMA, interrupted, scenarios, baseline.map(earlier -> earlier.compare(scenarios)));
+    public static SuiteResult of(
+            List<ScenarioResult> scenarios, List<String> warnings, boolean interrupted, Optional<Baseline> baseline) {
+        return new SuiteResult(
+                SCHEMA, interrupted, scenarios, warnings, baseline.map(earlier -> earlier.compare(scenarios)));
     }
 
     /**
@@ -90,10 +96,8 @@ public record SuiteResult(
 
     /** Returns the lines that name the scenarios that did not finish, and the differences from the baseline. */
     public List<String> notes() {
-        var warnings = scenarios.stream()
-                .flatMap(one -> one.warnings().stream().map(text -> "Warning: " + one.name() + ": " + text))
-                .toList();
-        var notes = new ArrayList<>(warnings.subList(0, Math.min(warnings.size(), NAMES_SHOWN)));
+        var notes = new ArrayList<String>();
+        warnings.stream().limit(NAMES_SHOWN).forEach(warning -> notes.add("Warning: " + warning));
         if (warnings.size() > NAMES_SHOWN) {
             notes.add(FILE + " has " + Amounts.count(warnings.size() - NAMES_SHOWN, "more warning"));
         }

@@ -24,9 +24,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param tuning the values of the {@link SettingTable}
  * @param gcGrace the minimum time for which the tables with rows keep tombstones
- * @param hasRandomStorage whether the storage settings of the tuning  are yet to be generated from the seed
+ * @param hasRandomStorage whether the storage settings of the tuning are yet to be generated from the seed
  * @param overrides the exceptions from the CPU, disk and network settings; a later one takes precedence
- *
  */
 public record Model(
         Tuning tuning,

@@ -9,6 +9,7 @@ import io.ringsim.sim.MembershipKind;
 import io.ringsim.sim.ServiceCosts;
 import io.ringsim.workload.Workload;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -217,14 +218,15 @@ public record Scenario(
         return locations;
     }
 
-    /** Returns the configured settings, followed by those that each {@code set} step makes of them. */
+    /** Returns the configured settings, and what the {@code set} steps make of them: each by itself, and all in turn. */
     public Stream<Tuning> tunings() {
-        return Stream.concat(
-                Stream.of(model.tuning()),
-                timeline.stream()
-                        .flatMap(step -> step.action() instanceof SettingChange change
-                                ? Stream.of(change.applyTo(model.tuning()))
-                                : Stream.empty()));
+        var all = new ArrayList<>(List.of(model.tuning()));
+        for (var step : timeline) {
+            if (step.action() instanceof SettingChange change) {
+                all.addAll(List.of(change.applyTo(model.tuning()), change.applyTo(all.get(all.size() - 1))));
+            }
+        }
+        return all.stream();
     }
 
     /** Returns the timeout of the clients of steps, which exceeds all timeouts of a coordinator. */

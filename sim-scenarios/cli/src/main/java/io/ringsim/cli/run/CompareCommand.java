@@ -59,7 +59,10 @@ public final class CompareCommand implements Callable<Integer> {
                     "The baseline: a run folder, such as out/bootstrap/42, or the --out directory of a suite or sweep.")
     private String first = "";
 
-    @Parameters(index = "1", paramLabel = "RUN", description = "The run folder to compare with it, such as out/latest.")
+    @Parameters(
+            index = "1",
+            paramLabel = "RUN",
+            description = "The run folder or --out directory to compare with it, such as out/latest.")
     private String second = "";
 
     @Option(names = "--metric", paramLabel = "NAME", split = ",", description = RunCommand.METRIC)
@@ -154,7 +157,7 @@ public final class CompareCommand implements Callable<Integer> {
                 earlier,
                 new Tolerances(tolerances, known),
                 later.scenarios().stream().map(ScenarioResult::file).toList());
-        var suite = SuiteResult.of(later.scenarios(), later.interrupted(), Optional.of(baseline));
+        var suite = SuiteResult.of(later.scenarios(), later.warnings(), later.interrupted(), Optional.of(baseline));
         if (output.format() != Format.TEXT) {
             shell.out().print(output.format().json(suite));
         }

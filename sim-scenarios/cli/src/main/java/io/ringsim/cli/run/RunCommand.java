@@ -56,7 +56,7 @@ import picocli.CommandLine.Option;
             "Exit codes:",
             "  0    passed: the scenario completed and all checks passed",
             "  1    failed: an operation, an invariant or an expectation failed, an expectation timed out, or a scenario regressed",
-            "  2    a scenario or an argument is invalid; nothing was run",
+            "  2    a scenario or an argument is invalid, and nothing was run; or a plug-in threw an exception",
             "  3    undecided: the limit on virtual time or events was reached before anything failed",
             "  5    a port is in use, or the disk or the heap is full",
             "  70   a run ended with an internal error",
@@ -176,6 +176,7 @@ public final class RunCommand implements Callable<Integer> {
                     results.stream()
                             .map(variant -> ScenarioResult.of(variant, Path.of(out)))
                             .toList(),
+                    new ExperimentResult(results).warnings(),
                     interrupt.isRequested(),
                     baseline);
             if (writesResults) {

@@ -63,11 +63,7 @@ record FaultKeys(Keys keys, ScenarioSymbols known, Model model) {
 
     /** Parses a number of messages or files. */
     static int count(String text) {
-        long count = Units.count(text);
-        if (count < 1 || count > COUNT_MAX) {
-            throw new MalformedText("'" + text + "' is out of range", "use a number from 1 to 1M");
-        }
-        return (int) count;
+        return Units.count(text, 1, COUNT_MAX);
     }
 
     /** Parses {@code for:}, the duration of the fault. */

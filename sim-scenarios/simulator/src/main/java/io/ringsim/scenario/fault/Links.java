@@ -12,8 +12,8 @@ import java.util.stream.Collectors;
 
 /**
  * The network links between nodes of different groups. An empty list of groups means all links, and a single group
- * the links of one process. The two groups of
- * one-way links may overlap, and one of them may be empty, which means any node.
+ * the links of one process. The two groups of one-way links may overlap, and one of them may be empty,
+ * which means any node.
  *
  * @param oneWay whether only the direction from the first group to the second is affected
  */

@@ -1,6 +1,5 @@
 package io.ringsim.scenario.fault;
 
-import io.ringsim.input.MalformedText;
 import io.ringsim.input.Units;
 import io.ringsim.ring.NodeId;
 import io.ringsim.scenario.Fault;
@@ -43,16 +42,10 @@ public record StuckDiskCrash(NodeId node, int changes, Duration duration) implem
         var duration = step.keys().require("for", "use for: 20s, after which the machine is reset")
                 ? step.duration()
                 : Optional.<Duration>empty();
-        int changes = step.keys().read("after_changes", StuckDiskCrash::changes).orElse(0);
+        int changes = step.keys()
+                .read("after_changes", text -> Units.count(text, 0, MAX_CHANGES))
+                .orElse(0);
         return step.node().flatMap(node -> duration.map(time -> new StuckDiskCrash(node, changes, time)));
-    }
-
-    private static int changes(String text) {
-        long count = Units.count(text);
-        if (count > MAX_CHANGES) {
-            throw new MalformedText("'" + text + "' is out of range", "use a number from 0 to 1M");
-        }
-        return (int) count;
     }
 
     static Optional<StuckDiskCrash> generate(FaultDraw faultDraw) {

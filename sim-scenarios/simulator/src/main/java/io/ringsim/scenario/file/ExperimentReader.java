@@ -167,7 +167,8 @@ public final class ExperimentReader {
 
     private Optional<Variant> variant(Yaml document, List<VariedKey> keys, List<Yaml> values) {
         var texts = new LinkedHashMap<String, String>();
-        var outerFirst = new TreeMap<VariedKey, Yaml>(Comparator.comparing(VariedKey::path));
+        var outerFirst = new TreeMap<VariedKey, Yaml>(
+                Comparator.comparing(key -> key.path().equals(BaseFiles.KEY) ? "" : key.path()));
         for (int i = 0; i < keys.size(); i++) {
             texts.put(keys.get(i).path(), values.get(i).inline());
             outerFirst.put(keys.get(i), values.get(i));

@@ -150,13 +150,7 @@ final class HostsReader {
 
     /** Returns a parser of the integers from {@code least} to {@code most}, inclusive. */
     static Function<String, Integer> between(int least, int most) {
-        return text -> {
-            long number = Units.count(text);
-            if (number < least || number > most) {
-                throw new MalformedText(text + " is out of range", "use a number from " + least + " to " + most);
-            }
-            return (int) number;
-        };
+        return text -> Units.count(text, least, most);
     }
 
     static Duration positive(String text) {

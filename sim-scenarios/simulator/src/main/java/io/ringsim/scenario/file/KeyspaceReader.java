@@ -199,7 +199,7 @@ final class KeyspaceReader {
 
     private Optional<KeyspaceSpec.RowTable> rows(String name, Keys keys) {
         Optional<Integer> rows = keys.require("rows", "use rows: 20k, the number of rows in the table")
-                ? keys.read("rows", KeyspaceReader::rowCount)
+                ? keys.read("rows", text -> Units.count(text, 1, MAX_ROWS))
                 : Optional.empty();
         Optional<Integer> bytes = keys.require("row", "use row: 1KiB, the size of each row")
                 ? keys.read("row", KeyspaceReader::rowBytes)
@@ -220,14 +220,6 @@ final class KeyspaceReader {
         return Optional.of(new KeyspaceSpec.RowTable(name, rows.get(), bytes.get()));
     }
 
-    private static int rowCount(String text) {
-        long count = Units.count(text);
-        if (count < 1 || count > MAX_ROWS) {
-            throw new MalformedText("'" + text + "' is out of range", "use a number from 1 to 1M");
-        }
-        return (int) count;
-    }
-
     private static int rowBytes(String text) {
         long bytes = Units.size(text);
         if (bytes < 1 || bytes > MAX_ROW_BYTES) {
@@ -237,14 +229,8 @@ final class KeyspaceReader {
     }
 
     private Optional<KeyspaceSpec.Table> table(String name, Keys keys, Optional<KeyspaceSpec.Replication> replication) {
-        int sstables = keys.read("sstables", text -> {
-                    long count = Units.count(text);
-                    if (count < 1 || count > 1_000_000) {
-                        throw new MalformedText("'" + text + "' is out of range", "use a number from 1 to 1M");
-                    }
-                    return (int) count;
-                })
-                .orElse(DEFAULT_SSTABLES);
+        int sstables =
+                keys.read("sstables", text -> Units.count(text, 1, 1_000_000)).orElse(DEFAULT_SSTABLES);
         Optional<Yaml> data = keys.value("data_per_node");
         Optional<Long> total = keys.read("data", Units::size);
         if (data.isPresent() && keys.has("data")) {

@@ -20,7 +20,7 @@ enum Names {
             "(?!system(_schema|_views|_virtual_schema)?$)[\\w-]{1,200}",
             "use up to 200 ASCII letters, digits, '_' and '-', and not the name of a node-local system keyspace"),
     TABLE("[\\w-]{1,200}", "use up to 200 ASCII letters, digits, '_' and '-'"),
-    STEP("\\P{C}{1,255}", "use up to 255 printable characters");
+    STEP("\\P{C}+", "use printable characters");
 
     private final Pattern pattern;
     private final String remedy;

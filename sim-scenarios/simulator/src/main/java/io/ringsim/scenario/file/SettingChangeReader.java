@@ -6,6 +6,7 @@ import io.ringsim.host.Setting;
 import io.ringsim.host.SettingTable;
 import io.ringsim.scenario.ScenarioSymbols;
 import io.ringsim.scenario.SettingChange;
+import io.ringsim.scenario.Step;
 import io.ringsim.yaml.Keys;
 import io.ringsim.yaml.MappingSchema;
 import java.util.List;
@@ -28,11 +29,15 @@ final class SettingChangeReader {
         return shape.where(MappingSchema.anyOf(NAMES.toArray(String[]::new)));
     }
 
-    static Optional<SettingChange> read(Keys step, ScenarioSymbols known, Tuning configured, Profile profile) {
+    static Optional<SettingChange> read(
+            Keys step, List<Step> earlier, ScenarioSymbols known, Tuning configured, Profile profile) {
         int errors = known.problems().errors().size();
-        var nodes = step.value("node")
-                .filter(any -> !TimelineReader.is(step, "node", "all"))
-                .flatMap(value -> known.targets(value, "node"));
+        boolean isCounted = step.has(NodeCount.KEY);
+        var target = step.has("node") ? step : step.with("node", "all");
+        var nodes = target.value("node")
+                .filter(any -> isCounted || !TimelineReader.is(target, "node", "all"))
+                .flatMap(value -> known.targets(value, "node"))
+                .map(group -> isCounted ? NodeCount.take(step, group, earlier, known) : group);
         var values = new TreeMap<String, String>();
         for (var setting : SettingTable.changeableAtRunTime()) {
             var key = setting.name();

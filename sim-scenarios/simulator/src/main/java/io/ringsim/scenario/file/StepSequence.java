@@ -6,6 +6,7 @@ import io.ringsim.input.SourceSpan;
 import io.ringsim.input.Suggestion;
 import io.ringsim.input.Units;
 import io.ringsim.scenario.Condition;
+import io.ringsim.scenario.OperatorAction;
 import io.ringsim.scenario.Step;
 import io.ringsim.scenario.StepOrder;
 import io.ringsim.scenario.fault.CustomFault;
@@ -170,7 +171,9 @@ final class StepSequence {
         }
         boolean isSequence = actions.batches().size() - actions.gaps().size() > 1
                 || TimelineReader.is(item, "do", TimelineReader.ROLLING_RESTART)
-                || item.peek(NodeCount.KEY).isPresent()
+                || (item.peek(NodeCount.KEY).isPresent()
+                        && actions.batches().get(0).size() == 1
+                        && actions.batches().get(0).get(0) instanceof OperatorAction)
                 || (item.has("repeat") && !item.has("every"));
         if (item.has("gap") && !isSequence) {
             item.error(

@@ -132,7 +132,7 @@ final class TimelineReader {
     /** Reads the action of a step once for each node that the step targets. */
     private Optional<StepSequence.Actions> actions(Keys written, Optional<Duration> retry, StepSequence earlier) {
         if (is(written, "do", SettingChange.NAME)) {
-            return SettingChangeReader.read(written, known, model.tuning(), rings.profile())
+            return SettingChangeReader.read(written, earlier.entries(), known, model.tuning(), rings.profile())
                     .map(one -> new StepSequence.Actions(List.of(List.of(one)), one.name(), retry, false));
         }
         var statement = StatementReader.kindOf(written);

@@ -109,7 +109,7 @@ final class WorkloadReader {
         var rate = rate(keys).orElse(base.rate());
         var read = new Workload(
                 base.table(),
-                keys.read("clients", text -> number(text, 1, MAX_CLIENTS)).orElse(base.clients()),
+                keys.read("clients", text -> Units.count(text, 1, MAX_CLIENTS)).orElse(base.clients()),
                 rate,
                 mix,
                 keyChoice,
@@ -120,7 +120,7 @@ final class WorkloadReader {
                 keys.read("equal_timestamps", Units::fraction).orElse(base.equalTimestamps()),
                 keys.read("value", WorkloadReader::valueBytes).orElse(base.valueBytes()),
                 keys.read("for", Units::time).orElse(Collections.max(List.of(base.duration(), rate.length()))),
-                keys.read("requests", text -> (long) number(text, 1, Integer.MAX_VALUE))
+                keys.read("requests", text -> (long) Units.count(text, 1, Integer.MAX_VALUE))
                         .orElse(base.requests()),
                 generator(keys),
                 base.name(),
@@ -148,8 +148,8 @@ final class WorkloadReader {
                 keys.read("routing", text -> constant(text, "routing", List.of(Routing.values()), WorkloadReader::word))
                         .orElse(nodes.isEmpty() ? base.routing() : Routing.RANDOM),
                 nodes,
-                keys.read("retries", text -> number(text, 0, MAX_RETRIES)).orElse(base.retries()),
-                keys.read("application_retries", text -> number(text, 0, MAX_RETRIES))
+                keys.read("retries", text -> Units.count(text, 0, MAX_RETRIES)).orElse(base.retries()),
+                keys.read("application_retries", text -> Units.count(text, 0, MAX_RETRIES))
                         .orElse(base.applicationRetries()));
     }
 
@@ -274,7 +274,7 @@ final class WorkloadReader {
     }
 
     private KeyChoice keyChoice(Keys keys, KeyChoice fallback) {
-        int count = keys.read("count", text -> number(text, 1, MAX_KEYS)).orElse(fallback.count());
+        int count = keys.read("count", text -> Units.count(text, 1, MAX_KEYS)).orElse(fallback.count());
         var spread = keys.read("spread", WorkloadReader::spread).orElse(fallback.spread());
         keys.finish();
         if (spread == Spread.ON_TOKENS && partitioner == Partitioner.RANDOM) {
@@ -364,14 +364,6 @@ final class WorkloadReader {
             throw new MalformedText("'" + text + "' is out of range", "use a size from 8B to 256KiB");
         }
         return (int) bytes;
-    }
-
-    private static int number(String text, int min, int max) {
-        long number = Units.count(text);
-        if (number < min || number > max) {
-            throw new MalformedText("'" + text + "' is out of range", "use a number from " + min + " to " + max);
-        }
-        return (int) number;
     }
 
     static void write(List<Workload> workloads, YamlText yaml) {
