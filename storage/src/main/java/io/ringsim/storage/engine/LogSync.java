@@ -175,7 +175,7 @@ final class LogSync {
             return;
         }
         if (mode instanceof SyncMode.Periodic periodic) {
-            start(periodic.period());
+            start(untilNext(periodic.period()));
             return;
         }
         synchronized (this) {
@@ -185,5 +185,14 @@ final class LogSync {
             }
         }
         start(mode instanceof SyncMode.Group group ? group.window() : Duration.ZERO);
+    }
+
+    /**
+     * Returns the delay before the next periodic fsync. After a slow fsync, a whole period would make writes wait for an idle
+     * disk, so the period then counts from its start, as in Cassandra's {@code AbstractCommitLogService}.
+     */
+    private synchronized Duration untilNext(Duration period) {
+        long took = clock.nanos() - lastSyncBegan;
+        return took < period.toNanos() / 2 ? period : Duration.ofNanos(Math.max(0, period.toNanos() - took));
     }
 }
