@@ -19,9 +19,14 @@ public final class Baseline {
      * The differences from a baseline. Scenarios are given by name.
      *
      * @param regressions the regressions of each scenario that has any
+     * @param otherSeeds the scenarios that ran with other seeds, so that their metrics also differ at random
      */
     public record Comparison(
-            Map<String, List<String>> regressions, List<String> fixed, List<String> added, List<String> missing) {}
+            Map<String, List<String>> regressions,
+            List<String> otherSeeds,
+            List<String> fixed,
+            List<String> added,
+            List<String> missing) {}
 
     /** Creates a baseline for the given scenario files, which include the files that a filter leaves out. */
     public Baseline(SuiteResult earlier, Tolerances tolerances, List<String> files) {
@@ -32,7 +37,8 @@ public final class Baseline {
 
     /** Compares the results of all selected scenarios. A scenario that a filter leaves out is not missing. */
     public Comparison compare(List<ScenarioResult> results) {
-        var comparison = new Comparison(new LinkedHashMap<>(), new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
+        var comparison = new Comparison(
+                new LinkedHashMap<>(), new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
         var filteredOut = new ArrayList<>(files);
         filteredOut.removeAll(results.stream().map(ScenarioResult::file).toList());
         earlier.stream()
@@ -41,6 +47,8 @@ public final class Baseline {
         for (var result : results) {
             var old = find(result);
             old.ifPresent(found -> comparison.missing().remove(found.name()));
+            old.filter(found -> !found.seeds().equals(result.seeds()))
+                    .ifPresent(any -> comparison.otherSeeds().add(result.name()));
             var regressions = regressions(result);
             if (old.filter(Baseline::hasRun).isEmpty()) {
                 comparison.added().add(result.name());

@@ -16,6 +16,7 @@ import java.util.TreeMap;
  * The summary of the runs of one variant of a scenario.
  *
  * @param name the scenario's name, followed by the varied values
+ * @param seeds the requested seeds, as {@code A..B}
  * @param runs the number of runs that were requested
  * @param notRun how many of those were not started, or were interrupted
  * @param wallTime the sum over all runs
@@ -28,6 +29,7 @@ public record ScenarioResult(
         String file,
         Map<String, String> variant,
         Status outcome,
+        String seeds,
         long runs,
         long notRun,
         Duration wallTime,
@@ -78,6 +80,7 @@ public record ScenarioResult(
                         .map(Failure::outcome)
                         .min(Comparator.naturalOrder())
                         .orElse(notRun > 0 ? Status.INCOMPLETE : Status.PASSED),
+                folder.seeds().first() + ".." + folder.seeds().last(),
                 folder.seeds().count(),
                 notRun,
                 result.runs().map(RunResult::wallTime).reduce(Duration.ZERO, Duration::plus),

@@ -109,6 +109,10 @@ public record SuiteResult(
                         .map(ScenarioResult::name)
                         .toList());
         baseline.ifPresent(changes -> {
+            note(
+                    notes,
+                    "Warning: the baseline has other seeds, so metrics also differ at random",
+                    changes.otherSeeds());
             note(notes, "Not in the baseline (new)", changes.added());
             note(notes, "Only in the baseline (missing)", changes.missing());
             note(notes, "Fixed since the baseline", changes.fixed());

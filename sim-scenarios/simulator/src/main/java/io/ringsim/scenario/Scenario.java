@@ -242,9 +242,12 @@ public record Scenario(
 
     /** Returns a warning for plans if the scenario has load that only a run takes into account. */
     public Optional<String> unplannedLoad() {
-        if (tunings().count() > 1) {
+        if (tunings().count() > 1
+                || timeline.stream()
+                        .anyMatch(step -> step.action() instanceof Fault fault
+                                && fault.name().equals("bandwidth"))) {
             return Optional.of(
-                    "a plan estimates each operation on idle nodes with the settings at its start, so a run can differ");
+                    "a plan estimates each operation on idle nodes with the settings at its start and without faults, so a run can differ");
         }
         return hasBackgroundTraffic() || model.costs().perMebibyte().compareTo(ServiceCosts.DEFAULTS.perMebibyte()) > 0
                 ? Optional.of("a plan leaves out background traffic and per_streamed_mib, so a run can take longer")

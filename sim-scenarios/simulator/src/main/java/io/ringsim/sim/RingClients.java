@@ -3,8 +3,8 @@ package io.ringsim.sim;
 import akka.actor.typed.ActorRef;
 import io.ringsim.check.DataLocation;
 import io.ringsim.check.Violation;
-import io.ringsim.coordinator.CoordinatorSettings;
 import io.ringsim.data.Amounts;
+import io.ringsim.host.HostSettings.Tuning;
 import io.ringsim.node.Node;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.TokenRing;
@@ -20,6 +20,7 @@ import io.ringsim.workload.WorkloadRequest;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -37,12 +38,6 @@ import org.jspecify.annotations.Nullable;
  * write and read while the ring runs, until the workload ends or they are stopped. Not thread-safe.
  */
 public final class RingClients {
-    /**
-     * The longest server-side timeout. A client that gives up earlier cannot know whether the node would have
-     * responded.
-     */
-    private static final Duration LONGEST_TIMEOUT =
-            CoordinatorSettings.defaults().rangeRequestTimeout();
 
     private final SimulatedRing ring;
     private final Workload workload;
@@ -174,10 +169,20 @@ public final class RingClients {
     public List<String> unanswered() {
         return history().attempts().stream()
                 .filter(attempt -> attempt.result() == Attempt.ClientTimeout.INSTANCE && !overlapsGap(attempt))
-                .filter(attempt -> attempt.ended().minus(attempt.began()).compareTo(LONGEST_TIMEOUT) > 0)
+                .filter(attempt -> attempt.ended().minus(attempt.began()).compareTo(longestTimeout(attempt)) > 0)
                 .map(attempt -> attempt.coordinator() + " never responded to the request that client "
                         + attempt.client() + " sent at " + Amounts.timestamp(attempt.began()))
                 .toList();
+    }
+
+    /** Returns the coordinator's longest timeout. A client that gives up earlier cannot know whether it would have responded. */
+    private Duration longestTimeout(Attempt attempt) {
+        return ring.node(attempt.coordinator()).tunings(attempt.began(), attempt.ended()).values().stream()
+                .map(Tuning::requests)
+                .flatMap(limits -> Stream.of(
+                        limits.writeRequestTimeout(), limits.readRequestTimeout(), limits.rangeRequestTimeout()))
+                .max(Comparator.naturalOrder())
+                .orElseThrow();
     }
 
     private boolean overlapsGap(Attempt attempt) {

@@ -40,7 +40,34 @@ final class BaseFiles {
         var file = keys.read(KEY, path -> folder.toAbsolutePath().resolve(path).normalize());
         problems.throwIfAny();
         var base = read(file.orElseThrow(), keys);
-        return merge(without(base, "name", "description"), without(own, KEY));
+        return merge(inherited(base, own), without(own, KEY));
+    }
+
+    /** Returns the base without its identity, and without the sweeps over what the file sets to one value. */
+    private static Yaml inherited(Yaml.Mapping base, Yaml.Mapping own) {
+        boolean hasSeeds = isSet(own, "seed") || isSet(own, "seeds");
+        var entries = new LinkedHashMap<>(without(base, "name", "description").entries());
+        if (hasSeeds) {
+            List.of("seed", "seeds").forEach(entries::remove);
+        }
+        entries.computeIfPresent(
+                "vary",
+                (key, vary) -> vary.value() instanceof Yaml.Mapping paths
+                        ? new Yaml.Entry(
+                                vary.key(),
+                                without(
+                                        paths,
+                                        paths.entries().keySet().stream()
+                                                .filter(path -> isSet(own, path))
+                                                .toArray(String[]::new)))
+                        : vary);
+        return new Yaml.Mapping(base.place(), entries);
+    }
+
+    private static boolean isSet(Yaml document, String path) {
+        var parts = path.split("\\.", 2);
+        var entry = document instanceof Yaml.Mapping mapping ? mapping.entries().get(parts[0]) : null;
+        return entry != null && (parts.length == 1 || isSet(entry.value(), parts[1]));
     }
 
     private Yaml.Mapping read(Path file, Keys child) {
@@ -105,7 +132,7 @@ final class BaseFiles {
         return new Yaml.Mapping(own.place(), entries);
     }
 
-    private static Yaml without(Yaml.Mapping mapping, String... keys) {
+    private static Yaml.Mapping without(Yaml.Mapping mapping, String... keys) {
         var entries = new LinkedHashMap<>(mapping.entries());
         List.of(keys).forEach(entries::remove);
         return new Yaml.Mapping(mapping.place(), entries);

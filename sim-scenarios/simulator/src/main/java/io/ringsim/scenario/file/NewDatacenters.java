@@ -41,6 +41,15 @@ final class NewDatacenters {
         }
         var place = joins.get(0).placeOfValue("dc");
         Names.LOCATION.check(name, place, known.problems());
+        if (known.isGroup(name)
+                || known.locations().keySet().stream()
+                        .anyMatch(node -> node.value().equals(name))) {
+            known.problems()
+                    .error(
+                            place,
+                            name + " is already the name of a node or a group of nodes",
+                            "use dc: " + String.join(" or ", known.datacenters()) + ", or an unused name");
+        }
         // Neither dc2 beside dc1 is a typo, nor a name that another kind of step repeats.
         Suggestion.closest(name, known.datacenters())
                 .filter(similar -> joins.size() == steps.size()

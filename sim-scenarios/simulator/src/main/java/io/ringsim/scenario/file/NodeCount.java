@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -23,7 +24,7 @@ import java.util.stream.IntStream;
 final class NodeCount {
     static final String KEY = "count";
     private static final int MAX = 1_000;
-    private static final Pattern NUMBERED = Pattern.compile("(.*?)([1-9]\\d{0,8})");
+    private static final Pattern NUMBERED = Pattern.compile("(.*?)(\\d{1,9})");
 
     private NodeCount() {}
 
@@ -69,14 +70,16 @@ final class NodeCount {
                 .filter(Matcher::matches)
                 .map(name -> name.group(1))
                 .reduce("n", (earlier, later) -> later);
-        int last = known.declarations().keySet().stream()
+        var last = known.declarations().keySet().stream()
                 .map(node -> NUMBERED.matcher(node.value()))
                 .filter(name -> name.matches() && name.group(1).equals(prefix))
-                .mapToInt(name -> Integer.parseInt(name.group(2)))
-                .max()
-                .orElse(0);
+                .map(name -> name.group(2))
+                .max(Comparator.comparingInt(Integer::parseInt))
+                .orElse("0");
+        var digits = "%0" + last.length() + "d";
         return IntStream.rangeClosed(1, read(step).orElse(1))
-                .mapToObj(number -> step.with("node", prefix + (last + number)))
+                .mapToObj(number ->
+                        step.with("node", prefix + String.format(Locale.ROOT, digits, Integer.parseInt(last) + number)))
                 .toList();
     }
 

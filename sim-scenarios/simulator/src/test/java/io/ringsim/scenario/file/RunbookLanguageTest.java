@@ -54,6 +54,19 @@ class RunbookLanguageTest {
     }
 
     @Test
+    void aValueOfAFileReplacesTheSweepOfItsBase() throws IOException {
+        Files.writeString(
+                folder.resolve("_sweep.yaml"),
+                "{ extends: _base.yaml, seeds: 1..3, vary: { model.ring_delay: [5s, 9s] } }");
+        var file = Source.of("s.yaml", "{ extends: _sweep.yaml, seed: 7, model: { ring_delay: 1m } }");
+
+        var experiment = ExperimentReader.read(file, folder, List.of(), List.of(), problems);
+
+        assertThat(experiment.runs()).isOne();
+        assertThat(experiment.first().model().ringDelay()).hasMinutes(1);
+    }
+
+    @Test
     void countAddsAndRemovesNodesEvenlyOverTheRacks() {
         var scenario = read("""
             timeline:

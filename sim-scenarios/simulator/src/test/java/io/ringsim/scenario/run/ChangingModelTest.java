@@ -78,6 +78,23 @@ class ChangingModelTest {
     }
 
     @Test
+    void writesDoNotWaitForAnIdleDiskAfterASpikeOfLoad() {
+        run(
+                "model.commitlog_sync=periodic(10s)",
+                "workload={ rate: 4/s, for: 45s }",
+                ORDERS + "reads=[\"hold(100k/s, 10s)\", 0/s]",
+                "expect=[{ failed_requests: 0, after: calm }]",
+                "timeline=[{ name: calm, at: 24s, do: wait }]");
+    }
+
+    @Test
+    void aClientThatGivesUpBeforeARaisedTimeoutIsNoViolation() {
+        run(
+                "workload={ rate: 2/s, for: 5s }",
+                "timeline=[{ at: 1s, do: set, write_request_timeout: 20s }, { at: 2s, fault: loss, message: MUTATION, for: 2s }]");
+    }
+
+    @Test
     void aLowerTimeoutFailsRemoteReadsWithoutAFalseAlarm() {
         run(
                 "workload={ for: 3s, consistency: ALL, mix: { reads: 100% } }",
