@@ -14,8 +14,8 @@ import picocli.CommandLine.Spec;
         description = "Prints a completion script for bash and zsh.",
         footer = {"", "Example:", "  source <(ringsim completion)"})
 final class CompletionCommand implements Callable<Integer> {
-    /** The line that picocli generates for a FILE|SUITE parameter. It hides the files whenever a suite matches. */
-    private static final String SUITES = "positionals=$( compReplyArray \"${FILESUITE_pos_param_args[@]}\" )";
+    /** The line that picocli generates for the parameter of run. It hides the files whenever a suite matches. */
+    private static final String SUITES = "positionals=$( compReplyArray \"${FILEDIRSUITE_pos_param_args[@]}\" )";
 
     private static final String SUITES_AND_FILES = String.join(
             "\n      ",

@@ -241,7 +241,7 @@ class CommandsTest {
     void completionOffersSuitesWithFilesAndTheValuesOfOptions() {
         assertThat(CommandResult.with("completion").out())
                 .contains(
-                        "FILESUITE_pos_param_args=(\"bootstrap\"",
+                        "FILEDIRSUITE_pos_param_args=(\"bootstrap\"",
                         "${positionals} $( compgen -f",
                         "NAME_pos_param_args=(\"bootstrap\"",
                         "FORMAT_option_args=(\"text\" \"json\"",

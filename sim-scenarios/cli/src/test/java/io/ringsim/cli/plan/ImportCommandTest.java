@@ -223,7 +223,7 @@ class ImportCommandTest {
 
     @Test
     void acceptsEveryKeyspaceNameThatScenariosAccept() {
-        for (String name : List.of("System", "system_auth", "true", "a b", "1.0", "others", "class")) {
+        for (String name : List.of("System", "system_auth", "true", "a-b", "1e3", "others", "class")) {
             Scenario scenario = imported(
                     "ring", CommandResult.captured("ring-before.txt"), "-k", name, "--replication", "SimpleStrategy:2");
 

@@ -130,7 +130,7 @@ class RecordTest {
                 model: { ring_delay: 5s }
                 timeline:
                   - { at: 1s, do: bootstrap, node: n3 }
-                  - { after: previous, do: restart, node: n3, down: 1s }
+                  - { after: previous, wait_for_ring: false, do: restart, node: n3, down: 1s }
                 """));
 
         var restart = result.operations().get(1);
