@@ -98,6 +98,7 @@ class PrintedCommandsTest {
                         "docs/guides/write-a-scenario.md",
                         "docs/guides/test-whole-hosts.md",
                         "docs/guides/run-a-suite.md",
+                        "docs/guides/recipes.md",
                         "docs/reference/client-metrics.md",
                         "docs/reference/experiments.md",
                         "docs/guides/test-from-any-language.md",
