@@ -45,12 +45,19 @@ record UnfinishedRefills(List<RunningOperation> operations) {
                     var candidates = gain.wasInterrupted() ? ring.operations() : of(ring).operations;
                     return candidates.stream()
                             .filter(refill -> refill.is(Repair.class)
-                                    || (refill.is(Rebuild.class)
-                                            && refill.node().equals(node)))
+                                    || (refill.is(Rebuild.class) && sharesGapsOf(ring, node, refill.node())))
                             .filter(refill -> refill.started().compareTo(gain.started()) >= 0)
                             .map(refill -> reason(refill.hasCompleted() ? gain : refill));
                 })
                 .findFirst();
+    }
+
+    /** A node that streams from another inherits its gaps. */
+    private static boolean sharesGapsOf(SimulatedRing ring, NodeId node, NodeId other) {
+        return node.equals(other)
+                || ring.streams().entries().stream()
+                        .anyMatch(entry -> entry.node().equals(node)
+                                && entry.result().peer().equals(other));
     }
 
     /** Returns the unfinished repair of one of the given replicas that began after the given time, as a reason. */

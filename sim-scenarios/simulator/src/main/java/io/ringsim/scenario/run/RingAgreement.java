@@ -2,6 +2,8 @@ package io.ringsim.scenario.run;
 
 import io.ringsim.node.Mode;
 import io.ringsim.node.Node;
+import io.ringsim.ring.RingView;
+import io.ringsim.sim.SimulatedNode;
 import io.ringsim.sim.SimulatedRing;
 
 /**
@@ -11,7 +13,7 @@ import io.ringsim.sim.SimulatedRing;
 final class RingAgreement {
     private RingAgreement() {}
 
-    /** Returns whether all running members have the same ring view and keyspaces, without the nodes that have left. */
+    /** Returns whether all running members have the same keyspaces, and the same view with every completed change. */
     static boolean isReached(SimulatedRing ring) {
         var live = ring.nodes().stream()
                 .filter(node -> node.isPresent() && !node.isPaused())
@@ -26,8 +28,16 @@ final class RingAgreement {
         return live.stream()
                         .allMatch(other -> other.view().equals(first.view())
                                 && other.keyspaces().equals(first.keyspaces()))
-                && ring.nodes().stream()
-                        .noneMatch(node ->
-                                node.mode().hasLeft() && first.view().ring().isMember(node.id()));
+                && ring.nodes().stream().noneMatch(node -> isBehind(first.view(), node));
+    }
+
+    /** A node that stops just after its operation may have told no peer, and the peers then agree on an outdated ring. */
+    private static boolean isBehind(RingView view, SimulatedNode node) {
+        return node.mode().hasLeft()
+                ? view.ring().isMember(node.id())
+                : node.ownsTokens()
+                        && (node.mode() == Mode.NORMAL || node.mode() == Mode.STARTING)
+                        && (view.joining().containsKey(node.id())
+                                || view.moving().containsKey(node.id()));
     }
 }

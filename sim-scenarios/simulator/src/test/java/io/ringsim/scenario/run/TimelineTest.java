@@ -114,6 +114,19 @@ class TimelineTest {
                 .matches(heal -> heal.started().toMinutes() >= 6);
     }
 
+    @Test
+    void aStepWaitsForANewMemberThatCrashedBeforeItsPeersHeardOfIt() {
+        var result = new RingRunner().run(read(SIZED + """
+        profile: "5.0"
+        timeline:
+          - { name: join, at: 1s, do: bootstrap, node: n5 }
+          - { after: join, wait_for_ring: false, fault: crash, node: n5, restart_after: 10s }
+          - { after: join, do: cleanup, node: n1 }
+        """), 1, RunListener.SILENT);
+
+        assertThat(result.reason()).isEmpty();
+    }
+
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
         do: bootstrap, node: n5                    | do: cleanup, node: n1
