@@ -158,7 +158,7 @@ final class StoreStreamingHandlers implements Closeable {
             var source = outgoing.source(read.selection(), read.table(), read.sstable());
             io.run(
                     Io.TaskQueue.READ,
-                    () -> source.read(read.offset(), read.length()),
+                    () -> source.read(read.offset(), Math.toIntExact(read.length())),
                     Io.Outcome.of(
                             bytes -> read.replyTo().tell(new StreamStore.ChunkRead(false, bytes)),
                             failed -> read.replyTo().tell(StreamStore.IoFailed.reading(failed))));

@@ -64,13 +64,18 @@ public interface StreamStore {
     /** Releases all remaining references of a selection. */
     record ReleaseAll(String selection) implements Command {}
 
-    /** Reads a chunk of an outgoing file, in its wire format. */
+    /**
+     * Reads a chunk of an outgoing file, in its wire format.
+     *
+     * @param isPaced whether the time to read it has already passed, which only a store of sizes supports
+     */
     record Read(
             String selection,
             TableId table,
             String sstable,
             long offset,
-            int length,
+            long length,
+            boolean isPaced,
             ActorRef<? super ReadOutcome> replyTo)
             implements Command {}
 
@@ -130,14 +135,16 @@ public interface StreamStore {
      *
      * @param content the bytes; empty if the store models only sizes
      * @param isEntire whether the file is an entire SSTable, which is stored as it arrives; sections are rewritten
+     * @param isPaced whether the time to write it has already passed, which only a store of sizes supports
      */
     record Write(
             ReceiveId id,
             int sequence,
             long offset,
-            int length,
+            long length,
             Bytes content,
             boolean isEntire,
+            boolean isPaced,
             ActorRef<? super WriteOutcome> replyTo)
             implements Incoming {}
 

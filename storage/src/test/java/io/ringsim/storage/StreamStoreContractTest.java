@@ -89,7 +89,8 @@ class StreamStoreContractTest {
 
     private Object write(ActorRef<LocalStore.Command> store, int sequence, long offset, int length, Bytes content) {
         return world.ask(
-                store, replyTo -> new StreamStore.Write(RECEIVING, sequence, offset, length, content, false, replyTo));
+                store,
+                replyTo -> new StreamStore.Write(RECEIVING, sequence, offset, length, content, false, false, replyTo));
     }
 
     /** Copies a file chunk by chunk. */
@@ -99,7 +100,8 @@ class StreamStoreContractTest {
             long at = offset;
             int length = (int) Math.min(PIECE, file.bytes() - offset);
             var read = (StreamStore.ChunkRead) world.ask(
-                    from, replyTo -> new StreamStore.Read("s", file.table(), file.sstable(), at, length, replyTo));
+                    from,
+                    replyTo -> new StreamStore.Read("s", file.table(), file.sstable(), at, length, false, replyTo));
             assertThat(read.corrupt()).isFalse();
             assertThat(write(to, sequence, at, length, read.content())).isEqualTo(new StreamStore.ChunkWritten());
         }
@@ -129,9 +131,11 @@ class StreamStoreContractTest {
         var nothing = List.of(new KeyspaceRanges("shop", List.of()));
         world.ask(store, replyTo -> new Maintenance.Cleanup(nothing, replyTo));
 
-        var held = world.ask(store, replyTo -> new StreamStore.Read("s", TABLE, file.sstable(), 0, 100, replyTo));
+        var held =
+                world.ask(store, replyTo -> new StreamStore.Read("s", TABLE, file.sstable(), 0, 100, false, replyTo));
         store.tell(new StreamStore.ReleaseAll("s"));
-        var released = world.ask(store, replyTo -> new StreamStore.Read("s", TABLE, file.sstable(), 0, 100, replyTo));
+        var released =
+                world.ask(store, replyTo -> new StreamStore.Read("s", TABLE, file.sstable(), 0, 100, false, replyTo));
 
         assertThat(held).isInstanceOf(StreamStore.ChunkRead.class);
         assertThat(released).isInstanceOf(StreamStore.IoFailed.class);
@@ -236,7 +240,7 @@ class StreamStoreContractTest {
         world.ask(
                 receiver,
                 replyTo -> new StreamStore.Write(
-                        new ReceiveId("other", PEER, 0, TABLE), 0, 0, 3, Bytes.utf8("abc"), false, replyTo));
+                        new ReceiveId("other", PEER, 0, TABLE), 0, 0, 3, Bytes.utf8("abc"), false, false, replyTo));
 
         var after = disk.crash(Randomness.of(1));
         world.stop(receiver);
@@ -253,7 +257,7 @@ class StreamStoreContractTest {
         var store = source(kind);
 
         store.tell(new StreamStore.ReleaseAll("unknown"));
-        var read = world.ask(store, replyTo -> new StreamStore.Read("unknown", TABLE, "1", 0, 10, replyTo));
+        var read = world.ask(store, replyTo -> new StreamStore.Read("unknown", TABLE, "1", 0, 10, false, replyTo));
 
         assertThat(read).isInstanceOf(StreamStore.IoFailed.class);
     }

@@ -156,7 +156,7 @@ final class AppendSink extends GraphStage<SinkShape<Element>> {
             } catch (CorruptFile corrupt) {
                 reception.markCorrupt(String.valueOf(corrupt.getMessage()));
             }
-            if (reception.consumed(part.file(), part.end())) {
+            if (reception.consumed(part.file(), part.end(), false)) {
                 reception.discarded(part.file(), discardCorrupt(part.file()));
             }
         }

@@ -31,13 +31,17 @@ final class ChunkSource
     private final SourceShape<ReceivedChunk> shape = SourceShape.of(out);
     private final SessionId id;
     private final SessionWire wire;
-    private final long windowBytes;
+    private final StreamingSettings.Chunks chunks;
     private final ActorRef<? super StreamSession.Command> session;
 
-    ChunkSource(SessionId id, SessionWire wire, long windowBytes, ActorRef<? super StreamSession.Command> session) {
+    ChunkSource(
+            SessionId id,
+            SessionWire wire,
+            StreamingSettings.Chunks chunks,
+            ActorRef<? super StreamSession.Command> session) {
         this.id = id;
         this.wire = wire;
-        this.windowBytes = windowBytes;
+        this.chunks = chunks;
         this.session = session;
     }
 
@@ -72,7 +76,7 @@ final class ChunkSource
 
         @Override
         public void preStart() {
-            wire.send(new Credit(id, windowBytes));
+            wire.send(new Credit(id, chunks.windowBytes()));
         }
 
         private void onMessage(StreamMessage message) {
@@ -118,8 +122,9 @@ final class ChunkSource
                 return;
             }
             push(out, arrival);
-            consumed += arrival.chunk().length();
-            if (consumed >= windowBytes / CREDITS_PER_WINDOW) {
+            consumed +=
+                    chunks.creditFor(arrival.chunk().length(), arrival.chunk().isPaced());
+            if (consumed >= chunks.windowBytes() / CREDITS_PER_WINDOW) {
                 wire.send(new Credit(id, consumed));
                 consumed = 0;
             }

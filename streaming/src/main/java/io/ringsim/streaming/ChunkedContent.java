@@ -28,6 +28,7 @@ final class ChunkedContent implements SessionContent {
     private final SessionWire wire;
     private final String selection;
     private final StreamLimits limits;
+    private final Pacer pacer;
     private final ActorRef<LocalStore.Command> store;
     private final ActorContext<StreamSession.Command> context;
     private @Nullable Materializer materializer;
@@ -39,18 +40,20 @@ final class ChunkedContent implements SessionContent {
             SessionWire wire,
             String selection,
             StreamLimits limits,
+            Pacer pacer,
             ActorRef<LocalStore.Command> store,
             ActorContext<StreamSession.Command> context) {
         this.id = id;
         this.wire = wire;
         this.selection = selection;
         this.limits = limits;
+        this.pacer = pacer;
         this.store = store;
         this.context = context;
     }
 
-    static SessionContent.Factory over(StreamLimits limits, ActorRef<LocalStore.Command> store) {
-        return (context, id, wire, selection) -> new ChunkedContent(id, wire, selection, limits, store, context);
+    static SessionContent.Factory over(StreamLimits limits, Pacer pacer, ActorRef<LocalStore.Command> store) {
+        return (context, id, wire, selection) -> new ChunkedContent(id, wire, selection, limits, pacer, store, context);
     }
 
     @Override
@@ -105,15 +108,14 @@ final class ChunkedContent implements SessionContent {
     }
 
     private RunnableGraph<Pair<AsyncCallback<Outgoing>, AsyncCallback<Long>>> sendingGraph() {
-        return Source.fromGraph(new FileSource())
+        return Source.fromGraph(new FileSource(pacer, wire, limits.throttles()))
                 .via(new ReadStage(store, selection, context.getSelf()))
                 .via(new ThrottleStage(limits.clock(), limits.throttles(), wire.toOtherDatacenter()))
                 .toMat(new SendSink(id, wire, limits, context.getSelf()), Keep.both());
     }
 
     private RunnableGraph<AsyncCallback<StreamMessage>> receivingGraph() {
-        return Source.fromGraph(
-                        new ChunkSource(id, wire, limits.settings().chunks().windowBytes(), context.getSelf()))
+        return Source.fromGraph(new ChunkSource(id, wire, limits.settings().chunks(), context.getSelf()))
                 .toMat(new WriteSink(id, wire, limits, store, context.getSelf()), Keep.left());
     }
 }

@@ -162,7 +162,7 @@ final class DataChannelContent implements SessionContent {
 
     private RunnableGraph<Pair<AsyncCallback<Outgoing>, AsyncCallback<Listening>>> sendingGraph(
             DataChannels.Connector channel) {
-        return Source.fromGraph(new FileSource())
+        return Source.fromGraph(new FileSource(Pacer.NONE, wire, limits.throttles()))
                 .via(new ThrottleStage(limits.clock(), limits.throttles(), wire.toOtherDatacenter()))
                 .toMat(new DataChannelSink(id, selection, channel, limits, store, this::tell), Keep.both())
                 .withAttributes(ActorAttributes.dispatcher(SEND_DISPATCHER));

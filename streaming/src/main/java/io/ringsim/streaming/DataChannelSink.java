@@ -130,7 +130,7 @@ final class DataChannelSink
                     open(out);
                 }
                 if (file != null && channel != null) {
-                    file.transfer(piece.offset(), piece.length(), channel);
+                    file.transfer(piece.offset(), Math.toIntExact(piece.length()), channel);
                 }
             } catch (IOException failed) {
                 session.accept(new StreamSession.ContentFailed(
@@ -140,7 +140,7 @@ final class DataChannelSink
                                 + DataChannelContent.describe(failed)));
                 return;
             }
-            if (progress.shouldReport(piece.end(), out.file().bytes())) {
+            if (progress.shouldReport(piece.end(), out.file().bytes(), false)) {
                 session.accept(new StreamSession.FileSending(
                         out.table(),
                         out.file().sstable(),

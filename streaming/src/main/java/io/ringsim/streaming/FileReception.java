@@ -50,9 +50,9 @@ final class FileReception {
      *
      * @return true if a corrupt file has ended; the caller must discard the corrupt part and call {@link #discarded}
      */
-    boolean consumed(File file, long end) {
+    boolean consumed(File file, long end, boolean isPaced) {
         long bytes = file.header().bytes();
-        if (progress.shouldReport(end, bytes)) {
+        if (progress.shouldReport(end, bytes, isPaced)) {
             session.accept(new FileReceiving(file.table(), file.sequence(), end, bytes));
         }
         if (end == bytes && isIntact()) {

@@ -8,10 +8,11 @@ import io.ringsim.streaming.StreamMessage.FileHeader;
 /**
  * A region of a file that is being sent.
  *
+ * @param isPaced whether a {@link Pacer} has already let the time of its transfer pass
  * @param content the bytes, once they have been read; empty for modelled content
  * @param corrupt whether the disk returned different bytes than were originally written
  */
-record Piece(Outgoing file, long offset, int length, Bytes content, boolean corrupt) {
+record Piece(Outgoing file, long offset, long length, boolean isPaced, Bytes content, boolean corrupt) {
     /**
      * A file that is being sent.
      *
@@ -25,7 +26,7 @@ record Piece(Outgoing file, long offset, int length, Bytes content, boolean corr
     }
 
     Piece read(Bytes bytes, boolean damaged) {
-        return new Piece(file, offset, length, bytes, damaged);
+        return new Piece(file, offset, length, isPaced, bytes, damaged);
     }
 
     boolean isFirst() {

@@ -5,7 +5,8 @@ import io.ringsim.runtime.Clock;
 /**
  * Rate-limits the progress reports of a file: a report needs at least 1% more of the file and one second since the last
  * report. A file that advances more slowly is still reported several times per socket timeout, because the session
- * takes silence for a stalled data channel. The end of a file is not reported here, but when the file is durable.
+ * takes silence for a stalled data channel. A paced chunk is always reported, because a
+ * condition may wait for it. The end of a file is not reported here, but when the file is durable.
  */
 final class ProgressMeter {
     private static final long EVERY_NANOS = 1_000_000_000;
@@ -25,7 +26,7 @@ final class ProgressMeter {
         this.silentSince = clock.nanos();
     }
 
-    boolean shouldReport(long bytes, long total) {
+    boolean shouldReport(long bytes, long total, boolean isPaced) {
         long now = clock.nanos();
         if (bytes < reportedBytes) {
             reportedBytes = 0;
@@ -35,7 +36,7 @@ final class ProgressMeter {
             return false;
         }
         boolean hasAdvanced = bytes - reportedBytes >= total / STEPS && now - EVERY_NANOS >= reportedAt;
-        if (!hasAdvanced && now - silentSince < maxSilenceNanos) {
+        if (!isPaced && !hasAdvanced && now - silentSince < maxSilenceNanos) {
             return false;
         }
         reportedAt = now;

@@ -78,6 +78,7 @@ final class ReadStage extends GraphStage<FlowShape<Piece, Piece>> {
                     file.file().sstable(),
                     piece.offset(),
                     piece.length(),
+                    piece.isPaced(),
                     Adapter.toTyped(stageActor().ref())));
         }
 

@@ -75,9 +75,13 @@ final class SendSink extends AbstractGraphStageWithMaterializedValue<SinkShape<P
 
         private void sendIfGranted() {
             var piece = waiting.peek();
-            if (piece != null && piece.length() <= granted) {
+            if (piece == null) {
+                return;
+            }
+            long credit = limits.settings().chunks().creditFor(piece.length(), piece.isPaced());
+            if (credit <= granted) {
                 waiting.remove();
-                granted -= piece.length();
+                granted -= credit;
                 send(piece);
                 pull(in);
             }
@@ -90,8 +94,15 @@ final class SendSink extends AbstractGraphStageWithMaterializedValue<SinkShape<P
                 wire.send(new File(id, out.table(), out.sequence(), out.from(), out.header()));
             }
             wire.send(new Chunk(
-                    id, out.table(), out.sequence(), piece.offset(), piece.length(), piece.corrupt(), piece.content()));
-            if (progress.shouldReport(piece.end(), file.bytes())) {
+                    id,
+                    out.table(),
+                    out.sequence(),
+                    piece.offset(),
+                    piece.length(),
+                    piece.isPaced(),
+                    piece.corrupt(),
+                    piece.content()));
+            if (progress.shouldReport(piece.end(), file.bytes(), piece.isPaced())) {
                 session.tell(new StreamSession.FileSending(out.table(), file.sstable(), piece.end(), file.bytes()));
             }
         }

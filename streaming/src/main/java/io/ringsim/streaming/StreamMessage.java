@@ -207,18 +207,31 @@ public sealed interface StreamMessage extends WireMessage, StreamSession.Command
     /**
      * A part of a file's content. Real content has its own checksums, which the receiving store verifies.
      *
+     * @param isPaced whether a {@link Pacer} has already let the time of its transfer pass
      * @param corrupt whether the chunk fails its checksum, for modelled content and fault injection
      * @param content the bytes; empty for modelled content
      */
     record Chunk(
-            SessionId session, TableId table, int sequence, long offset, int length, boolean corrupt, Bytes content)
+            SessionId session,
+            TableId table,
+            int sequence,
+            long offset,
+            long length,
+            boolean isPaced,
+            boolean corrupt,
+            Bytes content)
             implements StreamMessage {
         /** The size of offset, length and checksum. The session and file are implied by the preceding {@link File}. */
         private static final int CHUNK_HEADER_BYTES = 16;
 
         @Override
         public long wireBytes() {
-            return CHUNK_HEADER_BYTES + (long) length;
+            return CHUNK_HEADER_BYTES + length;
+        }
+
+        @Override
+        public long pacedBytes() {
+            return isPaced ? length : 0;
         }
 
         /** Returns a copy with one bit of the content flipped, for fault injection. */
@@ -229,12 +242,12 @@ public sealed interface StreamMessage extends WireMessage, StreamSession.Command
             }
             var bytes = content.toArray();
             bytes[bytes.length / 2] ^= 1;
-            return new Chunk(session, table, sequence, offset, length, corrupt, Bytes.wrap(bytes));
+            return new Chunk(session, table, sequence, offset, length, isPaced, corrupt, Bytes.wrap(bytes));
         }
 
         /** Returns a copy that fails its checksum. */
         public Chunk corrupted() {
-            return new Chunk(session, table, sequence, offset, length, true, content);
+            return new Chunk(session, table, sequence, offset, length, isPaced, true, content);
         }
     }
 

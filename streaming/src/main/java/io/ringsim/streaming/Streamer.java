@@ -42,6 +42,7 @@ public final class Streamer extends AbstractBehavior<RangeStreamer.Command> {
      *     ranges is rejected ({@code reject_out_of_token_range_requests})
      * @param subscriber receives the events of all sessions, including those that peers initiated
      * @param channels the data channels for file content; if empty, content goes over the messaging network
+     * @param pacer paces the chunks on the messaging network
      */
     public record Setup(
             NodeId self,
@@ -51,7 +52,8 @@ public final class Streamer extends AbstractBehavior<RangeStreamer.Command> {
             Predicate<NodeId> isRemote,
             Predicate<KeyspaceRanges> owned,
             ActorRef<? super RangeStreamer.Event> subscriber,
-            Optional<DataChannels> channels) {
+            Optional<DataChannels> channels,
+            Pacer pacer) {
         /** Creates a setup that sends content over the messaging network and accepts all ranges. */
         public Setup(
                 NodeId self,
@@ -60,17 +62,23 @@ public final class Streamer extends AbstractBehavior<RangeStreamer.Command> {
                 ActorRef<LocalStore.Command> store,
                 Predicate<NodeId> isRemote,
                 ActorRef<? super RangeStreamer.Event> subscriber) {
-            this(self, settings, network, store, isRemote, ranges -> true, subscriber, Optional.empty());
+            this(self, settings, network, store, isRemote, ranges -> true, subscriber, Optional.empty(), Pacer.NONE);
         }
 
         /** Returns a copy that sends content over data channels. */
         public Setup with(DataChannels through) {
-            return new Setup(self, settings, network, store, isRemote, owned, subscriber, Optional.of(through));
+            return new Setup(
+                    self, settings, network, store, isRemote, owned, subscriber, Optional.of(through), Pacer.NONE);
         }
 
         /** Returns a copy that accepts only the ranges that match the predicate. */
         public Setup withOwned(Predicate<KeyspaceRanges> ranges) {
-            return new Setup(self, settings, network, store, isRemote, ranges, subscriber, channels);
+            return new Setup(self, settings, network, store, isRemote, ranges, subscriber, channels, pacer);
+        }
+
+        /** Returns a copy with the given pacer. */
+        public Setup with(Pacer other) {
+            return new Setup(self, settings, network, store, isRemote, owned, subscriber, channels, other);
         }
     }
 
@@ -120,7 +128,7 @@ public final class Streamer extends AbstractBehavior<RangeStreamer.Command> {
         this.throttles = limits.throttles();
         this.content = setup.channels()
                 .map(channels -> DataChannelContent.over(channels, limits, setup.store()))
-                .orElseGet(() -> ChunkedContent.over(limits, setup.store()));
+                .orElseGet(() -> ChunkedContent.over(limits, setup.pacer(), setup.store()));
         setup.network()
                 .attach(
                         setup.self(),

@@ -1,5 +1,6 @@
 package io.ringsim.streaming;
 
+import io.ringsim.resource.Capacity;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
@@ -11,11 +12,19 @@ final class Throttle {
     private static final double NANOS_PER_SECOND = 1e9;
 
     private final AtomicLong freeAt = new AtomicLong();
+
+    /** Only a {@link Pacer} changes this, and a simulation has one thread. */
+    private final Capacity capacity = new Capacity(now -> 1);
+
     private volatile long bytesPerSecond;
+
+    /** The end of the last reservation that did not share the rate with paced transfers. */
+    private volatile long exclusiveUntil;
 
     /** Sets the rate of later reservations in bytes per second, or 0 for no limit, which is the initial rate. */
     void setRate(long rate) {
         bytesPerSecond = rate;
+        capacity.changed(0);
     }
 
     /** Reserves the bytes, and returns how many nanoseconds after {@code now} they may be sent. */
@@ -24,8 +33,19 @@ final class Throttle {
         if (rate == 0) {
             return 0;
         }
-        long cost = (long) (bytes * NANOS_PER_SECOND / rate);
+        long cost = capacity.serve(now, (long) (bytes * NANOS_PER_SECOND / rate));
         long begin = freeAt.getAndUpdate(free -> Math.max(free, now) + cost);
+        if (capacity.transfers() == 0) {
+            exclusiveUntil = Math.max(begin, now) + cost;
+        }
         return Math.max(0, begin - now);
+    }
+
+    /** Returns the need of a paced transfer at the current rate. It waits for the earlier reservations. */
+    Capacity.Use use(long now) {
+        long rate = bytesPerSecond;
+        return now < exclusiveUntil
+                ? Capacity.Use.stalled(capacity, exclusiveUntil)
+                : new Capacity.Use(capacity, rate == 0 ? 0 : NANOS_PER_SECOND / rate);
     }
 }

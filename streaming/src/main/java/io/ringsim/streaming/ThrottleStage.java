@@ -59,8 +59,10 @@ final class ThrottleStage extends GraphStage<FlowShape<Piece, Piece>> {
 
         private void pass(Piece piece) {
             long wait = 0;
-            for (var throttle : throttles.of(piece, toOtherDatacenter)) {
-                wait = Math.max(wait, throttle.reserve(piece.length(), clock.nanos()));
+            if (!piece.isPaced()) {
+                for (var throttle : throttles.of(piece.file().file(), toOtherDatacenter)) {
+                    wait = Math.max(wait, throttle.reserve(piece.length(), clock.nanos()));
+                }
             }
             if (wait == 0) {
                 push(out, piece);

@@ -1,5 +1,6 @@
 package io.ringsim.streaming;
 
+import io.ringsim.storage.StreamableFile;
 import java.util.List;
 
 /** The throttles that all sessions of a node share. */
@@ -28,9 +29,9 @@ final class Throttles {
         limits = throughput;
     }
 
-    /** Returns the throttles that apply to a piece, depending on its file type and destination. */
-    List<Throttle> of(Piece piece, boolean toOtherDatacenter) {
-        if (piece.file().file().isEntire() && limits.entire().isPresent()) {
+    /** Returns the throttles that apply to a file, depending on its type and destination. */
+    List<Throttle> of(StreamableFile file, boolean toOtherDatacenter) {
+        if (file.isEntire() && limits.entire().isPresent()) {
             return toOtherDatacenter ? List.of(entireOutbound, entireInterDc) : List.of(entireOutbound);
         }
         return toOtherDatacenter ? List.of(outbound, interDc) : List.of(outbound);

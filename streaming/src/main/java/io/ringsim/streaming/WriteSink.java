@@ -101,6 +101,7 @@ final class WriteSink extends GraphStage<SinkShape<ReceivedChunk>> {
                     chunk.length(),
                     chunk.content(),
                     file.header().isEntire(),
+                    chunk.isPaced(),
                     Adapter.toTyped(stageActor().ref())));
         }
 
@@ -121,7 +122,7 @@ final class WriteSink extends GraphStage<SinkShape<ReceivedChunk>> {
 
         private void consumed(ReceivedChunk arrival) {
             var file = arrival.file();
-            if (!reception.consumed(file, arrival.end())) {
+            if (!reception.consumed(file, arrival.end(), arrival.chunk().isPaced())) {
                 pull(in);
             } else if (limits.settings().resumeRetries()) {
                 writing.add(arrival);

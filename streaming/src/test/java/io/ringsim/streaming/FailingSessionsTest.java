@@ -361,7 +361,10 @@ class FailingSessionsTest {
             var session = new SessionId("gone", stranger, 0);
 
             ring.network.send(
-                    stranger, node, SessionWire.CHANNEL, new Chunk(session, ORDERS, 0, 0, 10, false, Bytes.EMPTY));
+                    stranger,
+                    node,
+                    SessionWire.CHANNEL,
+                    new Chunk(session, ORDERS, 0, 0, 10, false, false, Bytes.EMPTY));
             ring.network.send(stranger, node, SessionWire.CHANNEL, new SessionFailed(session, "over"));
             ring.network.send(
                     stranger, node, SessionWire.CHANNEL, new StreamMessage.StreamInit(session, "Bootstrap", false));

@@ -63,6 +63,7 @@ final class InFlight {
                     write.length(),
                     write.content(),
                     write.isEntire(),
+                    write.isPaced(),
                     done);
         }
     }

@@ -91,7 +91,7 @@ class RandomRowFaultsTest {
     private static UnaryOperator<Chunk> noise(Randomness random) {
         return chunk -> chunk.content().isEmpty() || !random.withProbability(0.03)
                 ? chunk
-                : StreamRing.flipped(chunk, random.nextInt(chunk.length()), random.nextInt(Byte.SIZE));
+                : StreamRing.flipped(chunk, random.nextInt(chunk.content().size()), random.nextInt(Byte.SIZE));
     }
 
     private static void startAnew(StreamRing ring, RowDisks disks, NodeId node, Randomness random) {

@@ -161,7 +161,7 @@ final class SessionFixture {
                 new StreamMessage.StreamInitiateDone(ID),
                 new StreamMessage.StreamFinished(ID, ORDERS, 0, false, 0),
                 new File(ID, ITEMS, 0, 0, HEADER),
-                new Chunk(ID, ITEMS, 0, 0, 100, false, Bytes.EMPTY),
+                new Chunk(ID, ITEMS, 0, 0, 100, false, false, Bytes.EMPTY),
                 new Received(ID, ORDERS, 0),
                 new Retry(ID, ORDERS, 0, 0),
                 new Credit(ID, 1_000),

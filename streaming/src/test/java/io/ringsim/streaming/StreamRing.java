@@ -116,6 +116,7 @@ final class StreamRing implements AutoCloseable {
                 chunk.sequence(),
                 chunk.offset(),
                 chunk.length(),
+                chunk.isPaced(),
                 false,
                 Bytes.wrap(bytes));
     }

@@ -5,6 +5,11 @@ public interface WireMessage {
     /** Returns the size on the wire in bytes, including headers. */
     long wireBytes();
 
+    /** Returns the part of {@link #wireBytes} that a simulated network has already carried as a paced transfer. */
+    default long pacedBytes() {
+        return 0;
+    }
+
     /**
      * Returns a copy with one payload bit flipped, to simulate undetected corruption. Returns this message if it has no
      * payload.

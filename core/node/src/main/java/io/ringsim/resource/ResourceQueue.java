@@ -11,7 +11,8 @@ import java.util.concurrent.TimeUnit;
  * All times are virtual nanoseconds, and {@code now} must never decrease. Not thread-safe.
  *
  * <p><em>Requests</em> are served in FIFO order. <em>Bulk</em> work, such as a stream, gets the capacity that requests
- * leave. It enters the queue in slices, so a request waits for a few slices but never for a whole transfer.
+ * leave. It enters the queue in slices, so a request waits for a few slices but never for a whole transfer. The same holds
+ * for {@linkplain Capacity paced transfers}.
  *
  * <p>Background load is a rate. When a request arrives, the queue draws the background arrivals of the recent past and
  * applies Lindley's recursion to them. Earlier arrivals count only by their mean, so the cost of a call does not grow
@@ -31,6 +32,9 @@ public final class ResourceQueue {
     private static final double BULK_SHARE_MIN = 0.05;
 
     private static final long SMOOTHING_MIN = TimeUnit.MILLISECONDS.toNanos(250);
+    /** The delay with which paced transfers follow the load of requests. */
+    private static final long FOLLOW_DELAY = TimeUnit.SECONDS.toNanos(1);
+
     private static final int ARRIVALS_MAX = 4_000;
     private static final double NEGLIGIBLE = 1e-4;
     private static final double SECOND = 1e9;
@@ -41,6 +45,7 @@ public final class ResourceQueue {
     private final long[] freeAt;
     private final long[] sliceEnds;
     private final PriorityQueue<Long> bulkEnds = new PriorityQueue<>();
+    private final Capacity capacity = new Capacity(this::bulkShare);
     private int oldestSlice;
     private long drawnUntil;
     private long bulkFreeAt;
@@ -93,6 +98,7 @@ public final class ResourceQueue {
 
     private long request(long now, long cost, long waitMax) {
         average(now);
+        capacity.changed(FOLLOW_DELAY);
         drawBackground(now);
         recentRequests += cost / smoothing / freeAt.length;
         // During bulk work the resource already counts as fully used, unless the requests alone overload it.
@@ -114,7 +120,8 @@ public final class ResourceQueue {
         while (!bulkEnds.isEmpty() && bulkEnds.peek() <= now) {
             bulkEnds.remove();
         }
-        double share = Math.max(BULK_SHARE_MIN, spare(now) - backgroundBulk * slowdownAt(now));
+        double share = bulkShare(now) / capacity.slowdown(now);
+        capacity.charge(now, (double) (endOf(now, cost) - now) / freeAt.length);
         double time = cost / (share * freeAt.length);
         long begin = Math.max(now, stalledUntil);
         bulkFreeAt = endOf(bulkEnds.isEmpty() ? begin : Math.max(begin, bulkFreeAt), (long) time);
@@ -125,6 +132,25 @@ public final class ResourceQueue {
         bulkUntil = Math.min(bulkFreeAt, Math.max(bulkUntil, end));
         currentBulk = share;
         return end;
+    }
+
+    /** Returns the need of a paced transfer whose bytes take the given service time on a healthy server. */
+    public Capacity.Use use(long now, double nanosPerByte) {
+        return now < stalledUntil
+                ? Capacity.Use.stalled(capacity, stalledUntil)
+                : new Capacity.Use(
+                        capacity,
+                        nanosPerByte * slowdownAt(now) / freeAt.length,
+                        now < slowUntil ? slowUntil : Long.MAX_VALUE);
+    }
+
+    private double bulkShare(long now) {
+        return Math.max(BULK_SHARE_MIN, spare(now) - backgroundBulk * slowdownAt(now));
+    }
+
+    /** Returns the recent utilization by explicit bulk work and paced transfers. */
+    private double foregroundBulk() {
+        return recentBulk + capacity.load();
     }
 
     /**
@@ -149,6 +175,7 @@ public final class ResourceQueue {
             backgroundRequests += arrivals.perSecond() * arrivals.meanNanos() / SECOND / freeAt.length;
         }
         backgroundBulk = bulk / freeAt.length;
+        capacity.changed(FOLLOW_DELAY);
     }
 
     /** Returns the share of the capacity that requests leave to bulk work, from 0.05 to 1. */
@@ -163,7 +190,7 @@ public final class ResourceQueue {
      */
     public double availableToBackground(long now) {
         double spare = spare(now);
-        return Math.max(spare - recentBulk, spare / 2) * freeAt.length / slowdownAt(now);
+        return Math.max(spare - foregroundBulk(), spare / 2) * freeAt.length / slowdownAt(now);
     }
 
     /**
@@ -172,18 +199,20 @@ public final class ResourceQueue {
      */
     public long demandNanos(long now) {
         average(now);
-        return (long) demand;
+        return (long) (demand + capacity.pacedNanos(now));
     }
 
     /** Makes work take {@code factor} times as long until the given time. */
     public void slowDown(double factor, long until) {
         slowdown = factor;
         slowUntil = until;
+        capacity.changed(0);
     }
 
     /** Makes new work wait until the given time. */
     public void stall(long until) {
         stalledUntil = until;
+        capacity.changed(0);
     }
 
     /** Discards all queued work and the background load, as the end of a process does. Faults remain. */
@@ -192,6 +221,7 @@ public final class ResourceQueue {
         Arrays.fill(freeAt, 0);
         Arrays.fill(sliceEnds, 0);
         bulkEnds.clear();
+        capacity.clear();
         bulkUntil = 0;
         recentRequests = 0;
         recentBulk = 0;
@@ -230,7 +260,8 @@ public final class ResourceQueue {
         }
         long inBulk = Math.max(0, Math.min(now, bulkUntil) - averagedAt);
         double steady = (backgroundRequests + backgroundBulk) * slowdownAt(averagedAt);
-        demand += elapsed * steady + inBulk * (currentBulk <= BULK_SHARE_MIN ? currentBulk : Math.max(0, 1 - steady));
+        double rest = Math.max(0, 1 - steady - capacity.load());
+        demand += elapsed * steady + inBulk * (currentBulk <= BULK_SHARE_MIN ? currentBulk : rest);
         recentBulk = decay(currentBulk + decay(recentBulk - currentBulk, inBulk), elapsed - inBulk);
         recentRequests = decay(recentRequests, elapsed);
         averagedAt = now;
@@ -241,12 +272,13 @@ public final class ResourceQueue {
     }
 
     private double sliceRate() {
-        double share = recentBulk + backgroundBulk;
+        double share = foregroundBulk() + backgroundBulk;
         return share < NEGLIGIBLE ? 0 : share * freeAt.length / meanSlice();
     }
 
     private double meanSlice() {
-        return Math.max(1, (recentBulk * recentSlice + backgroundBulk * slice) / (recentBulk + backgroundBulk));
+        double whole = backgroundBulk + capacity.load();
+        return Math.max(1, (recentBulk * recentSlice + whole * slice) / (recentBulk + whole));
     }
 
     /** Returns the time after which the queue's state no longer depends on single arrivals: several relaxation times. */

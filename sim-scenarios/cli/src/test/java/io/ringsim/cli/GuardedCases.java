@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
 import javax.management.JMException;
 import javax.management.ObjectName;
 
@@ -37,8 +38,15 @@ final class GuardedCases {
      */
     private record Case(String name, int tolerance, ToLongFunction<Path> run) {}
 
+    private static final String[] TEN_TIMES_THE_DATA = {
+        "--set=keyspaces.shop.tables.orders.data_per_node=600GiB",
+        "--set=keyspaces.shop.tables.customers.data_per_node=40GiB",
+        "--set=expect.0.within=20h"
+    };
+
     private static final List<Case> CASES = List.of(
             new Case("bootstrap", 25, out -> run("bootstrap", 42, out)),
+            new Case("bootstrap-10x", 25, out -> run("bootstrap", 42, out, TEN_TIMES_THE_DATA)),
             new Case("chaos", 25, out -> run("chaos", 3, out)),
             new Case("hosts", 25, out -> run("hosts", 1, out)),
             new Case("bootstrap-100", 25, out -> run(file("bootstrap-100.yaml"), 42, out)),
@@ -94,9 +102,10 @@ final class GuardedCases {
     }
 
     /** Executes {@code ringsim run}, which also records the run and writes its report. */
-    private static long run(String scenario, long seed, Path out) {
-        var result = CommandResult.with(
-                "run", scenario, "--seed=" + seed, "--out=" + out, "--format=json", "--progress=none");
+    private static long run(String scenario, long seed, Path out, String... options) {
+        var command = Stream.of("run", scenario, "--seed=" + seed, "--out=" + out, "--format=json", "--progress=none");
+        var result =
+                CommandResult.with(Stream.concat(command, Stream.of(options)).toArray(String[]::new));
 
         assertThat(result.exitCode()).as("%s", result).isZero();
         return result.json().required("events").asLong();

@@ -45,6 +45,9 @@ class SlowdownGuardTest {
                         "The costs differ from %s:%n  %s%nIf the change is intended, update the file with:%n  %s",
                         file, String.join("\n  ", differences), UPDATE)
                 .isEmpty();
+        long events = parse(measured).get("bootstrap, events").value();
+        assertThat(events).isLessThanOrEqualTo(40_000);
+        assertThat(parse(measured).get("bootstrap-10x, events").value()).isLessThanOrEqualTo(2 * events);
     }
 
     @Test

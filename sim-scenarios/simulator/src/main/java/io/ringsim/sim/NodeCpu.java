@@ -101,12 +101,10 @@ final class NodeCpu {
         }
 
         private long readyAt(Command command, long now) {
-            if (command instanceof StreamStore.Read read) {
+            if (command instanceof StreamStore.Read read && !read.isPaced()) {
                 return chunk(read.selection(), costs.cpuNanos(read.length()), now);
-            } else if (command instanceof StreamStore.Write write) {
-                // One thread per session deserializes and writes the rows of sections (CassandraStreamReader#read).
-                int bytes = write.length();
-                return chunk(write.id(), write.isEntire() ? costs.cpuNanos(bytes) : costs.rewriteNanos(bytes), now);
+            } else if (command instanceof StreamStore.Write write && !write.isPaced()) {
+                return chunk(write.id(), costs.receiveNanos(write.length(), write.isEntire()), now);
             } else if (command instanceof LocalStore.RowAccess access && !isLocal(access.keyspace())) {
                 boolean awaitsSync = command instanceof LocalStore.Apply && random.withProbability(syncProbability);
                 double factor = command instanceof LocalStore.Apply ? 1 : readFactor;

@@ -51,6 +51,11 @@ public record ServiceCosts(
         return (long) ((double) perRewrittenMebibyte.toNanos() * bytes / (1 << 20));
     }
 
+    /** Returns the CPU time of a stream's receiver. It deserializes and writes the rows of sections (CassandraStreamReader#read). */
+    long receiveNanos(long bytes, boolean isEntire) {
+        return isEntire ? cpuNanos(bytes) : rewriteNanos(bytes);
+    }
+
     /** Returns a copy in which sections cost as little as entire SSTables. */
     ServiceCosts withoutRewriting() {
         return new ServiceCosts(cores, request, perMebibyte, perMebibyte, iops, readBytes);

@@ -230,12 +230,13 @@ final class SharedSystem implements Deployment, Subsystems {
             ActorRef<? super RangeStreamer.Event> watcher) {
         var here = self.location().datacenter();
         var setup = new Streamer.Setup(
-                self.node(),
-                settings.streaming(),
-                network,
-                store,
-                peer -> !ring.node(peer).location().datacenter().equals(here),
-                watcher);
+                        self.node(),
+                        settings.streaming(),
+                        network,
+                        store,
+                        peer -> !ring.node(peer).location().datacenter().equals(here),
+                        watcher)
+                .with(ring.pacer());
         return ring.probes().spawnStreamer(node, setup);
     }
 

@@ -128,6 +128,7 @@ public final class SimulatedRing implements AutoCloseable {
     private final CqlTransport cqlTransport = new CqlTransport(this);
     private final List<DiskLoss> diskLosses = new ArrayList<>();
     private final BackgroundTraffic traffic;
+    private final StreamPacer pacer;
     private final long seed;
     private final Map<Latency, LatencySampler> requestTimes = new HashMap<>();
     private BiFunction<NodeId, Location, RingSettings> overrides;
@@ -153,6 +154,7 @@ public final class SimulatedRing implements AutoCloseable {
         this.network = new SimulatedNetwork(
                 simulation.clock(), simulation.events(), simulation.randomness().fork("network"), settings.network());
 
+        this.pacer = new StreamPacer(this);
         this.disks = new NodeDisks(design, this::settingsOf, storesRows(), simulation);
         this.deployment = hasHosts() ? new WholeHosts(this, layout, subsystems) : new SharedSystem(this, subsystems);
         this.system = simulation.start(
@@ -525,8 +527,34 @@ public final class SimulatedRing implements AutoCloseable {
         return traffic;
     }
 
+    StreamPacer pacer() {
+        return pacer;
+    }
+
+    /** Makes the streams send the bytes that have passed in their current steps. Call this before injecting a fault. */
+    @API(status = API.Status.INTERNAL)
+    public void flushStreams() {
+        pacer.flush();
+    }
+
+    /**
+     * {@return whether no bytes are missing} Otherwise the node's streams report their progress as soon as that many more
+     * bytes have passed.
+     *
+     * @param node the sender or receiver
+     * @param missing the bytes that a condition still waits for
+     */
+    @API(status = API.Status.INTERNAL)
+    public boolean awaitStreamed(NodeId node, double missing) {
+        if (missing > 0) {
+            pacer.endAfter(node, missing);
+        }
+        return missing <= 0;
+    }
+
     /** Pauses the node's process and holds back its messages; returns the action that resumes it. */
     Runnable pause(SimulatedNode node) {
+        flushStreams();
         var since = now();
         var held = network.hold(LinkSet.around(
                 node.sharingProcess().stream().map(SimulatedNode::id).toList()));
@@ -540,6 +568,7 @@ public final class SimulatedRing implements AutoCloseable {
     }
 
     void crash(SimulatedNode node, Shutdown shutdown) {
+        flushStreams();
         endProcess(node, shutdown, shutdown == Shutdown.ORDERLY ? "stopped" : "crashed");
         simulation.runFor(Duration.ZERO);
     }
@@ -1092,9 +1121,10 @@ public final class SimulatedRing implements AutoCloseable {
                     "a partition needs two disjoint groups of at least one node, but got " + one + " and " + other);
         }
         var links = LinkSet.between(ids(one), ids(other));
-        return route(
-                run -> run.step("fault: partition, groups: [" + quoted(one) + ", " + quoted(other) + "]"),
-                () -> endingWith(network.partition(links)::heal));
+        return route(run -> run.step("fault: partition, groups: [" + quoted(one) + ", " + quoted(other) + "]"), () -> {
+            flushStreams();
+            return endingWith(network.partition(links)::heal);
+        });
     }
 
     /**

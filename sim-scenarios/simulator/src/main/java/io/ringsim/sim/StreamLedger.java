@@ -85,16 +85,21 @@ public final class StreamLedger {
         known.ifPresent(plan -> plan.progress().add(now, event));
     }
 
-    /** Returns whether a node has received a fraction of the bytes that its last incoming plan sends to it. */
-    public boolean hasReceived(NodeId node, double fraction) {
+    /** Returns the bytes that a node has yet to receive for a fraction of its last incoming plan; infinite without a plan. */
+    public double untilReceived(NodeId node, double fraction) {
         var plan = incoming.get(node);
-        return plan != null && plan.progress().received() >= fraction * plan.bytes();
+        return plan == null
+                ? Double.POSITIVE_INFINITY
+                : fraction * plan.bytes() - plan.progress().received();
     }
 
-    /** Returns whether a node has sent a fraction of the bytes that its last outgoing plan takes from it. */
-    public boolean hasSent(NodeId node, double fraction) {
+    /** Returns the bytes that a node has yet to send for a fraction of its last outgoing plan; infinite without a plan. */
+    public double untilSent(NodeId node, double fraction) {
         var plan = outgoing.get(node);
-        return plan != null && plan.progress().bytes() - plan.progress().received() >= fraction * plan.bytes();
+        return plan == null
+                ? Double.POSITIVE_INFINITY
+                : fraction * plan.bytes()
+                        - (plan.progress().bytes() - plan.progress().received());
     }
 
     public List<Entry> entries() {

@@ -133,7 +133,8 @@ public final class SizedStorage extends AbstractBehavior<LocalStore.Command> {
             return this;
         }
         boolean corrupt = disk.faults().corruptsRead(read.table(), read.sstable(), read.offset());
-        replyAfter(
+        replyAfterChunk(
+                read.isPaced(),
                 DiskQueue.nanosFor(read.length(), settings.readBytesPerSecond()),
                 read.replyTo(),
                 new StreamStore.ChunkRead(corrupt, Bytes.EMPTY));
@@ -148,7 +149,8 @@ public final class SizedStorage extends AbstractBehavior<LocalStore.Command> {
         }
         boolean corrupt = disk.faults().corruptsWrite(write.offset());
         disk.append(write.id(), write.sequence(), corrupt ? 0 : write.length());
-        replyAfter(
+        replyAfterChunk(
+                write.isPaced(),
                 DiskQueue.nanosFor(write.length(), settings.writeBytesPerSecond()),
                 write.replyTo(),
                 corrupt
@@ -396,6 +398,14 @@ public final class SizedStorage extends AbstractBehavior<LocalStore.Command> {
 
     private long sync() {
         return settings.syncTime().toNanos();
+    }
+
+    private <T> void replyAfterChunk(boolean isPaced, long nanos, ActorRef<? super T> replyTo, T answer) {
+        if (isPaced) {
+            replyTo.tell(answer);
+        } else {
+            replyAfter(nanos, replyTo, answer);
+        }
     }
 
     /** Queues {@code nanos} of disk work, and sends the reply when that work completes. */

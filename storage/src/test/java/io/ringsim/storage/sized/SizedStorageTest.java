@@ -86,7 +86,7 @@ class SizedStorageTest {
     }
 
     private static StreamStore.Write write(int sequence, int length, ActorRef<Object> replyTo) {
-        return new StreamStore.Write(RECEIVING, sequence, 0, length, Bytes.EMPTY, false, replyTo);
+        return new StreamStore.Write(RECEIVING, sequence, 0, length, Bytes.EMPTY, false, false, replyTo);
     }
 
     @Test
@@ -204,9 +204,9 @@ class SizedStorageTest {
         answers.clear();
 
         for (var sstable : List.of("nb-1-big-Data.db", "nb-1-big-Data.db", "nb-3-big-Data.db", "nb-3-big-Data.db")) {
-            tell(store, replyTo -> new StreamStore.Read("s", TABLE, sstable, 0, MIB, replyTo));
+            tell(store, replyTo -> new StreamStore.Read("s", TABLE, sstable, 0, MIB, false, replyTo));
         }
-        tell(store, replyTo -> new StreamStore.Read("s", TABLE, "nb-9-big-Data.db", 0, MIB, replyTo));
+        tell(store, replyTo -> new StreamStore.Read("s", TABLE, "nb-9-big-Data.db", 0, MIB, false, replyTo));
 
         assertThat(answers.subList(0, 4))
                 .containsExactly(
@@ -228,7 +228,7 @@ class SizedStorageTest {
         assertThat(answers).contains(new Maintenance.Done(9 * MIB / 4));
         assertThat(disk.store().bytes()).isEqualTo(9 * MIB * 3 / 4);
         assertThat(disk.used()).isEqualTo(9 * MIB * 3 / 4 + 9 * MIB);
-        tell(store, replyTo -> new StreamStore.Read("s", TABLE, "nb-1-big-Data.db", 0, MIB, replyTo));
+        tell(store, replyTo -> new StreamStore.Read("s", TABLE, "nb-1-big-Data.db", 0, MIB, false, replyTo));
         assertThat(answers).contains(new StreamStore.ChunkRead(false, Bytes.EMPTY));
         store.tell(new StreamStore.ReleaseAll("s"));
         simulation.run();

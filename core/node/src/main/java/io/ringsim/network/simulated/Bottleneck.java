@@ -1,5 +1,6 @@
 package io.ringsim.network.simulated;
 
+import io.ringsim.resource.Capacity;
 import io.ringsim.ring.NodeId;
 import io.ringsim.runtime.EventQueue;
 import java.util.ArrayDeque;
@@ -39,21 +40,31 @@ final class Bottleneck {
     private final Wire wire;
     private final Bandwidth bandwidth;
     private final Map<Object, Backlog> backlogs = new LinkedHashMap<>();
+    private final Capacity capacity = new Capacity(now -> 1);
     private long updatedAt;
     private EventQueue.@Nullable Event next;
+
+    /** The time per byte of the queued transfers, which share the link with paced ones. */
+    private double nanosPerByte;
 
     Bottleneck(Wire wire, BiPredicate<NodeId, NodeId> covers, Bandwidth bandwidth) {
         this.wire = wire;
         this.covers = covers;
         this.bandwidth = bandwidth;
+        this.nanosPerByte = bandwidth.nanosPerByte();
     }
 
     /** Returns the time that a small message on a connection of its own takes now. */
     long nanosFor(long bytes) {
-        return bandwidth.nanosFor(bytes) * (backlogs.size() + 1);
+        return (long) (bandwidth.nanosFor(bytes) * (backlogs.size() + 1) * capacity.slowdown(wire.now()));
+    }
+
+    Capacity.Use use() {
+        return new Capacity.Use(capacity, bandwidth.nanosPerByte());
     }
 
     void offer(Transfer transfer) {
+        capacity.serve(wire.now(), bandwidth.nanosFor(transfer.bytes()));
         shareElapsedTime();
         backlogs.computeIfAbsent(transfer.connection(), any -> new Backlog())
                 .transfers
@@ -67,21 +78,23 @@ final class Bottleneck {
         backlogs.clear();
         scheduleNext();
         wire.bottlenecks.remove(this);
+        capacity.changed(0);
     }
 
     private void shareElapsedTime() {
-        double bytes = (wire.now() - updatedAt) / bandwidth.nanosPerByte();
+        double bytes = (wire.now() - updatedAt) / nanosPerByte;
         backlogs.values().forEach(backlog -> backlog.passed += bytes / backlogs.size());
         updatedAt = wire.now();
     }
 
     private void scheduleNext() {
+        nanosPerByte = bandwidth.nanosPerByte() * capacity.slowdown(wire.now());
         if (next != null) {
             next.cancel();
             next = null;
         }
         backlogs.values().stream().mapToDouble(Backlog::bytesUntilNext).min().ifPresent(bytes -> {
-            long nanos = (long) Math.ceil(bytes * backlogs.size() * bandwidth.nanosPerByte());
+            long nanos = (long) Math.ceil(bytes * backlogs.size() * nanosPerByte);
             next = wire.schedule(wire.now() + nanos, this::forwardCompleted);
         });
     }

@@ -21,7 +21,7 @@ final class Egress implements Runnable {
         long end =
                 flow.isEmpty() && !flow.blocked ? load.interleave(wire.now(), packet, busyUntil) : InterfaceLoad.NEVER;
         if (end != InterfaceLoad.NEVER) {
-            packet.transmissionNanos = load.nanosFor(packet);
+            packet.transmissionNanos = load.nanosFor(wire.now(), packet);
             packet.sentAt = end;
             busyUntil += packet.transmissionNanos;
             wire.transmit(packet);
@@ -74,9 +74,9 @@ final class Egress implements Runnable {
         if (packet == null) {
             return;
         }
-        packet.transmissionNanos = load.nanosFor(packet);
+        packet.transmissionNanos = load.nanosFor(wire.now(), packet);
         busyUntil = wire.now() + packet.transmissionNanos;
-        load.serve(packet, wire.now(), busyUntil);
+        load.serve(wire.now(), packet, wire.now(), busyUntil);
         packet.sentAt = busyUntil;
         if (!queue.isEmpty()) {
             wakeLater();

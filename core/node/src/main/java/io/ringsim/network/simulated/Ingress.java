@@ -28,15 +28,15 @@ final class Ingress implements Runnable {
             if (end == InterfaceLoad.NEVER) {
                 queue.add(flow, packet);
             } else {
-                busyUntil += load.nanosFor(packet);
+                busyUntil += load.nanosFor(wire.now(), packet);
                 wire.schedule(end, () -> wire.receive(packet));
             }
             return;
         }
         queue.pass(flow, packet.bytes);
         long began = Math.max(busyUntil, wire.now() - packet.transmissionNanos);
-        busyUntil = Math.max(wire.now(), began + load.nanosFor(packet));
-        load.serve(packet, began, busyUntil);
+        busyUntil = Math.max(wire.now(), began + load.nanosFor(wire.now(), packet));
+        load.serve(wire.now(), packet, began, busyUntil);
         if (busyUntil > wire.now()) {
             inService = packet;
             wire.schedule(busyUntil, this);
@@ -56,8 +56,8 @@ final class Ingress implements Runnable {
         if (inService == null) {
             queue.idle();
         } else {
-            busyUntil = wire.now() + load.nanosFor(inService);
-            load.serve(inService, wire.now(), busyUntil);
+            busyUntil = wire.now() + load.nanosFor(wire.now(), inService);
+            load.serve(wire.now(), inService, wire.now(), busyUntil);
             wire.schedule(busyUntil, this);
         }
         if (received != null) {

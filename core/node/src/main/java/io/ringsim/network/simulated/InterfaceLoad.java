@@ -1,6 +1,7 @@
 package io.ringsim.network.simulated;
 
 import io.ringsim.resource.Arrivals;
+import io.ringsim.resource.Capacity;
 import io.ringsim.resource.ResourceQueue;
 import io.ringsim.runtime.BusyTime;
 import io.ringsim.runtime.Randomness;
@@ -16,9 +17,11 @@ final class InterfaceLoad {
 
     private final BusyTime busy = new BusyTime();
     private final ResourceQueue background;
+    private final Randomness random;
     Bandwidth bandwidth;
     private @Nullable OpenChannel loaded;
     private double share = 1;
+    private final Capacity capacity = new Capacity(now -> share);
     private long countedBusy;
     private double used;
 
@@ -28,6 +31,7 @@ final class InterfaceLoad {
 
     InterfaceLoad(Bandwidth bandwidth, Randomness random) {
         this.bandwidth = bandwidth;
+        this.random = random;
         this.background = new ResourceQueue(1, 0, random);
     }
 
@@ -48,15 +52,37 @@ final class InterfaceLoad {
         return loaded != null && loaded.index() == packet.flow.channel.index() ? background.request(now, 0) - now : 0;
     }
 
-    /** Returns the time to transfer a packet. A packet of whole segments shares the bandwidth with background traffic. */
-    long nanosFor(Packet packet) {
+    Capacity.Use use() {
+        return new Capacity.Use(capacity, bandwidth.nanosPerByte());
+    }
+
+    /** Draws the time that an outgoing packet waits for the rest of a segment of a paced transfer. */
+    long pacedWaitToSend() {
+        return segmentWait(capacity.load() / share);
+    }
+
+    /** Draws that time for an incoming packet. It waits only if segments of two transfers meet; see {@link Ingress}. */
+    long pacedWaitToReceive() {
+        double utilization = capacity.load() / share;
+        return capacity.transfers() > 1 ? segmentWait(utilization * utilization) : 0;
+    }
+
+    private long segmentWait(double probability) {
+        return probability > 0 && random.nextDouble() < probability
+                ? (long) (random.nextDouble() * bandwidth.nanosFor(SEGMENT_BYTES))
+                : 0;
+    }
+
+    /** Returns the time to transfer a packet. A packet of whole segments shares the bandwidth with background traffic and paced transfers. */
+    long nanosFor(long now, Packet packet) {
         long nanos = bandwidth.nanosFor(packet.bytes);
-        return packet.bytes < SEGMENT_BYTES ? nanos : (long) (nanos / share);
+        return packet.bytes < SEGMENT_BYTES ? nanos : (long) (nanos / share * capacity.slowdown(now));
     }
 
     /** Records the transfer of a packet. */
-    void serve(Packet packet, long begin, long end) {
+    void serve(long now, Packet packet, long begin, long end) {
         busy.add(begin, end);
+        capacity.serve(now, bandwidth.nanosFor(packet.bytes));
         large = packet.bytes > SEGMENT_BYTES ? packet.flow : null;
         largeEnd = end;
         interleavedUntil = begin;
@@ -75,7 +101,7 @@ final class InterfaceLoad {
         long begin = now <= interleavedUntil
                 ? interleavedUntil
                 : now + Math.floorMod(interleavedUntil - now, Math.max(1, bandwidth.nanosFor(SEGMENT_BYTES)));
-        long nanos = nanosFor(packet);
+        long nanos = nanosFor(now, packet);
         if (begin + nanos >= largeEnd) {
             return NEVER;
         }
@@ -87,7 +113,7 @@ final class InterfaceLoad {
     /** Returns the cumulative transfer time of all messages, including background traffic. */
     long demandNanos(long now) {
         countBusyTime(now);
-        return (long) used + background.demandNanos(now);
+        return (long) (used + capacity.pacedNanos(now)) + background.demandNanos(now);
     }
 
     private void countBusyTime(long now) {

@@ -58,6 +58,11 @@ public final class LatencySampler {
         return (long) tail[BINS];
     }
 
+    /** Returns the 99th percentile in nanoseconds. */
+    long p99() {
+        return (long) body[BINS * 99 / 100];
+    }
+
     /** Returns the mean of the samples, in nanoseconds. */
     public double mean() {
         double sum = 0;

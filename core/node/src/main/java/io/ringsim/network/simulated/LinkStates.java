@@ -80,6 +80,18 @@ final class LinkStates {
                         .worst(to.links.getOrDefault(from.location.datacenter(), usual));
     }
 
+    /** Returns whether nothing can lose, hold, change or select a message from one node to another. */
+    boolean isClear(NetworkNode from, NetworkNode to) {
+        return rules.isEmpty()
+                && filters.isEmpty()
+                && to.up
+                && !isCut(from, to)
+                && holdOn(from, to) == null
+                && between(from, to).quality().loss() == 0
+                && impairments.stream().noneMatch(any -> any.links().contains(from.node, to.node))
+                && corruptions.stream().noneMatch(any -> any.links().contains(from.node, to.node));
+    }
+
     void override(NetworkNode node, String datacenter, LinkQuality quality) {
         node.links.put(datacenter, overridden.computeIfAbsent(quality, Link::of));
     }

@@ -31,7 +31,7 @@ final class Packet implements Runnable {
     Packet(Flow flow, WireMessage message) {
         this.flow = flow;
         this.message = message;
-        this.bytes = Math.max(1, message.wireBytes());
+        this.bytes = Math.max(1, message.wireBytes() - message.pacedBytes());
     }
 
     @Override

@@ -5,6 +5,7 @@ import io.ringsim.network.Inbox;
 import io.ringsim.network.Network;
 import io.ringsim.network.Traffic;
 import io.ringsim.network.WireMessage;
+import io.ringsim.resource.Capacity;
 import io.ringsim.ring.Location;
 import io.ringsim.ring.NodeId;
 import io.ringsim.runtime.EventQueue;
@@ -15,6 +16,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 
 /**
  * The network of a deterministic simulation. It is not an actor: it schedules events on the simulation's event queue,
@@ -229,6 +231,32 @@ public final class SimulatedNetwork implements Network {
     /** Returns whether the link from {@code from} to {@code to} is partitioned. */
     public boolean isCut(NodeId from, NodeId to) {
         return wire.isCut(networkNode(from), networkNode(to));
+    }
+
+    /**
+     * Returns a round-trip time between two nodes, in nanoseconds, that about 1 % of the round trips exceed. Empty if a
+     * fault or a rule can affect their messages.
+     */
+    public OptionalLong clearRoundTrip(NodeId one, NodeId other) {
+        var from = networkNode(one);
+        var to = networkNode(other);
+        var links = wire.links;
+        return links.isClear(from, to) && links.isClear(to, from)
+                ? OptionalLong.of(links.between(from, to).sampler().p99()
+                        + links.between(to, from).median())
+                : OptionalLong.empty();
+    }
+
+    /** Returns the needs of a paced transfer: both network interfaces, and the bandwidth limits of the link. */
+    public List<Capacity.Use> uses(NodeId from, NodeId to) {
+        var uses = new ArrayList<>(List.of(
+                networkNode(from).egress.load.use(),
+                networkNode(to).ingress.load.use()));
+        wire.bottlenecks.stream()
+                .filter(any -> any.covers.test(from, to))
+                .map(Bottleneck::use)
+                .forEach(uses::add);
+        return uses;
     }
 
     /**

@@ -44,7 +44,7 @@ final class Wire {
     /** Called when the sender starts to transmit a packet. The transmission ends at {@code sentAt}. */
     void transmit(Packet packet) {
         var flow = packet.flow;
-        traffic.count(packet.message.kind(), 1, packet.bytes);
+        traffic.count(packet.message.kind(), 1, packet.bytes + packet.message.pacedBytes());
         if (links.isCut(flow.from, flow.to)) {
             drop(packet, "partition");
             return;
@@ -146,7 +146,9 @@ final class Wire {
         long arrival = packet.sentAt
                 + latency
                 + packet.flow.from.egress.load.backgroundWait(now(), packet)
-                + packet.flow.to.ingress.load.backgroundWait(now(), packet);
+                + packet.flow.to.ingress.load.backgroundWait(now(), packet)
+                + packet.flow.from.egress.load.pacedWaitToSend()
+                + packet.flow.to.ingress.load.pacedWaitToReceive();
         if (!overtakable) {
             arrival = Math.max(arrival, packet.flow.lastArrival);
             packet.flow.lastArrival = arrival;

@@ -50,6 +50,7 @@ final class Suites {
             "stress/disks",
             "stress/gossip",
             "stress/hints",
+            "stress/large-streams",
             "stress/quorums",
             "stress/repairs",
             "stress/settings",

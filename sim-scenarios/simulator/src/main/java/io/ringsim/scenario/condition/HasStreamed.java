@@ -45,14 +45,16 @@ public record HasStreamed(NodeId node, Direction direction, double fraction) imp
     public boolean holds(Observations run) {
         var own = run.find(node).flatMap(SimulatedNode::operation);
         boolean isIdle = own.filter(operation -> !operation.isDone()).isEmpty();
+        var ring = run.ring();
         if (direction == Direction.SENT) {
             // Until the node's own operation sends, its last outgoing plan is an earlier one.
             return (isIdle || own.orElseThrow().bytesSent() > 0)
-                    && run.ring().streams().hasSent(node, fraction);
+                    && ring.awaitStreamed(node, ring.streams().untilSent(node, fraction));
         }
-        return (isIdle && run.ring().streams().hasReceived(node, fraction))
+        return (isIdle && ring.awaitStreamed(node, ring.streams().untilReceived(node, fraction)))
                 || own.map(RunningOperation::progress)
-                        .filter(progress -> progress.total() > 0 && progress.bytes() >= fraction * progress.total())
+                        .filter(progress -> progress.total() > 0
+                                && ring.awaitStreamed(node, fraction * progress.total() - progress.bytes()))
                         .isPresent();
     }
 }

@@ -147,6 +147,7 @@ final class FaultInjector implements FaultContext {
         var outer = currentStep;
         currentStep = step;
         step.lastInjection = ring.now();
+        ring.flushStreams();
         fault.inject(this);
         currentStep = outer;
     }
@@ -160,6 +161,7 @@ final class FaultInjector implements FaultContext {
     InjectedFault injectNow(String step) {
         var fault = parse(step);
         var before = active();
+        ring.flushStreams();
         fault.inject(this);
         var started = active.stream().filter(one -> !before.contains(one)).toList();
         return new InjectedFault(ring, delay -> {

@@ -201,6 +201,7 @@ class SuitesTest {
         "stress/hints, 63", // a peer dropped a joining node that had crashed before announcing itself
         "stress/quorums, 1",
         "stress/repairs, 1",
+        "stress/large-streams, 20", // large steps began while ordinary chunks still waited for the throttle
         "stress/settings, 1",
         "stress/streams, 212", // a bootstrap resumed after all nodes had crashed
     })
