@@ -27,7 +27,7 @@ final class DiskPath {
     }
 
     static String parent(String path) {
-        return path.contains("/") ? path.substring(0, path.lastIndexOf('/')) : ROOT;
+        return path.substring(0, Math.max(0, path.lastIndexOf('/')));
     }
 
     /** Returns true if the path is a direct child of the directory. */

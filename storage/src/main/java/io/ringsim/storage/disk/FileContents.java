@@ -3,9 +3,8 @@ package io.ringsim.storage.disk;
 import io.ringsim.runtime.Randomness;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
-import java.util.SortedSet;
-import java.util.TreeSet;
 
 /**
  * The content of a simulated file, in two versions: the current content, and the fsynced content that survives a crash.
@@ -23,7 +22,7 @@ final class FileContents {
     private final Pages current;
     private final Pages durable;
     private final List<Change> unsynced = new ArrayList<>();
-    private final SortedSet<Integer> changedPages = new TreeSet<>();
+    private final BitSet changedPages = new BitSet();
     private long size;
     private long durableSize;
 
@@ -72,7 +71,7 @@ final class FileContents {
         apply(position, bytes, current, durable);
         recordChange(new Change(position, ByteBuffer.wrap(bytes), size));
         for (long page = position / Pages.PAGE; page * Pages.PAGE < end; page++) {
-            changedPages.add((int) page);
+            changedPages.set((int) page);
         }
     }
 
@@ -94,7 +93,7 @@ final class FileContents {
     }
 
     void force() {
-        for (int page : changedPages) {
+        for (int page = changedPages.nextSetBit(0); page >= 0; page = changedPages.nextSetBit(page + 1)) {
             durable.share(page, current);
         }
         changedPages.clear();
@@ -108,7 +107,7 @@ final class FileContents {
         }
         current.flip(offset, bit);
         durable.flip(offset, bit);
-        changedPages.add((int) (offset / Pages.PAGE));
+        changedPages.set((int) (offset / Pages.PAGE));
     }
 
     /**
@@ -131,7 +130,7 @@ final class FileContents {
             writeBack(change, buffered, left, random);
         }
         long sizeLeft = sizeAfter < 0 ? durableSize : unsynced.get(sizeAfter).sizeAfter();
-        left.truncate(sizeLeft, durable);
+        left.truncate(sizeLeft);
         return new FileContents(left, sizeLeft, recordsChanges);
     }
 

@@ -2,9 +2,13 @@ package io.ringsim.storage.disk;
 
 import io.ringsim.runtime.Randomness;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.NavigableSet;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeSet;
 
 /**
@@ -12,13 +16,12 @@ import java.util.TreeSet;
  * a crash.
  */
 final class FileNames {
-    /** An unsynced creation ({@code to} only), deletion ({@code from} only) or rename (both). */
-    private record Change(Optional<String> from, Optional<String> to, FileContents file) {
-        boolean isIn(String directory) {
-            return from.filter(path -> DiskPath.isIn(path, directory)).isPresent()
-                    || to.filter(path -> DiskPath.isIn(path, directory)).isPresent();
-        }
-
+    /**
+     * An unsynced creation ({@code to} only), deletion ({@code from} only) or rename (both).
+     *
+     * @param directories the parents of these paths
+     */
+    private record Change(Optional<String> from, Optional<String> to, FileContents file, List<String> directories) {
         /** Applies the change to a set of paths. A file never has two paths. */
         void apply(FilePathIndex names) {
             from.ifPresent(path -> names.remove(path, file));
@@ -28,9 +31,14 @@ final class FileNames {
 
     private final FilePathIndex current;
     private final FilePathIndex durable;
-    private final NavigableSet<String> directories;
+    private final Set<String> directories;
     private final List<Change> unsynced = new ArrayList<>();
+
+    /** By directory, the paths whose durable entry may be outdated, so that an fsync need not visit the others. */
+    private final Map<String, Set<String>> outdated = new HashMap<>();
+
     private final boolean losesAllUnsynced;
+    private long allocated;
 
     /**
      * Creates an empty file system.
@@ -39,14 +47,15 @@ final class FileNames {
      *     subset
      */
     FileNames(boolean losesAllUnsynced) {
-        this(new FilePathIndex(), new TreeSet<>(), losesAllUnsynced);
+        this(new FilePathIndex(), new LinkedHashSet<>(), losesAllUnsynced);
     }
 
-    private FileNames(FilePathIndex files, NavigableSet<String> directories, boolean losesAllUnsynced) {
+    private FileNames(FilePathIndex files, Set<String> directories, boolean losesAllUnsynced) {
         this.losesAllUnsynced = losesAllUnsynced;
         this.durable = files;
         this.current = files.copy();
         this.directories = directories;
+        this.allocated = files.allocated();
     }
 
     Optional<FileContents> find(String path) {
@@ -59,7 +68,11 @@ final class FileNames {
 
     List<String> list(String directory) {
         var names = new TreeSet<String>();
-        current.in(directory).keySet().forEach(path -> names.add(DiskPath.name(path)));
+        for (var path : current.paths()) {
+            if (DiskPath.isIn(path, directory)) {
+                names.add(DiskPath.name(path));
+            }
+        }
         for (var path : directories) {
             if (DiskPath.isIn(path, directory)) {
                 names.add(DiskPath.name(path) + "/");
@@ -73,52 +86,75 @@ final class FileNames {
     }
 
     FileContents create(String path) {
-        for (var above = DiskPath.parent(path); !above.equals(DiskPath.ROOT); above = DiskPath.parent(above)) {
-            directories.add(above);
+        var above = DiskPath.parent(path);
+        while (!above.equals(DiskPath.ROOT) && directories.add(above)) {
+            above = DiskPath.parent(above);
         }
         var file = new FileContents(!losesAllUnsynced);
-        change(new Change(Optional.empty(), Optional.of(path), file));
+        change(Optional.empty(), Optional.of(path), file);
         return file;
     }
 
     void rename(String from, String to, FileContents file) {
-        change(new Change(Optional.of(from), Optional.of(to), file));
+        find(to).filter(replaced -> replaced != file).ifPresent(replaced -> allocated -= replaced.allocated());
+        change(Optional.of(from), Optional.of(to), file);
     }
 
     void delete(String path, FileContents file) {
-        change(new Change(Optional.of(path), Optional.empty(), file));
+        allocated -= file.allocated();
+        change(Optional.of(path), Optional.empty(), file);
     }
 
     void deleteDirectory(String path) {
         directories.remove(path);
     }
 
-    private void change(Change change) {
+    /** Changes the content of a file. A file that was deleted while it is open occupies no space. */
+    void modify(FileContents file, Runnable modification) {
+        long before = file.allocated();
+        modification.run();
+        if (current.path(file).isPresent()) {
+            allocated += file.allocated() - before;
+        }
+    }
+
+    private void change(Optional<String> from, Optional<String> to, FileContents file) {
+        var change = new Change(from, to, file, new ArrayList<>(2));
+        from.ifPresent(path -> involve(change, path));
+        to.ifPresent(path -> involve(change, path));
         change.apply(current);
         unsynced.add(change);
+    }
+
+    private void involve(Change change, String path) {
+        var directory = DiskPath.parent(path);
+        change.directories().add(directory);
+        if (durable.find(path).isPresent()) {
+            outdated.computeIfAbsent(directory, any -> new LinkedHashSet<>()).add(path);
+        }
     }
 
     void sync(String directory) {
         if (unsynced.isEmpty()) {
             return;
         }
-        durable.in(directory).forEach((path, file) -> {
-            if (current.find(path).filter(file::equals).isEmpty()) {
-                durable.remove(path, file);
-            }
-        });
+        for (var path : Objects.requireNonNullElse(outdated.remove(directory), List.<String>of())) {
+            durable.find(path)
+                    .filter(file -> !current.find(path).equals(Optional.of(file)))
+                    .ifPresent(file -> durable.remove(path, file));
+        }
         // Renames are atomic, so a file that moved out of this directory becomes durable at its new path.
         for (var change : unsynced) {
-            if (change.isIn(directory)) {
+            if (change.directories().contains(directory)) {
                 current.path(change.file()).ifPresent(path -> durable.put(path, change.file()));
             }
         }
-        unsynced.removeIf(
-                change -> change.isIn(directory) || durable.path(change.file()).equals(current.path(change.file())));
+        unsynced.removeIf(change -> change.directories().contains(directory)
+                || durable.path(change.file()).equals(current.path(change.file())));
     }
 
     long allocated() {
-        return current.allocated();
+        return allocated;
     }
 
     /**
@@ -133,6 +169,6 @@ final class FileNames {
             }
         }
         return new FileNames(
-                left.replacing(file -> file.afterCrash(random)), new TreeSet<>(directories), losesAllUnsynced);
+                left.replacing(file -> file.afterCrash(random)), new LinkedHashSet<>(directories), losesAllUnsynced);
     }
 }

@@ -1,14 +1,16 @@
 package io.ringsim.storage.disk;
 
 import java.util.IdentityHashMap;
-import java.util.NavigableMap;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 
 /** A bidirectional map between the paths and the files of a simulated disk. A file has at most one path. */
 final class FilePathIndex {
-    private final NavigableMap<String, FileContents> files = new TreeMap<>();
+    private final Map<String, FileContents> files = new LinkedHashMap<>();
     private final IdentityHashMap<FileContents, String> paths = new IdentityHashMap<>();
 
     FilePathIndex copy() {
@@ -21,7 +23,7 @@ final class FilePathIndex {
      */
     FilePathIndex replacing(UnaryOperator<FileContents> other) {
         var copy = new FilePathIndex();
-        files.forEach((path, file) -> copy.put(path, other.apply(file)));
+        new TreeMap<>(files).forEach((path, file) -> copy.put(path, other.apply(file)));
         return copy;
     }
 
@@ -51,26 +53,11 @@ final class FilePathIndex {
         }
     }
 
-    /** Returns the files in a directory, excluding those in subdirectories. */
-    NavigableMap<String, FileContents> in(String directory) {
-        var found = new TreeMap<String, FileContents>();
-        var from = directory.equals(DiskPath.ROOT) ? DiskPath.ROOT : directory + "/";
-        for (var entry : files.tailMap(from).entrySet()) {
-            if (!entry.getKey().startsWith(from)) {
-                break;
-            }
-            if (DiskPath.isIn(entry.getKey(), directory)) {
-                found.put(entry.getKey(), entry.getValue());
-            }
-        }
-        return found;
+    Set<String> paths() {
+        return files.keySet();
     }
 
     long allocated() {
-        long sum = 0;
-        for (var file : files.values()) {
-            sum += file.allocated();
-        }
-        return sum;
+        return files.values().stream().mapToLong(FileContents::allocated).sum();
     }
 }

@@ -5,13 +5,16 @@ import java.util.Arrays;
 
 /**
  * The bytes of a simulated file, in sparse 4 KiB pages. Unwritten regions have no page and read as zeros. Pages that
- * are shared with another instance are copied on write.
+ * are shared with another instance are copied on write. Most files are much smaller than a page, so the array of a page
+ * may omit trailing zeros.
  */
 final class Pages {
     static final int PAGE = 4096;
 
-    /** The placeholder for a missing page. Never modified. */
-    private static final byte[] HOLE = new byte[PAGE];
+    /** The placeholder for a missing page. */
+    private static final byte[] HOLE = {};
+
+    private static final byte[] ZEROS = new byte[PAGE];
 
     private byte[][] pages = {};
     private int count;
@@ -53,7 +56,10 @@ final class Pages {
         while (left > 0) {
             int within = (int) (at % PAGE);
             int some = Math.min(left, PAGE - within);
-            into.put(page((int) (at / PAGE)), within, some);
+            var page = page((int) (at / PAGE));
+            int from = Math.min(within, page.length);
+            int stored = Math.min(some, page.length - from);
+            into.put(page, from, stored).put(ZEROS, 0, some - stored);
             at += some;
             left -= some;
         }
@@ -62,15 +68,24 @@ final class Pages {
     /** Writes bytes within one page. Copies the page first if {@code shared} refers to it too. */
     void write(int index, int within, byte[] from, int offset, int length, Pages shared) {
         var page = page(index);
+        int end = within + length;
         if (page == HOLE || page == shared.page(index)) {
-            page = page.clone();
-            set(index, page);
+            page = resize(index, Math.max(page.length, end));
+        } else if (page.length < end) {
+            page = resize(index, Math.min(PAGE, 2 * end));
         }
         System.arraycopy(from, offset, page, within, length);
     }
 
+    /** Replaces a page with an unshared copy of the given length. */
+    private byte[] resize(int index, int length) {
+        var copy = Arrays.copyOf(page(index), length);
+        set(index, copy);
+        return copy;
+    }
+
     /** Discards all bytes from offset {@code size} on. */
-    void truncate(long size, Pages shared) {
+    void truncate(long size) {
         int whole = (int) (size / PAGE);
         int within = (int) (size % PAGE);
         for (int i = pages.length - 1; i > whole; i--) {
@@ -79,15 +94,12 @@ final class Pages {
         if (within == 0) {
             set(whole, HOLE);
         } else if (has(whole)) {
-            write(whole, within, HOLE, 0, PAGE - within, shared);
+            resize(whole, within);
         }
     }
 
     void flip(long position, int bit) {
-        int index = (int) (position / PAGE);
-        var page = page(index).clone();
-        page[(int) (position % PAGE)] ^= (byte) (1 << bit);
-        set(index, page);
+        resize((int) (position / PAGE), PAGE)[(int) (position % PAGE)] ^= (byte) (1 << bit);
     }
 
     /** Returns a copy that shares all pages with this instance. */

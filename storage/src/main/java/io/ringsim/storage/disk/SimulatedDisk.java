@@ -12,8 +12,8 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
- * A deterministic in-memory disk with fault injection: the same seed reproduces the same faults. It allocates memory in
- * 4 KiB pages for written data, and twice for data that is not fsynced yet. Not thread-safe.
+ * A deterministic in-memory disk with fault injection: the same seed reproduces the same faults. It allocates memory
+ * only for written data, and twice for data that is not fsynced yet. Not thread-safe.
  *
  * <p>Operations never block. Their simulated duration accumulates until {@link #takeCost} collects it. Created
  * directories survive a crash, as on a {@link RealDisk}. All other changes are guaranteed to survive only after an
@@ -159,12 +159,13 @@ public final class SimulatedDisk implements Disk {
      * @param bit the bit within the byte, 0 to 7
      */
     public void flip(String path, long offset, int bit) throws IOException {
-        find(path).flip(offset, bit);
+        var file = find(path);
+        names.modify(file, () -> file.flip(offset, bit));
     }
 
     @Override
     public DiskFile create(String path) throws IOException {
-        beginChange(path);
+        beginChange(DiskPath.checked(path));
         if (names.find(path).isPresent() || names.isDirectory(path)) {
             throw new FileAlreadyExistsException(path, null, "file already exists");
         }
@@ -191,7 +192,7 @@ public final class SimulatedDisk implements Disk {
     }
 
     private DiskFile open(String path, boolean writable) throws IOException {
-        begin(path);
+        begin(DiskPath.checked(path));
         end(path);
         return new SimulatedFile(path, this, find(path), writable);
     }
@@ -205,21 +206,21 @@ public final class SimulatedDisk implements Disk {
 
     @Override
     public boolean exists(String path) throws IOException {
-        begin(path);
+        begin(DiskPath.checked(path));
         end(path);
         return names.isDirectory(path) || names.find(path).isPresent();
     }
 
     @Override
     public List<String> list(String directory) throws IOException {
-        begin(directory);
+        begin(DiskPath.checked(directory));
         end(directory);
         return names.list(directory);
     }
 
     @Override
     public void rename(String from, String to) throws IOException {
-        beginChange(from);
+        beginChange(DiskPath.checked(from));
         var file = find(from);
         DiskPath.checked(to);
         if (!names.isDirectory(DiskPath.parent(to)) || names.isDirectory(to)) {
@@ -233,7 +234,7 @@ public final class SimulatedDisk implements Disk {
 
     @Override
     public void delete(String path) throws IOException {
-        beginChange(path);
+        beginChange(DiskPath.checked(path));
         if (names.isDirectory(path)) {
             if (!names.isEmpty(path)) {
                 throw new FileSystemException(path, null, "the directory is not empty");
@@ -247,7 +248,7 @@ public final class SimulatedDisk implements Disk {
 
     @Override
     public void syncDirectory(String directory) throws IOException {
-        begin(directory);
+        begin(DiskPath.checked(directory));
         if (!names.isDirectory(directory)) {
             throw new NoSuchFileException(directory, null, "no such directory");
         }
@@ -274,9 +275,8 @@ public final class SimulatedDisk implements Disk {
         return () -> locked = false;
     }
 
-    /** Starts an operation: validates the path, counts the operation and charges its base cost. */
+    /** Starts an operation: counts it and charges its base cost. */
     void begin(String path) throws IOException {
-        DiskPath.checked(path);
         checkPowered(path);
         if (isInspected) {
             return;
@@ -325,8 +325,9 @@ public final class SimulatedDisk implements Disk {
         chargeTransfer(bytes, settings.readBytesPerSecond());
     }
 
-    void chargeWrite(long bytes) {
-        chargeTransfer(bytes, settings.writeBytesPerSecond());
+    void write(FileContents file, long position, byte[] bytes) {
+        names.modify(file, () -> file.write(position, bytes));
+        chargeTransfer(bytes.length, settings.writeBytesPerSecond());
     }
 
     private void chargeTransfer(long bytes, long bytesPerSecond) {

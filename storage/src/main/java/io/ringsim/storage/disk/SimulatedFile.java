@@ -70,8 +70,7 @@ final class SimulatedFile implements DiskFile {
         if (fitting > 0) {
             var bytes = new byte[fitting];
             from.get(bytes);
-            contents.write(position, bytes);
-            disk.chargeWrite(fitting);
+            disk.write(contents, position, bytes);
         }
         disk.end(path);
         if (fitting < length) {

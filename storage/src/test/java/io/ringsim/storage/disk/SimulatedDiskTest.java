@@ -186,6 +186,19 @@ class SimulatedDiskTest {
     }
 
     @Test
+    void replacedAndDeletedFilesOccupyNoSpace() throws IOException {
+        write(disk, "a", 1);
+        var replaced = disk.create("b");
+        replaced.write(ByteBuffer.allocate(5_000), 0);
+        disk.rename("a", "b");
+        replaced.write(ByteBuffer.allocate(5_000), 5_000);
+        assertThat(disk.usedBytes()).isEqualTo(Pages.PAGE);
+
+        disk.delete("b");
+        assertThat(disk.usedBytes()).isZero();
+    }
+
+    @Test
     void isFullFromAnOperationOn() throws IOException {
         disk.faults().noSpaceFrom(3);
         var file = disk.create("a");
