@@ -16,7 +16,10 @@ import org.jspecify.annotations.Nullable;
 final class PartitionTree {
     private static final int FAN_OUT = 64;
 
-    private Node root = new Node(true);
+    /** The root of every empty tree, because most shards of a small memtable stay empty. Never modified. */
+    private static final Node EMPTY = new Node(true);
+
+    private Node root = EMPTY;
     private long size;
 
     /** A partition key and the current value of its partition. */
@@ -133,6 +136,9 @@ final class PartitionTree {
 
     /** Inserts the partition if its key is absent, and returns null. Otherwise returns the existing entry. */
     synchronized @Nullable Entry putIfAbsent(long prefix, Partition partition) {
+        if (size == 0) {
+            root = new Node(true);
+        }
         var key = partition.key();
         var node = root;
         while (!node.leaf) {

@@ -9,7 +9,6 @@ import java.util.zip.CRC32C;
 
 /** Writes a {@link Component#DATA} file as compressed chunks, each followed by its checksum. */
 final class ChunkFile {
-    private static final int FIRST_OUTPUT = 64 << 10;
 
     private final TrickleFsyncFile file;
     private final int chunkLength;
@@ -28,7 +27,7 @@ final class ChunkFile {
 
     ChunkFile(TrickleFsyncFile file, DataHeader header, boolean portable, int bufferSize) {
         this.bufferSize = bufferSize;
-        this.output = ByteBuffer.allocate(Math.max(DataHeader.BYTES, Math.min(FIRST_OUTPUT, bufferSize)));
+        this.output = ByteBuffer.allocate(DataHeader.BYTES);
         this.file = file;
         this.chunkLength = header.chunkLength();
         this.compressor = Compressor.of(header.compression(), portable);

@@ -12,10 +12,14 @@ import java.nio.ByteBuffer;
  */
 final class ChunkWriter {
     private static final int PLAIN_BYTES = 128 << 10;
+    private static final int FIRST_BYTES = 2 << 10;
 
     private final DataHeader header;
     private final ChunkFile file;
     private final BufferPipeline chunks;
+
+    /** The size to which the buffer grows before it is submitted. It starts small, because many SSTables are small. */
+    private final int fullSize;
 
     /** The bytes not yet submitted for compression. The buffer starts at a chunk boundary. */
     private ByteBuffer plain;
@@ -27,7 +31,8 @@ final class ChunkWriter {
         this.header = header;
         this.file = new ChunkFile(file, header, options.portable(), options.dataBuffer());
         this.chunks = new BufferPipeline(options.writeBehind(), this.file::write);
-        this.plain = ByteBuffer.allocate(Math.max(PLAIN_BYTES, 2 * header.chunkLength()));
+        this.fullSize = Math.max(PLAIN_BYTES, 2 * header.chunkLength());
+        this.plain = ByteBuffer.allocate(FIRST_BYTES);
     }
 
     /** Returns the number of uncompressed bytes written so far. */
@@ -38,9 +43,12 @@ final class ChunkWriter {
     /** Returns the write buffer, with at least the given number of bytes remaining. */
     ByteBuffer ensureRemaining(int bytes) throws IOException {
         if (plain.remaining() < bytes) {
-            submitWholeChunks();
+            if (bytes > fullSize - plain.position()) {
+                submitWholeChunks();
+            }
             if (plain.remaining() < bytes) {
-                plain = ByteBuffer.allocate(Math.addExact(plain.position(), bytes))
+                long needed = Math.addExact(plain.position(), bytes);
+                plain = ByteBuffer.allocate((int) Math.max(needed, Math.min(fullSize, 4 * needed)))
                         .put(plain.flip());
             }
         }
@@ -56,7 +64,7 @@ final class ChunkWriter {
         var rest = plain.duplicate().flip().position(whole);
         submitted += whole;
         chunks.submit(plain.flip().limit(whole));
-        plain = chunks.empty(rest.capacity()).put(rest);
+        plain = chunks.empty(Math.max(fullSize, rest.capacity())).put(rest);
     }
 
     /** Compresses and writes the remaining bytes, and returns the length of the file. */

@@ -13,6 +13,7 @@ import java.util.zip.CRC32C;
 final class IndexWriter {
     static final int DEFAULT_BUFFER = 512 << 10;
 
+    private static final int FIRST_BYTES = 256;
     private static final ByteBuffer NONE = ByteBuffer.allocate(0);
 
     private final TrickleFsyncFile file;
@@ -22,12 +23,12 @@ final class IndexWriter {
     private final int bufferSize;
 
     /** The completed pieces that are not yet written to the file. */
-    private ByteBuffer output = ByteBuffer.allocate(4 << 10);
+    private ByteBuffer output = ByteBuffer.allocate(FIRST_BYTES);
 
     private long written;
 
     /** The body of the index block being built. */
-    private ByteBuffer block = ByteBuffer.allocate(4 << 10);
+    private ByteBuffer block = ByteBuffer.allocate(FIRST_BYTES);
 
     private Optional<Key> firstOfBlock = Optional.empty();
     private long firstPosition;
