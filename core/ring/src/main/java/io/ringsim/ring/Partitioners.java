@@ -9,6 +9,7 @@ import java.util.regex.Pattern;
 final class Partitioners {
     private static final List<Partitioner> ALL =
             List.of(Partitioner.MURMUR3, Partitioner.RANDOM, Partitioner.ORDER_PRESERVING, Partitioner.BYTE_ORDERED);
+    private static final String PACKAGE = "org.apache.cassandra.dht.";
     private static final Pattern WHOLE_NUMBER = Pattern.compile("-?\\d+");
     private static final Pattern HEXADECIMAL = Pattern.compile("(\\p{XDigit}{2})+|Token\\(bytes\\[\\p{XDigit}*]\\)");
     private static final BigInteger LARGEST_LONG = BigInteger.valueOf(Long.MAX_VALUE);
@@ -16,7 +17,8 @@ final class Partitioners {
     private Partitioners() {}
 
     static Partitioner named(String name) {
-        var simple = name.strip().replaceFirst("^org\\.apache\\.cassandra\\.dht\\.", "");
+        var stripped = name.strip();
+        var simple = stripped.startsWith(PACKAGE) ? stripped.substring(PACKAGE.length()) : stripped;
         for (var partitioner : ALL) {
             if (partitioner.name().equalsIgnoreCase(simple)) {
                 return partitioner;

@@ -47,7 +47,8 @@ final class SegmentFormat {
     private SegmentFormat() {}
 
     static String name(long segment) {
-        return String.format(Locale.ROOT, "CommitLog-%016d.log", segment);
+        var digits = Long.toString(segment);
+        return "CommitLog-" + "0".repeat(Math.max(0, 16 - digits.length())) + digits + ".log";
     }
 
     /** Returns the file name under which a freed segment waits for reuse. */

@@ -9,6 +9,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.zip.CRC32C;
@@ -96,7 +97,7 @@ record Manifest(List<SSTableId> sstables, CommitLogPosition flushed, long nextGe
     private static String crcLine(String body) {
         var crc = new CRC32C();
         crc.update(body.getBytes(StandardCharsets.US_ASCII));
-        return "crc %08x%n".formatted(crc.getValue()).replace("\r\n", "\n");
+        return "crc " + HexFormat.of().toHexDigits((int) crc.getValue()) + "\n";
     }
 
     /** Deletes the temporary file of an interrupted manifest write. */
