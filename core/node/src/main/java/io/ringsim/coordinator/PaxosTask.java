@@ -28,6 +28,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Handles one Paxos request on a replica: loads the partition's Paxos state, updates it, and responds once the new
@@ -50,6 +51,34 @@ final class PaxosTask {
     /** Gives the codec the type of the proposed values. */
     private record Stored(PaxosState<Mutation> state) {}
 
+    /**
+     * Converts the states of one node to cell values and back. A phase of a round usually reads the state that was
+     * written last, which then needs no decoding. Thread-safe.
+     */
+    static final class StateCodec {
+        private record Encoded(PaxosState<Mutation> state, Bytes value) {}
+
+        private volatile @Nullable Encoded last;
+
+        private Bytes write(PaxosState<Mutation> state) {
+            var value = Bytes.wrap(CODEC.write(new Stored(state)));
+            last = new Encoded(state, value);
+            return value;
+        }
+
+        private PaxosState<Mutation> read(Bytes value) {
+            var known = last;
+            if (known != null && known.value().equals(value)) {
+                return known.state();
+            }
+            try {
+                return CODEC.read(Stored.class, value.toArray()).state();
+            } catch (UnreadableException e) {
+                throw new IllegalStateException("cannot deserialize the stored Paxos state: " + e.getMessage(), e);
+            }
+        }
+    }
+
     private sealed interface Event {}
 
     private record ReadFinished(LocalStore.ReadOutcome outcome) implements Event {}
@@ -58,6 +87,7 @@ final class PaxosTask {
 
     private final ActorContext<Event> context;
     private final ActorRef<LocalStore.Command> store;
+    private final StateCodec codec;
     private final PartitionId partitionId;
     private final Invocation invocation;
     private final ActorRef<? super Coordinator.PartitionTaskEnded> ended;
@@ -66,10 +96,12 @@ final class PaxosTask {
     private PaxosTask(
             ActorContext<Event> context,
             ActorRef<LocalStore.Command> store,
+            StateCodec codec,
             Invocation invocation,
             ActorRef<? super Coordinator.PartitionTaskEnded> ended) {
         this.context = context;
         this.store = store;
+        this.codec = codec;
         this.partitionId = invocation.partitionId();
         this.invocation = invocation;
         this.ended = ended;
@@ -77,9 +109,11 @@ final class PaxosTask {
 
     static Behavior<?> create(
             ActorRef<LocalStore.Command> store,
+            StateCodec codec,
             Invocation invocation,
             ActorRef<? super Coordinator.PartitionTaskEnded> ended) {
-        return Behaviors.<Event>setup(context -> new PaxosTask(context, store, invocation, ended).loadingState(true));
+        return Behaviors.<Event>setup(
+                context -> new PaxosTask(context, store, codec, invocation, ended).loadingState(true));
     }
 
     /** Each incarnation has its own state, so a proposal from before a drop or truncation is never completed. */
@@ -124,16 +158,8 @@ final class PaxosTask {
                 .findFirst();
         stateTimestamp = cell.map(Cell::timestamp).orElse(0L);
         return cell.filter(stored -> !stored.isTombstone())
-                .map(stored -> read(stored.value()))
+                .map(stored -> codec.read(stored.value()))
                 .orElse(PaxosState.initial());
-    }
-
-    private static PaxosState<Mutation> read(Bytes value) {
-        try {
-            return CODEC.read(Stored.class, value.toArray()).state();
-        } catch (UnreadableException e) {
-            throw new IllegalStateException("cannot deserialize the stored Paxos state: " + e.getMessage(), e);
-        }
     }
 
     private Behavior<Event> decide(PaxosState<Mutation> state) {
@@ -160,8 +186,7 @@ final class PaxosTask {
 
     private Behavior<Event> persist(PaxosState<Mutation> state, StorageMessage.Response response) {
         long now = Clock.of(context.getSystem()).instant().getEpochSecond();
-        var value = Bytes.wrap(CODEC.write(new Stored(state)));
-        var cell = Cell.expiring(COLUMN, stateTimestamp + 1, STATE_TTL_SECONDS, now, value);
+        var cell = Cell.expiring(COLUMN, stateTimestamp + 1, STATE_TTL_SECONDS, now, codec.write(state));
         var write = Mutation.of(LocalStore.PAXOS.id(), Partition.of(partitionId.key(), Row.of(row(), cell)));
         return apply(write, () -> end(response));
     }

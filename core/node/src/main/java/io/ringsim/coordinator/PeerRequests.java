@@ -27,6 +27,7 @@ final class PeerRequests {
     private final Replicas replicas;
     private final PartitionQueue partitionQueue;
     private final DiscardLog discards;
+    private final PaxosTask.StateCodec paxosStates = new PaxosTask.StateCodec();
     private final Map<Coordinator.BatchlogId, ActorRef<BatchlogEntry.Command>> batches = new TreeMap<>();
     private Optional<PeerTable<BatchlogEntry.Batch>> batchlog = Optional.empty();
 
@@ -95,7 +96,7 @@ final class PeerRequests {
 
     /** Queues a Paxos request behind the other tasks for its partition. */
     void handlePaxos(PaxosTask.Invocation invocation) {
-        partitionQueue.add(invocation.partitionId(), PaxosTask.create(setup.store(), invocation, self));
+        partitionQueue.add(invocation.partitionId(), PaxosTask.create(setup.store(), paxosStates, invocation, self));
     }
 
     private void answer(NodeId peer, StorageMessage.Response answer) {
