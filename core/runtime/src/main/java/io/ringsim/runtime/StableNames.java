@@ -43,7 +43,12 @@ final class StableNames {
 
     /** Returns the FNV-1a hash of the characters. */
     static long hash(String name) {
-        long hash = 0xCBF29CE484222325L;
+        return append(0xCBF29CE484222325L, name);
+    }
+
+    /** Returns the hash of a text that consists of a hashed prefix and a name. */
+    static long append(long prefix, String name) {
+        long hash = prefix;
         for (int i = 0; i < name.length(); i++) {
             hash = (hash ^ name.charAt(i)) * 0x100000001B3L;
         }

@@ -48,9 +48,17 @@ final class VirtualActorCell extends ActorCell {
             return StableNames.hash(StableNames.of(actor));
         }
         if (own.name == 0) {
-            own.name = StableNames.hash(StableNames.of(actor));
+            own.name = own.hashName();
         }
         return own.name;
+    }
+
+    /** Continues the parent's hash if possible, because building the whole path is costly for a short-lived actor. */
+    private long hashName() {
+        var path = self().path();
+        return parent() instanceof VirtualLocalRef parent && parent.path().equals(path.parent())
+                ? StableNames.append(nameOf(parent.underlying()), "/" + StableNames.of(path.name()))
+                : StableNames.hash(StableNames.of(this));
     }
 
     /** Enqueues the message directly if possible, bypassing the dispatcher. */
