@@ -20,10 +20,12 @@ final class RingViewHistory {
      */
     record VersionedView(RingView view, int changes) {}
 
+    private final VersionedView initial;
     private final List<TokenRing> rings = new ArrayList<>();
     private final SortedMap<NodeId, VersionedView> known = new TreeMap<>();
 
     RingViewHistory(TokenRing first) {
+        initial = new VersionedView(RingView.of(first), 0);
         rings.add(first);
     }
 
@@ -49,7 +51,7 @@ final class RingViewHistory {
     }
 
     VersionedView of(NodeId node) {
-        return known.getOrDefault(node, new VersionedView(RingView.of(rings.get(0)), 0));
+        return known.getOrDefault(node, initial);
     }
 
     /** Returns all token rings that any node has seen, oldest first. */

@@ -10,8 +10,10 @@ import io.ringsim.ring.RingView;
 import io.ringsim.ring.TokenRing;
 import io.ringsim.workload.Attempt.Acknowledged;
 import io.ringsim.workload.Attempt.Found;
+import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -26,9 +28,12 @@ public final class ConsistencyLevelCheck {
     /** Enough for the views of all coordinators of a ring with vnodes. */
     private static final int CACHED_MAX = 256;
 
+    /** The placement in one ring, with the replicas of the keys that were requested so far. */
+    private record Placement(NaiveReplicas naive, Map<Key, List<NodeId>> replicas) {}
+
     private final ReplicationStrategy replication;
     private final IdentityHashMap<RingView, Optional<TokenRing>> ringsAfter = new IdentityHashMap<>();
-    private final IdentityHashMap<TokenRing, NaiveReplicas> placements = new IdentityHashMap<>();
+    private final IdentityHashMap<TokenRing, Placement> placements = new IdentityHashMap<>();
 
     ConsistencyLevelCheck(ReplicationStrategy replication) {
         this.replication = replication;
@@ -110,6 +115,9 @@ public final class ConsistencyLevelCheck {
     }
 
     private List<NodeId> replicas(TokenRing ring, Key key) {
-        return placements.computeIfAbsent(ring, NaiveReplicas::in).of(replication, key.token());
+        var placement = placements.computeIfAbsent(ring, any -> new Placement(NaiveReplicas.in(ring), new HashMap<>()));
+        return placement
+                .replicas()
+                .computeIfAbsent(key, any -> placement.naive().of(replication, key.token()));
     }
 }
