@@ -4,8 +4,12 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.MapperFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.ObjectReader;
+import com.fasterxml.jackson.databind.ObjectWriter;
 import com.fasterxml.jackson.dataformat.cbor.databind.CBORMapper;
 import java.io.IOException;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * Serializes values to CBOR and back. Thread-safe.
@@ -28,8 +32,20 @@ import java.io.IOException;
  * enforces its limits itself: {@code StreamReadConstraints} exists since Jackson 2.15.
  */
 public final class WireCodec {
+    /** Shared by all codecs, because a mapper builds the serializers of each type by reflection. */
+    private static final ObjectMapper MAPPER = CBORMapper.builder()
+            .addModule(new ValueModule())
+            .enable(MapperFeature.USE_STATIC_TYPING)
+            .disable(MapperFeature.ALLOW_COERCION_OF_SCALARS)
+            .disable(DeserializationFeature.ACCEPT_FLOAT_AS_INT)
+            .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
+            .enable(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
+            .build();
+
+    private static final Map<Class<?>, ObjectWriter> WRITERS = new ConcurrentHashMap<>();
+    private static final Map<Class<?>, ObjectReader> READERS = new ConcurrentHashMap<>();
+
     private final int valueBytesMax;
-    private final ObjectMapper mapper;
 
     /**
      * Creates a codec.
@@ -38,14 +54,6 @@ public final class WireCodec {
      */
     public WireCodec(int valueBytesMax) {
         this.valueBytesMax = valueBytesMax;
-        mapper = CBORMapper.builder()
-                .addModule(new ValueModule())
-                .enable(MapperFeature.USE_STATIC_TYPING)
-                .disable(MapperFeature.ALLOW_COERCION_OF_SCALARS)
-                .disable(DeserializationFeature.ACCEPT_FLOAT_AS_INT)
-                .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
-                .enable(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
-                .build();
     }
 
     /**
@@ -55,7 +63,8 @@ public final class WireCodec {
      */
     public byte[] write(Object value) {
         try {
-            return mapper.writerFor(value.getClass()).writeValueAsBytes(value);
+            return WRITERS.computeIfAbsent(value.getClass(), type -> MAPPER.writerFor(type))
+                    .writeValueAsBytes(value);
         } catch (JsonProcessingException e) {
             throw new IllegalArgumentException(
                     value.getClass().getName() + " cannot be written: " + e.getOriginalMessage(), e);
@@ -74,7 +83,8 @@ public final class WireCodec {
         }
         T value;
         try {
-            value = mapper.readerFor(type).readValue(bytes);
+            value = READERS.computeIfAbsent(type, missing -> MAPPER.readerFor(missing))
+                    .readValue(bytes);
         } catch (JsonProcessingException e) {
             throw new UnreadableException(type.getSimpleName() + " is unreadable: " + e.getOriginalMessage());
         } catch (IOException
