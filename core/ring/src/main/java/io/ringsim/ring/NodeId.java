@@ -13,10 +13,20 @@ public record NodeId(String value) implements Comparable<NodeId> {
      * @throws IllegalArgumentException if the name is empty or contains white space
      */
     public NodeId {
-        if (value.isEmpty() || value.chars().anyMatch(Character::isWhitespace)) {
+        if (value.isEmpty() || hasWhitespace(value)) {
             throw new IllegalArgumentException(
                     "a node's name must not be blank or contain white space: '" + value + "'");
         }
+    }
+
+    /** Avoids a stream, because every message between hosts creates two names. */
+    private static boolean hasWhitespace(String value) {
+        for (int i = 0; i < value.length(); i++) {
+            if (Character.isWhitespace(value.charAt(i))) {
+                return true;
+            }
+        }
+        return false;
     }
 
     @Override

@@ -111,6 +111,9 @@ public final class NetworkTap {
         /** Returns the instance that was sent. A transport keeps the order, so the earlier messages were lost. */
         private WireMessage original(NodeId from, M received) {
             var sent = inFlight(from, node, channel);
+            if (received.equals(sent.peek())) { // the usual case needs only one comparison
+                return sent.remove();
+            }
             if (!sent.contains(received)) {
                 return received;
             }

@@ -12,6 +12,10 @@ import scala.collection.immutable.Map;
 
 /** Access to Artery's registry of associations. Akka removes an association only hours after it was quarantined. */
 final class ArteryAssociations {
+    private static final AkkaField REGISTRY = AkkaField.of(ArteryTransport.class, "associationRegistry");
+    private static final AkkaField BY_ADDRESS = AkkaField.of(AssociationRegistry.class, "associationsByAddress");
+    private static final AkkaField BY_UID = AkkaField.of(AssociationRegistry.class, "associationsByUid");
+
     private final ArteryTransport transport;
     private final AtomicReference<Map<Address, Association>> byAddress;
     private final AtomicReference<ImmutableLongMap<Association>> byUid;
@@ -19,12 +23,9 @@ final class ArteryAssociations {
     @SuppressWarnings("unchecked")
     ArteryAssociations(ArteryTransport transport) {
         this.transport = transport;
-        var registry =
-                AkkaField.of(ArteryTransport.class, "associationRegistry").get(transport);
-        this.byAddress = (AtomicReference<Map<Address, Association>>)
-                AkkaField.of(AssociationRegistry.class, "associationsByAddress").get(registry);
-        this.byUid = (AtomicReference<ImmutableLongMap<Association>>)
-                AkkaField.of(AssociationRegistry.class, "associationsByUid").get(registry);
+        var registry = REGISTRY.get(transport);
+        this.byAddress = (AtomicReference<Map<Address, Association>>) BY_ADDRESS.get(registry);
+        this.byUid = (AtomicReference<ImmutableLongMap<Association>>) BY_UID.get(registry);
     }
 
     boolean contains(Address address) {
