@@ -122,12 +122,12 @@ final class CallSiteTransformer implements ClassFileTransformer {
         if (!Rules.mayRedirect(owner)) {
             return Rules.mayBeInherited(owner, name, descriptor) && hierarchy.find(owner, name, descriptor) != null;
         }
-        return name.equals("<init>")
+        return (name.equals("<init>") && (Rules.replacement(owner) != null || Rules.seed(owner) != null))
                 || Rules.isForbidden(owner, name)
                 || Rules.mapHook(reader.getClassName(), owner, name, descriptor) != null
                 || Rules.unsupported(owner, name) != null
                 || Rules.isReflectiveCall(owner, name)
-                || Rules.find(owner, name, descriptor) != null
+                || hierarchy.find(owner, name, descriptor) != null
                 || Rules.needsExecutor(owner, name, descriptor);
     }
 

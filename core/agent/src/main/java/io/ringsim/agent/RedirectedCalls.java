@@ -66,7 +66,7 @@ final class RedirectedCalls {
     }
 
     Rules.@Nullable Target find(String owner, String name, String descriptor) {
-        return targets.get(owner + "." + name + descriptor);
+        return isInspected(owner) ? targets.get(owner + "." + name + descriptor) : null;
     }
 
     /** Returns whether the method is also redirected when it is called on a subtype of its JDK type. */

@@ -215,7 +215,7 @@ public final class Rules {
 
     /** Returns whether the method or constructor uses the real network or starts a process. */
     static boolean isForbidden(String owner, String name) {
-        return FORBIDDEN.contains(owner + "." + name);
+        return CALLS.isInspected(owner) && FORBIDDEN.contains(owner + "." + name);
     }
 
     /**
