@@ -40,9 +40,7 @@ public final class ListenerState {
     /** Sends the whole table if the listener knows no node yet, and otherwise only the pending changes. */
     public void publishAll(MembershipTable table) {
         if (known.isEmpty()) {
-            var numbers = new BitSet();
-            table.forEach(state -> numbers.set(state.number()));
-            publishAll(numbers, table.endpoints());
+            publishAll(table.numbers(), table.endpoints());
         } else {
             publishChanges(table);
         }

@@ -4,6 +4,7 @@ import io.ringsim.gossip.AnnouncedState.UnreachablePeer;
 import io.ringsim.ring.Endpoint;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -16,19 +17,21 @@ import org.jspecify.annotations.Nullable;
 public final class MembershipTable {
     static final int BUCKET_SIZE = 32;
     public static final MembershipTable EMPTY =
-            new MembershipTable(new AnnouncedState[0][], new long[0], 0, new int[0]);
+            new MembershipTable(new AnnouncedState[0][], new long[0], 0, new BitSet());
+    private static final @Nullable AnnouncedState[] EMPTY_BUCKET = new AnnouncedState[BUCKET_SIZE];
 
     private final @Nullable AnnouncedState[][] buckets;
     private final long[] fingerprints;
     private final int size;
 
     /** The indexes of the nodes that report an unreachable peer. Usually empty. */
-    private final int[] reporters;
+    private final BitSet reporters;
 
     private final long fingerprint;
     private @Nullable List<Endpoint> endpoints;
+    private @Nullable BitSet numbers;
 
-    private MembershipTable(@Nullable AnnouncedState[][] buckets, long[] fingerprints, int size, int[] reporters) {
+    private MembershipTable(@Nullable AnnouncedState[][] buckets, long[] fingerprints, int size, BitSet reporters) {
         this.buckets = buckets;
         this.fingerprints = fingerprints;
         this.size = size;
@@ -116,9 +119,20 @@ public final class MembershipTable {
     /** Returns all endpoints. The list is cached, and shared by all nodes that have this view. */
     public List<Endpoint> endpoints() {
         if (endpoints == null) {
-            endpoints = states().stream().map(AnnouncedState::endpoint).toList();
+            endpoints =
+                    List.copyOf(states().stream().map(AnnouncedState::endpoint).toList());
         }
         return endpoints;
+    }
+
+    /** Returns the indexes of all nodes. The set is cached like {@link #endpoints}, and must not be modified. */
+    public BitSet numbers() {
+        if (numbers == null) {
+            var all = new BitSet();
+            forEach(state -> all.set(state.number()));
+            numbers = all;
+        }
+        return numbers;
     }
 
     /** Returns the buckets whose fingerprints differ from the digest's. */
@@ -134,12 +148,12 @@ public final class MembershipTable {
     }
 
     public boolean hasReporters() {
-        return reporters.length > 0;
+        return !reporters.isEmpty();
     }
 
     /** Returns the states of the nodes that report an unreachable peer. */
     public List<AnnouncedState> reporters() {
-        return Arrays.stream(reporters)
+        return reporters.stream()
                 .mapToObj(this::state)
                 .filter(state -> state != null)
                 .toList();
@@ -156,23 +170,23 @@ public final class MembershipTable {
         private @Nullable AnnouncedState[][] changed = buckets.clone();
         private long[] prints = fingerprints.clone();
         private int count = size;
-        private boolean reportersChanged;
+        private final BitSet reporting = (BitSet) reporters.clone();
 
         void put(int number, @Nullable AnnouncedState state) {
             int index = number / BUCKET_SIZE;
             grow(index + 1);
-            if (index < buckets.length && changed[index] == buckets[index]) {
+            if (changed[index] == (index < buckets.length ? buckets[index] : EMPTY_BUCKET)) {
                 changed[index] = changed[index].clone();
             }
             var old = changed[index][number % BUCKET_SIZE];
             changed[index][number % BUCKET_SIZE] = state;
             count += (state == null ? 0 : 1) - (old == null ? 0 : 1);
             prints[index] += (state == null ? 0 : state.fingerprint()) - (old == null ? 0 : old.fingerprint());
-            reportersChanged |= reportsUnreachable(old) || reportsUnreachable(state);
+            reporting.set(number, state != null && !state.unreachable().isEmpty());
         }
 
         MembershipTable result() {
-            return new MembershipTable(changed, prints, count, reportersChanged ? findReporters() : reporters);
+            return new MembershipTable(changed, prints, count, reporting);
         }
 
         private void grow(int length) {
@@ -180,26 +194,8 @@ public final class MembershipTable {
                 int before = changed.length;
                 changed = Arrays.copyOf(changed, length);
                 prints = Arrays.copyOf(prints, length);
-                for (int i = before; i < length; i++) {
-                    changed[i] = new AnnouncedState[BUCKET_SIZE];
-                }
+                Arrays.fill(changed, before, length, EMPTY_BUCKET);
             }
-        }
-
-        private int[] findReporters() {
-            var found = new ArrayList<Integer>();
-            for (var bucket : changed) {
-                for (var state : bucket) {
-                    if (state != null && reportsUnreachable(state)) {
-                        found.add(state.number());
-                    }
-                }
-            }
-            return found.stream().mapToInt(Integer::intValue).toArray();
-        }
-
-        private static boolean reportsUnreachable(@Nullable AnnouncedState state) {
-            return state != null && !state.unreachable().isEmpty();
         }
     }
 }
