@@ -13,8 +13,8 @@ final class HeartbeatWatch {
     final Route<ClusterMessage> inbound;
     final FailureDetector detector;
 
-    /** The number of answered heartbeats not yet added to the traffic statistics. */
-    int uncounted;
+    /** Whether the heartbeats reach the peer, while its routes are steady. */
+    boolean isDelivered;
 
     /** Whether the first heartbeat has been sent. */
     boolean started;

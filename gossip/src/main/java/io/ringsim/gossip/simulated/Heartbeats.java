@@ -3,13 +3,15 @@ package io.ringsim.gossip.simulated;
 import io.ringsim.gossip.FailureDetector;
 import io.ringsim.network.simulated.Route;
 import io.ringsim.network.simulated.SimulatedNetwork;
-import java.time.Duration;
 import java.util.ArrayList;
 
 /**
  * Simulates the heartbeats of all nodes without events or actor messages. Once per interval, each node asks the network
- * for the latency or loss of every heartbeat and reply. While the network has no faults, heartbeats are only counted. A
- * node's actor is notified when a peer becomes unreachable or reachable.
+ * for the latency or loss of every heartbeat and reply. A node's actor is notified when a peer becomes unreachable or
+ * reachable.
+ *
+ * <p>A peer is steady if it is reachable and every reply is certain to arrive in time, or if it is unreachable and no
+ * reply can arrive. Heartbeats to steady peers are skipped, and added later to the detectors and the traffic statistics.
  */
 final class Heartbeats {
     private static final ClusterMessage BEAT = new ClusterMessage.Heartbeat();
@@ -20,20 +22,21 @@ final class Heartbeats {
     private final ClusterSettings.FailureDetection settings;
 
     /** The message latency below which a heartbeat round trip cannot exceed the acceptable pause. */
-    private final Duration negligible;
+    private final long maxLatency;
 
-    private boolean quiet;
+    /** The variation of the latency that the failure detector assumes in any case. */
+    private final long maxJitter;
 
     Heartbeats(SimulatedClusterLayer layer, SimulatedNetwork network, ClusterSettings.FailureDetection settings) {
         this.layer = layer;
         this.network = network;
         this.settings = settings;
-        this.negligible = settings.acceptablePause().dividedBy(4);
+        this.maxLatency = settings.acceptablePause().toNanos() / 4;
+        this.maxJitter = settings.minDeviation().toNanos();
     }
 
     /** Reselects the peers that a node monitors, after a change in membership or reachability. */
     void selectPeers(MemberState row) {
-        flushTraffic(row);
         var receivers = layer.order().receivers(row.number, row.members, row.down, settings.monitored());
         var chosen = new ArrayList<HeartbeatWatch>();
         for (int peer : receivers) {
@@ -48,7 +51,10 @@ final class Heartbeats {
                 chosen.add(watch);
             }
         }
-        row.watches = chosen;
+        if (!chosen.equals(row.watches)) {
+            layer.resumeTicks();
+            row.watches = chosen;
+        }
     }
 
     private HeartbeatWatch watch(MemberState row, int peer) {
@@ -74,49 +80,67 @@ final class Heartbeats {
         return watch.generation == layer.generation(row, watch.peer);
     }
 
-    /** Runs one node's heartbeat tick: updates the reachability of its peers, then sends the next heartbeats. */
-    void tick(MemberState row) {
+    /**
+     * Runs one node's heartbeat tick: updates the reachability of its peers, then sends the next heartbeats. Returns
+     * whether all its peers are steady.
+     */
+    boolean tick(MemberState row) {
         long now = layer.now();
-        quiet = network.isQuiet(negligible);
         boolean changed = false;
+        boolean isSteady = true;
         for (var watch : row.watches) {
             boolean missing = !watch.detector.isAvailable(now);
             changed |= missing != watch.unreachable;
             watch.unreachable = missing;
-            beat(watch, now);
+            isSteady &= beat(watch, now);
         }
         if (changed) {
             row.watches.removeIf(watch -> watch.retired && !watch.unreachable);
             row.actor.tell(Member.Signal.REACHABILITY_CHANGED);
         }
+        return isSteady;
     }
 
-    /** Adds the heartbeats counted so far to the traffic statistics. */
-    void flushTraffic(MemberState row) {
+    /** Applies ticks that were skipped while all peers of a node were steady. */
+    void skip(MemberState row, long ticks) {
         for (var watch : row.watches) {
-            watch.outbound.count(watch.uncounted, BEAT);
-            watch.inbound.count(watch.uncounted, REPLY);
-            watch.uncounted = 0;
-        }
-    }
-
-    private void beat(HeartbeatWatch watch, long now) {
-        if (!layer.isRunning(watch.peer, watch.generation)) {
-            watch.outbound.count(1, BEAT);
-            expectFirst(watch, now);
-        } else if (quiet && watch.inbound.isReceiverListening() && watch.outbound.isReceiverListening()) {
-            watch.uncounted++;
-            watch.heartbeat(now);
-        } else {
-            long there = watch.outbound.probe(BEAT);
-            long back = there == Route.LOST ? Route.LOST : watch.inbound.probe(REPLY);
-            if (back == Route.LOST) {
-                expectFirst(watch, now);
-            } else {
-                watch.heartbeat(now + there + back);
+            count(watch, ticks);
+            if (!watch.unreachable && watch.detector instanceof PhiAccrual detector) {
+                detector.regularHeartbeats(ticks);
             }
         }
+    }
+
+    /** Sends one heartbeat, and returns whether the peer is steady. A custom detector needs every heartbeat. */
+    private boolean beat(HeartbeatWatch watch, long now) {
+        long there = layer.isRunning(watch.peer, watch.generation)
+                ? watch.outbound.steadyLatency(maxLatency, maxJitter)
+                : Route.LOST;
+        long back = there == Route.LOST ? Route.LOST : watch.inbound.steadyLatency(maxLatency, maxJitter);
+        boolean isCertain = there != Route.VARIABLE && back != Route.VARIABLE;
+        if (isCertain) {
+            watch.isDelivered = there != Route.LOST;
+            count(watch, 1);
+        } else {
+            there = watch.outbound.probe(BEAT);
+            back = there == Route.LOST ? Route.LOST : watch.inbound.probe(REPLY);
+        }
+        if (back == Route.LOST) {
+            expectFirst(watch, now);
+        } else {
+            watch.heartbeat(now + there + back);
+        }
         watch.started = true;
+        return isCertain
+                && watch.detector instanceof PhiAccrual detector
+                && (back == Route.LOST
+                        ? watch.unreachable
+                        : !watch.unreachable && detector.isLatest(now + there + back));
+    }
+
+    private static void count(HeartbeatWatch watch, long heartbeats) {
+        watch.outbound.count(heartbeats, BEAT);
+        watch.inbound.count(watch.isDelivered ? heartbeats : 0, REPLY);
     }
 
     /**

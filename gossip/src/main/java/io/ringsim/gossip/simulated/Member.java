@@ -148,8 +148,10 @@ final class Member extends AbstractBehavior<Member.Message>
         if (own != null) {
             self = own;
             announced = true;
-            known.forEach(this::onStateAccepted);
-            row.table = known;
+            row.members.or(known.numbers());
+            row.members.clear(row.number);
+            layer.preloadedNotNormal().forEach(this::onStateAccepted);
+            layer.setTable(row, known);
         } else {
             savedPeers = start.savedPeers(self.endpoint());
         }
@@ -164,6 +166,7 @@ final class Member extends AbstractBehavior<Member.Message>
 
     private void join() {
         row.joined = true;
+        layer.setTable(row, row.table);
         listener.publishAll(row.table);
         updateReachability();
     }
@@ -276,8 +279,9 @@ final class Member extends AbstractBehavior<Member.Message>
     private void publish(AnnouncedState state) {
         self = state;
         if (announced) {
+            layer.resumeTicks();
             row.hasAnnouncedActive = state.endpoint().status().isTakingPart();
-            row.table = layer.intern(row.table.with(List.of(state)));
+            layer.setTable(row, row.table.with(List.of(state)));
             deltas.begin();
         }
     }
@@ -367,7 +371,7 @@ final class Member extends AbstractBehavior<Member.Message>
         if (updates.isEmpty()) {
             return;
         }
-        row.table = layer.intern(row.table.with(updates));
+        layer.setTable(row, row.table.with(updates));
         if (changesMembers) {
             updateReachability();
         }
@@ -433,6 +437,7 @@ final class Member extends AbstractBehavior<Member.Message>
         var down = Reachability.down(row, layer.nodes());
         boolean wasCutOff = row.reachable().isEmpty();
         if (!down.equals(row.down)) {
+            layer.resumeTicks();
             row.down = down;
             layer.heartbeats().selectPeers(row);
         }
@@ -475,7 +480,7 @@ final class Member extends AbstractBehavior<Member.Message>
         if (state != null && number != row.number) {
             forgotten.add(state);
             row.evict(number);
-            row.table = layer.intern(row.table);
+            layer.setTable(row, row.table.without(number));
             joining.clear(number);
             updateReachability();
             listener.publishRemoved(number);

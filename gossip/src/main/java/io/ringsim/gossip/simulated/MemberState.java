@@ -25,11 +25,14 @@ final class MemberState {
     final int generation;
 
     final ActorRef<Member.Message> actor;
-    final Randomness random;
+
+    /** Determines, together with the time, which peer a gossip tick picks. Skipped ticks then change no later choice. */
+    final long gossipSeed;
 
     /** The offset of this node's ticks within each interval, from 0 to 1. */
     final double phase;
 
+    /** The view. Only {@link SimulatedClusterLayer#setTable} writes it. */
     MembershipTable table = MembershipTable.EMPTY;
 
     /**
@@ -48,10 +51,8 @@ final class MemberState {
     /** The hibernating peers, which are members but are reported as down. */
     final BitSet hibernating = new BitSet();
 
-    /**
-     * For each peer, the digest comparisons that found no difference and are not yet added to the traffic statistics.
-     */
-    int[] uncounted = new int[0];
+    /** Whether the last gossip tick had a peer to compare digests with. */
+    boolean isGossiping;
 
     /** The peers that this node monitors. */
     List<HeartbeatWatch> watches = new ArrayList<>();
@@ -61,8 +62,8 @@ final class MemberState {
         this.node = node;
         this.generation = generation;
         this.actor = actor;
-        this.random = random;
         this.phase = random.nextDouble();
+        this.gossipSeed = random.nextLong();
     }
 
     /** Updates the member sets from a peer's new state. */
@@ -72,7 +73,7 @@ final class MemberState {
     }
 
     void evict(int peer) {
-        table = table.without(peer);
+
         members.clear(peer);
         hibernating.clear(peer);
     }

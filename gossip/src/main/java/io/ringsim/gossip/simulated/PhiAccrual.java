@@ -38,9 +38,21 @@ final class PhiAccrual implements FailureDetector {
         if (!isMonitoring()) {
             addInitialEstimate();
         } else if (isAvailable(now)) {
-            intervals.add(micros(now - last));
+            intervals.add(micros(now - last), 1);
         }
         last = now;
+    }
+
+    /** Returns whether no heartbeat arrives after the one at the given time. A delayed reply may still be in flight. */
+    boolean isLatest(long arrival) {
+        return last == arrival;
+    }
+
+    /** Records heartbeats that follow the latest one at exactly the heartbeat interval. */
+    void regularHeartbeats(long count) {
+        long interval = settings.interval().toNanos();
+        intervals.add(micros(interval), (int) Math.min(count, settings.samples()));
+        last += count * interval;
     }
 
     @Override
@@ -62,8 +74,8 @@ final class PhiAccrual implements FailureDetector {
     /** Initialises the history with two samples: the heartbeat interval plus and minus a quarter. */
     private void addInitialEstimate() {
         long estimate = micros(settings.interval().toNanos());
-        intervals.add(estimate - estimate / 4);
-        intervals.add(estimate + estimate / 4);
+        intervals.add(estimate - estimate / 4, 1);
+        intervals.add(estimate + estimate / 4, 1);
     }
 
     private static long micros(long nanos) {
@@ -86,17 +98,18 @@ final class PhiAccrual implements FailureDetector {
             this.capacity = capacity;
         }
 
-        void add(long value) {
-            if (count == capacity) {
-                removeOldest();
+        /** Adds a value repeatedly, at most as often as the window holds. */
+        void add(long value, int times) {
+            while (count + times > capacity) {
+                removeOldest(Math.min(repeats[head], count + times - capacity));
             }
             int newest = (head + runs - 1) & (values.length - 1);
             if (runs > 0 && values[newest] == value) {
-                repeats[newest]++;
+                repeats[newest] += times;
             } else {
-                begin(value);
+                begin(value, times);
             }
-            account(value, 1);
+            account(value, times);
         }
 
         double mean() {
@@ -108,27 +121,28 @@ final class PhiAccrual implements FailureDetector {
             return StrictMath.sqrt(Math.max(0, (double) squares / count - mean * mean));
         }
 
-        private void begin(long value) {
+        private void begin(long value, int times) {
             if (runs == values.length) {
                 grow();
             }
             int slot = (head + runs++) & (values.length - 1);
             values[slot] = value;
-            repeats[slot] = 1;
+            repeats[slot] = times;
         }
 
-        private void removeOldest() {
-            account(values[head], -1);
-            if (--repeats[head] == 0) {
+        private void removeOldest(int times) {
+            account(values[head], -times);
+            repeats[head] -= times;
+            if (repeats[head] == 0) {
                 head = (head + 1) & (values.length - 1);
                 runs--;
             }
         }
 
-        private void account(long value, int sign) {
-            count += sign;
-            sum += sign * value;
-            squares += sign * value * value;
+        private void account(long value, int times) {
+            count += times;
+            sum += times * value;
+            squares += times * value * value;
         }
 
         private void grow() {

@@ -9,16 +9,15 @@ import io.ringsim.network.simulated.SimulatedNetwork;
 import io.ringsim.ring.Endpoint;
 import io.ringsim.ring.Location;
 import io.ringsim.ring.NodeId;
+import io.ringsim.ring.Status;
 import io.ringsim.runtime.EventQueue;
 import io.ringsim.runtime.Randomness;
 import io.ringsim.runtime.Simulation;
 import io.ringsim.runtime.VirtualClock;
 import io.ringsim.spi.Membership;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Collection;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -36,11 +35,10 @@ import org.jspecify.annotations.Nullable;
  * observations spread like any other state. The higher generation wins, then the higher version. A stale state never
  * brings back an evicted node (a failed bootstrap, or a node whose LEFT state expired).
  *
- * <p>In a steady state no actor messages are sent: heartbeats, and gossip between nodes with equal views, are only
- * counted.
+ * <p>Heartbeats, and gossip between nodes with equal views, need no actor messages. While they cannot change anything,
+ * their ticks are skipped altogether; see {@link StaggeredTimer}.
  */
 public final class SimulatedClusterLayer implements SimulatedMembershipLayer {
-    private static final int SHARED = 1024;
 
     private final VirtualClock clock;
     private final Randomness randomness;
@@ -57,12 +55,8 @@ public final class SimulatedClusterLayer implements SimulatedMembershipLayer {
     private final StaggeredTimer<MemberState> gossipTicks;
 
     private MembershipTable preloaded = MembershipTable.EMPTY;
-    private final Map<Long, MembershipTable> shared = new LinkedHashMap<>(16, 0.75f, true) {
-        @Override
-        protected boolean removeEldestEntry(Map.Entry<Long, MembershipTable> eldest) {
-            return size() > SHARED;
-        }
-    };
+    private List<AnnouncedState> preloadedNotNormal = List.of();
+    private final SharedViews views = new SharedViews();
 
     public SimulatedClusterLayer(
             VirtualClock clock,
@@ -75,10 +69,13 @@ public final class SimulatedClusterLayer implements SimulatedMembershipLayer {
         this.network = network;
         this.settings = settings;
         this.heartbeats = new Heartbeats(this, network, settings.failureDetection());
-        this.heartbeatTicks =
-                new StaggeredTimer<>(events, settings.failureDetection().interval(), heartbeats::tick);
-        this.gossipTicks = new StaggeredTimer<>(events, settings.gossipInterval(), this::gossip);
-        network.traffic().beforeReading(this::flushTraffic);
+        this.heartbeatTicks = new StaggeredTimer<>(
+                clock, events, settings.failureDetection().interval(), heartbeats::tick, heartbeats::skip);
+        this.gossipTicks =
+                new StaggeredTimer<>(clock, events, settings.gossipInterval(), this::gossip, this::countDigests);
+        network.onRouteChange(this::resumeTicks);
+        network.traffic().beforeReading(heartbeatTicks::catchUp);
+        network.traffic().beforeReading(gossipTicks::catchUp);
     }
 
     public static SimulatedClusterLayer of(Simulation simulation, SimulatedNetwork network, ClusterSettings settings) {
@@ -92,6 +89,9 @@ public final class SimulatedClusterLayer implements SimulatedMembershipLayer {
                 .map(endpoint -> new AnnouncedState(
                         number(endpoint.node()), endpoint, endpoint.version(), List.of(), Long.MAX_VALUE))
                 .toList());
+        preloadedNotNormal = preloaded.states().stream()
+                .filter(state -> state.endpoint().status() != Status.NORMAL)
+                .toList();
     }
 
     @Override
@@ -134,6 +134,11 @@ public final class SimulatedClusterLayer implements SimulatedMembershipLayer {
     MembershipTable preloaded(int number, int generation) {
         var state = preloaded.state(number);
         return state != null && state.generation() == generation ? preloaded : MembershipTable.EMPTY;
+    }
+
+    /** Returns the preloaded states of the nodes that are not plain members, which are usually none. */
+    List<AnnouncedState> preloadedNotNormal() {
+        return preloadedNotNormal;
     }
 
     int number(NodeId node) {
@@ -181,77 +186,75 @@ public final class SimulatedClusterLayer implements SimulatedMembershipLayer {
     }
 
     void started(MemberState row) {
+        resumeTicks();
         rows.set(row.number, row);
-        heartbeatTicks.add(row, row.phase, now());
-        gossipTicks.add(row, row.phase, now());
+        views.remove(row.number);
+        heartbeatTicks.add(row, row.phase);
+        gossipTicks.add(row, row.phase);
     }
 
     void stopped(MemberState row) {
-        flushTraffic(row);
         heartbeatTicks.remove(row);
         gossipTicks.remove(row);
         if (row.equals(rows.get(row.number))) {
             rows.set(row.number, null);
+            views.remove(row.number);
         }
     }
 
-    /** Adds the heartbeats and digest comparisons counted so far to the traffic statistics. */
-    private void flushTraffic() {
-        for (var row : rows) {
-            if (row != null) {
-                flushTraffic(row);
-            }
-        }
+    /** Ends the skipping of heartbeats and gossip, after a change that may affect them. */
+    void resumeTicks() {
+        heartbeatTicks.resume();
+        gossipTicks.resume();
     }
 
-    private void flushTraffic(MemberState row) {
-        heartbeats.flushTraffic(row);
-        var status = new ClusterMessage.Status(row.table.digest());
-        for (int peer = 0; peer < row.uncounted.length; peer++) {
-            if (row.uncounted[peer] > 0) {
-                network.route(row.node, nodes.get(peer), ClusterMessage.CHANNEL).count(row.uncounted[peer], status);
-                row.uncounted[peer] = 0;
-            }
-        }
-    }
-
-    /** Interns a table, so that nodes with equal views share one instance. */
-    MembershipTable intern(MembershipTable table) {
-        var known = shared.putIfAbsent(table.fingerprint(), table);
-        return known == null || known.size() != table.size() ? table : known;
+    /** Sets the view of a node. Joined nodes with equal views share one instance. */
+    void setTable(MemberState row, MembershipTable table) {
+        gossipTicks.resume();
+        row.table = row.joined && row.equals(rows.get(row.number)) ? views.put(row.number, table) : table;
     }
 
     /**
-     * Runs one node's gossip tick. If the chosen peer has the same view, which is the usual case, the exchange is only
-     * counted.
+     * Runs one node's gossip tick. If the chosen peer has the same view, the exchange is only counted. Returns whether
+     * that would be so for every peer.
      */
-    private void gossip(MemberState row) {
+    private boolean gossip(MemberState row) {
         int peer = row.joined ? randomPeer(row) : -1;
+        row.isGossiping = peer >= 0;
         if (peer < 0) {
-            return;
+            return true;
         }
-        var other = rows.get(peer);
-        if (other != null && other.joined && other.table.fingerprint() == row.table.fingerprint()) {
-            if (row.uncounted.length <= peer) {
-                row.uncounted = Arrays.copyOf(row.uncounted, nodes.size());
-            }
-            row.uncounted[peer]++;
-        } else {
+        var agreeing = views.holders(row.table);
+        if (!agreeing.get(peer)) {
             row.actor.tell(new Member.GossipDue(peer));
+            return false;
+        }
+        countDigests(row, 1);
+        var differing = row.reachable();
+        differing.andNot(agreeing);
+        return differing.isEmpty();
+    }
+
+    /** Adds digest comparisons that found no difference to the traffic statistics. */
+    private void countDigests(MemberState row, long ticks) {
+        if (row.isGossiping) {
+            var status = new ClusterMessage.Status(row.table.digest());
+            network.traffic().count(status.kind(), ticks, ticks * status.wireBytes());
         }
     }
 
     /** Picks a random reachable member, or returns -1 if there is none. */
     private int randomPeer(MemberState row) {
+        var random = Randomness.of(row.gossipSeed + now());
         for (int tries = 0; tries < 32; tries++) {
-            int peer = row.random.nextInt(nodes.size());
+            int peer = random.nextInt(nodes.size());
             if (row.members.get(peer) && !row.down.get(peer)) {
                 return peer;
             }
         }
         var candidates = (BitSet) row.members.clone();
         candidates.andNot(row.down);
-        int from = candidates.nextSetBit(row.random.nextInt(nodes.size()));
+        int from = candidates.nextSetBit(random.nextInt(nodes.size()));
         return from >= 0 ? from : candidates.nextSetBit(0);
     }
 }

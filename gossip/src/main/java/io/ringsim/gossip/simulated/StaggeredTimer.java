@@ -1,70 +1,108 @@
 package io.ringsim.gossip.simulated;
 
 import io.ringsim.runtime.EventQueue;
+import io.ringsim.runtime.VirtualClock;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
+import java.util.Set;
+import java.util.function.ObjLongConsumer;
+import java.util.function.Predicate;
 
 /**
  * Runs a periodic task for many members, each at its own offset within the interval. The interval is divided into
- * slots, and each slot needs only one event however many members it has.
+ * slots, and each slot needs only one event however many members it has. A slot whose members are all steady is
+ * suspended, and needs no events until {@link #resume}.
  */
 final class StaggeredTimer<T> {
     private static final int SLOTS = 20;
 
+    private final VirtualClock clock;
     private final EventQueue events;
     private final long interval;
-    private final Consumer<T> work;
+    private final Predicate<T> tick;
+    private final ObjLongConsumer<T> skip;
     private final List<Slot> slots = new ArrayList<>();
 
-    StaggeredTimer(EventQueue events, Duration interval, Consumer<T> work) {
+    /**
+     * Creates a timer without members.
+     *
+     * @param tick runs the task, and returns whether the member is steady: all later ticks would repeat this one
+     * @param skip applies the effect of a number of such repetitions
+     */
+    StaggeredTimer(
+            VirtualClock clock, EventQueue events, Duration interval, Predicate<T> tick, ObjLongConsumer<T> skip) {
+        this.clock = clock;
         this.events = events;
         this.interval = interval.toNanos();
-        this.work = work;
+        this.tick = tick;
+        this.skip = skip;
         for (int i = 0; i < SLOTS; i++) {
-            slots.add(new Slot());
+            slots.add(new Slot(i * (this.interval / SLOTS)));
         }
     }
 
     /** Adds a member. {@code phase} is its offset within the interval, at least 0 and less than 1. */
-    void add(T member, double phase, long now) {
-        int index = (int) (phase * SLOTS);
-        slots.get(index).add(member, index, now);
+    void add(T member, double phase) {
+        var slot = slots.get((int) (phase * SLOTS));
+        slot.resume();
+        slot.members.add(member);
     }
 
     void remove(T member) {
-        slots.forEach(slot -> slot.remove(member));
+        resume();
+        slots.forEach(slot -> slot.members.remove(member));
+    }
+
+    /** Applies the ticks that were skipped so far. The suspended slots stay suspended. */
+    void catchUp() {
+        slots.forEach(Slot::catchUp);
+    }
+
+    /** Applies the skipped ticks, and runs the next ones. Must be called whenever a member may no longer be steady. */
+    void resume() {
+        for (var slot : slots) {
+            if (!slot.members.isEmpty()) {
+                slot.resume();
+            }
+        }
     }
 
     private final class Slot {
-        private List<T> members = List.of();
-        private EventQueue.@Nullable Event event;
+        private final Set<T> members = new LinkedHashSet<>();
+        private long nextTick;
+        private boolean isSuspended = true;
 
-        void add(T member, int index, long now) {
-            members = with(member);
-            if (event == null) {
-                long start = index * (interval / SLOTS);
-                long since = Math.floorMod(now - start, interval);
-                event = events.scheduleEvery(interval - since, interval, () -> members.forEach(work));
+        Slot(long firstTick) {
+            nextTick = firstTick;
+        }
+
+        void catchUp() {
+            if (isSuspended && nextTick <= clock.nanos()) {
+                long ticks = (clock.nanos() - nextTick) / interval + 1;
+                nextTick += ticks * interval;
+                members.forEach(member -> skip.accept(member, ticks));
             }
         }
 
-        private List<T> with(T member) {
-            var more = new ArrayList<>(members);
-            more.add(member);
-            return more;
+        void resume() {
+            if (isSuspended) {
+                catchUp();
+                isSuspended = false;
+                events.schedule(nextTick - clock.nanos(), this::run);
+            }
         }
 
-        void remove(T member) {
-            if (members.contains(member)) {
-                members =
-                        members.stream().filter(other -> !other.equals(member)).toList();
+        private void run() {
+            boolean isSteady = true;
+            for (var member : members) {
+                isSteady &= tick.test(member);
             }
-            if (members.isEmpty() && event != null) {
-                event.cancel();
-                event = null;
+            nextTick += interval;
+            isSuspended = isSteady;
+            if (!isSteady) {
+                events.schedule(nextTick - clock.nanos(), this::run);
             }
         }
     }

@@ -53,6 +53,26 @@ class PhiAccrualTest {
     }
 
     @ParameterizedTest
+    @ValueSource(ints = {1, 700, 1_000, 5_000})
+    void regularHeartbeatsCountLikeSingleOnes(int count) {
+        var single = new PhiAccrual(FailureDetection.defaults());
+        long now = 0;
+        for (int i = 0; i < 600; i++) {
+            now += (1 + i / 7 % 3) * SECOND;
+            detector.heartbeat(now);
+            single.heartbeat(now);
+        }
+
+        detector.regularHeartbeats(count);
+        for (int i = 0; i < count; i++) {
+            now += SECOND;
+            single.heartbeat(now);
+        }
+
+        assertThat(detector.phi(now + 4_500_000_000L)).isEqualTo(single.phi(now + 4_500_000_000L));
+    }
+
+    @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5})
     void phiUsesTheLastThousandIntervals(long seed) {
         var random = Randomness.of(seed);

@@ -1,10 +1,13 @@
 package io.ringsim.gossip.simulated;
 
 import static io.ringsim.gossip.simulated.ClusterWorld.ids;
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ringsim.network.simulated.LinkRule;
 import io.ringsim.network.simulated.LinkSet;
 import io.ringsim.network.simulated.NetworkSettings;
+import io.ringsim.network.simulated.Verdict;
 import io.ringsim.ring.Status;
 import io.ringsim.runtime.Randomness;
 import java.time.Duration;
@@ -385,13 +388,80 @@ class SimulatedClusterLayerTest {
     @Test
     void noNodeIsMarkedDownForHoursOnAHealthyNetwork() {
         try (var world = new ClusterWorld(4).ringAtRest(20)) {
-            var rule = world.network.install((from, to, channel, message) -> io.ringsim.network.simulated.Verdict.PASS);
+            var rule = world.network.install((from, to, channel, message) -> Verdict.PASS);
             world.simulation.runFor(Duration.ofHours(1));
             rule.uninstall();
             world.simulation.runFor(Duration.ofHours(1));
 
             assertThat(world.received("n1").events()).noneMatch(event -> event.contains("down"));
         }
+    }
+
+    /** A rule that passes everything makes every route variable, and each change of the rules resumes the gossip ticks. */
+    @ParameterizedTest
+    @ValueSource(strings = {"crash", "hold", "partition", "loss", "delay", "limit"})
+    void skippingHeartbeatsAndGossipChangesNoDetectionTime(String fault) {
+        for (long seed = 1; seed <= 3; seed++) {
+            assertThat(detections(fault, seed, true)).isNotEmpty().isEqualTo(detections(fault, seed, false));
+        }
+    }
+
+    private static List<String> detections(String fault, long seed, boolean skips) {
+        try (var world = new ClusterWorld(seed).ringAtRest(14)) {
+            var network = world.network;
+            if (!skips) {
+                LinkRule pass = (from, to, channel, message) -> Verdict.PASS;
+                network.install(pass);
+                world.simulation
+                        .events()
+                        .scheduleEvery(
+                                1, 100_000_000, () -> network.install(pass).uninstall());
+            }
+            world.runMillis(Randomness.of(seed).nextInt(100_000));
+            var links = LinkSet.around(ids("n5"));
+            var late = Verdict.deliverAfter(Duration.ofSeconds(4));
+            switch (fault) {
+                case "crash" -> world.crash("n5");
+                case "hold" -> network.hold(links);
+                case "partition" -> network.partition(LinkSet.oneWay(ids("n5"), ids("n1", "n2", "n3")));
+                case "loss" -> network.impair(links, 0.6, 0, 0);
+                case "delay" ->
+                    network.install((from, to, channel, message) -> links.contains(from, to) ? late : Verdict.PASS);
+                default -> network.limit(links, 50);
+            }
+            world.run(40);
+            network.heal();
+            world.run(20);
+            world.crash("n6");
+            world.run(20);
+            return world.members.all().values().stream()
+                    .flatMap(received -> received.events().stream())
+                    .toList();
+        }
+    }
+
+    @Test
+    void aSteadyRingNeedsNoEventsEvenWithADeadNodeAPartitionAndABandwidthLimit() {
+        try (var world = new ClusterWorld(1).ringAtRest(20)) {
+            world.network.limit(LinkSet.all(), 10 << 20);
+            world.network.partition(LinkSet.around(ids("n3", "n4")));
+            world.crash("n5");
+            world.run(60);
+            long digests = digestsSent(world);
+            long steps = world.simulation.steps();
+
+            world.run(3_600);
+
+            assertThat(world.simulation.steps() - steps)
+                    .as("only a timer of Akka, every 5 s")
+                    .isLessThan(750);
+
+            assertThat(digestsSent(world) - digests).isEqualTo(19 * 2 * 3_600);
+        }
+    }
+
+    private static long digestsSent(ClusterWorld world) {
+        return requireNonNull(world.network.traffic().total().get("Status")).messages();
     }
 
     @Test

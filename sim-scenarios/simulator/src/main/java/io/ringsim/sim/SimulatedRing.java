@@ -94,6 +94,9 @@ public final class SimulatedRing implements AutoCloseable {
     private static final Duration WAITING_MAX = Duration.ofDays(1);
     private static final Duration AGREEING_MAX = Duration.ofMinutes(2);
 
+    /** The interval of an empty event. Conditions, samples and pace are evaluated after events, and an idle ring has none. */
+    private static final Duration IDLE_TICK = Duration.ofMillis(100);
+
     private static final Duration INSTANT = Duration.ofNanos(1);
 
     /** The delay before a process that has ended by itself is started again. */
@@ -164,6 +167,7 @@ public final class SimulatedRing implements AutoCloseable {
         this.workloads = new Workloads(this, settings, system::tell);
         this.traffic = new BackgroundTraffic(this);
         this.overrides = (node, location) -> settings;
+        simulation.events().scheduleEvery(IDLE_TICK.toNanos(), IDLE_TICK.toNanos(), () -> {});
     }
 
     /**

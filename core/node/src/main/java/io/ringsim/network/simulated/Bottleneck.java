@@ -34,6 +34,9 @@ final class Bottleneck {
         }
     }
 
+    private static final long SMALL_BYTES = 256;
+    private static final long NEGLIGIBLE_NANOS = 10_000_000;
+
     /** Whether the link from one node to another is limited. */
     final BiPredicate<NodeId, NodeId> covers;
 
@@ -63,6 +66,11 @@ final class Bottleneck {
         return new Capacity.Use(capacity, bandwidth.nanosPerByte());
     }
 
+    /** Returns whether the limit delays a small message, such as a heartbeat, by more than a negligible time. */
+    boolean isCongested() {
+        return nanosFor(SMALL_BYTES) > NEGLIGIBLE_NANOS;
+    }
+
     void offer(Transfer transfer) {
         capacity.serve(wire.now(), bandwidth.nanosFor(transfer.bytes()));
         shareElapsedTime();
@@ -70,6 +78,9 @@ final class Bottleneck {
                 .transfers
                 .add(transfer);
         scheduleNext();
+        if (isCongested()) {
+            wire.routesChanged();
+        }
     }
 
     /** Lets all queued data pass now, and removes the limit. */

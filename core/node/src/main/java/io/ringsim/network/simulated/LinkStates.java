@@ -20,8 +20,8 @@ final class LinkStates {
                     quality.latency().median().toNanos());
         }
 
-        boolean isQuiet(long nanos) {
-            return quality.loss() == 0 && sampler.max() <= nanos;
+        boolean isSteady(long maxNanos, long jitterNanos) {
+            return quality.loss() == 0 && sampler.max() <= maxNanos && sampler.p99() - median <= jitterNanos;
         }
 
         /** Returns the link with the higher median latency and the higher loss of the two. */
@@ -58,17 +58,14 @@ final class LinkStates {
         betweenDatacenters = Link.of(settings.betweenDatacenters());
     }
 
-    /** Returns whether every message is certain to arrive within {@code nanos} of leaving the sender. */
-    boolean areQuiet(long nanos) {
-        return partitions.isEmpty()
-                && holds.isEmpty()
-                && rules.isEmpty()
-                && filters.isEmpty()
-                && impairments.isEmpty()
-                && sameRack.isQuiet(nanos)
-                && sameDatacenter.isQuiet(nanos)
-                && betweenDatacenters.isQuiet(nanos)
-                && overridden.values().stream().allMatch(link -> link.isQuiet(nanos));
+    /** Returns whether an impairment, a rule or a filter may drop or delay single messages on the link. */
+    boolean mayDisturb(NetworkNode from, NetworkNode to) {
+        for (var impairment : impairments) {
+            if (impairment.loss() > 0 && impairment.links().contains(from.node, to.node)) {
+                return true;
+            }
+        }
+        return !rules.isEmpty() || !filters.isEmpty();
     }
 
     Link between(NetworkNode from, NetworkNode to) {

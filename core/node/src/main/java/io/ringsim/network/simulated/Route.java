@@ -12,6 +12,9 @@ public final class Route<M extends WireMessage> {
     /** The result of {@link #probe} for a datagram that would be lost. */
     public static final long LOST = -1;
 
+    /** The result of {@link #steadyLatency} if each datagram has to be probed. */
+    public static final long VARIABLE = -2;
+
     private static final int MAX_LOSSES = 10;
 
     private final Wire wire;
@@ -38,6 +41,27 @@ public final class Route<M extends WireMessage> {
         }
         count(1, datagram);
         return isReceiverListening() ? wire.probe(from, to, channel, datagram) : LOST;
+    }
+
+    /**
+     * Returns what happens to every small datagram until {@linkplain SimulatedNetwork#onRouteChange the routes change}:
+     * the median latency in nanoseconds if all arrive within the given limits, {@link #LOST} if none arrives, and
+     * otherwise {@link #VARIABLE}. Counts no traffic.
+     *
+     * @param maxNanos the limit of the latency
+     * @param jitterNanos the limit of the difference between the 99th percentile and the median
+     */
+    public long steadyLatency(long maxNanos, long jitterNanos) {
+        if (!from.up || !isReceiverListening() || isCut() || isHeld()) {
+            return LOST;
+        }
+        for (var bottleneck : wire.bottlenecks) {
+            if (bottleneck.isCongested() && bottleneck.covers.test(from.node, to.node)) {
+                return VARIABLE;
+            }
+        }
+        var link = wire.links.between(from, to);
+        return link.isSteady(maxNanos, jitterNanos) && !wire.links.mayDisturb(from, to) ? link.median() : VARIABLE;
     }
 
     /**
@@ -77,8 +101,7 @@ public final class Route<M extends WireMessage> {
         return wire.corrupts(from, to, channel);
     }
 
-    /** Returns whether the receiver has an inbox for the channel. */
-    public boolean isReceiverListening() {
+    private boolean isReceiverListening() {
         return to.inbox(channel) != null;
     }
 

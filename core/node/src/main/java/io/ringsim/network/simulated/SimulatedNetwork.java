@@ -59,6 +59,7 @@ public final class SimulatedNetwork implements Network {
     /** Sets the location of a node. The default is {@code datacenter1:rack1}. */
     public void place(NodeId node, Location location) {
         networkNode(node).location = location;
+        wire.routesChanged();
     }
 
     /** Sets the bandwidth of a node's interface in each direction, in bytes per second. */
@@ -70,6 +71,7 @@ public final class SimulatedNetwork implements Network {
     /** Sets a node's end of its links to a datacenter. A link has the higher latency and loss of its two ends. */
     public void setQuality(NodeId node, String datacenter, LinkQuality quality) {
         wire.links.override(networkNode(node), datacenter, quality);
+        wire.routesChanged();
     }
 
     /** Limits all messages from one datacenter to another together, in bytes per second. */
@@ -79,6 +81,7 @@ public final class SimulatedNetwork implements Network {
                 (sender, receiver) -> networkNode(sender).location.datacenter().equals(from)
                         && networkNode(receiver).location.datacenter().equals(to),
                 Bandwidth.of(bytesPerSecond)));
+        wire.routesChanged();
     }
 
     /**
@@ -97,11 +100,13 @@ public final class SimulatedNetwork implements Network {
     @Override
     public <M extends WireMessage> void attach(NodeId node, Channel<M> channel, Inbox<M> inbox) {
         networkNode(node).attach(open(channel), inbox);
+        wire.routesChanged();
     }
 
     @Override
     public void detach(NodeId node) {
         networkNode(node).detach(wire.now());
+        wire.routesChanged();
     }
 
     @Override
@@ -151,15 +156,16 @@ public final class SimulatedNetwork implements Network {
         return receiver.inbox(open) == null ? Route.LOST : wire.probe(sender, receiver, open, datagram);
     }
 
-    /** Returns whether the network is fault-free, so that every small message arrives within {@code bound}. */
-    public boolean isQuiet(Duration bound) {
-        return wire.bottlenecks.isEmpty() && wire.links.areQuiet(bound.toNanos());
+    /** Registers a task that runs whenever a {@linkplain Route#steadyLatency steady route} may have changed. */
+    public void onRouteChange(Runnable listener) {
+        wire.routeListeners.add(listener);
     }
 
     /** Drops all messages on the given links, including those already in flight. */
     public CutLinks partition(LinkSet links) {
         var partition = new CutLinks(links, this::heal, this::after);
         wire.links.partitions.add(partition);
+        wire.routesChanged();
         wire.observers.forEach(observer -> observer.partitioned(partition));
         breakIdleConnections(partition);
         return partition;
@@ -169,9 +175,11 @@ public final class SimulatedNetwork implements Network {
     public HeldLinks hold(LinkSet links) {
         var hold = new HeldLinks(links, released -> {
             wire.links.holds.remove(released);
+            wire.routesChanged();
             wire.observers.forEach(NetworkObserver::released);
         });
         wire.links.holds.add(hold);
+        wire.routesChanged();
         return hold;
     }
 
@@ -181,6 +189,7 @@ public final class SimulatedNetwork implements Network {
     public Installed impair(LinkSet links, double loss, double duplication, double reordering) {
         var impairment = new LinkStates.Impairment(links, loss, duplication, reordering);
         wire.links.impairments.add(impairment);
+        wire.routesChanged();
         return () -> wire.links.impairments.remove(impairment);
     }
 
@@ -195,6 +204,7 @@ public final class SimulatedNetwork implements Network {
     public Installed limit(LinkSet links, long bytesPerSecond) {
         var bottleneck = new Bottleneck(wire, links::contains, Bandwidth.of(bytesPerSecond));
         wire.bottlenecks.add(bottleneck);
+        wire.routesChanged();
         return bottleneck::remove;
     }
 
@@ -211,12 +221,14 @@ public final class SimulatedNetwork implements Network {
     /** Appends a rule to the existing rules. */
     public Installed install(LinkRule rule) {
         wire.links.rules.add(rule);
+        wire.routesChanged();
         return () -> wire.links.rules.remove(rule);
     }
 
     /** Appends a filter to the existing filters. */
     public Installed filter(MessageFilter filter) {
         wire.links.filters.add(filter);
+        wire.routesChanged();
         return () -> wire.links.filters.remove(filter);
     }
 
@@ -288,6 +300,7 @@ public final class SimulatedNetwork implements Network {
 
     private void heal(CutLinks partition) {
         wire.links.partitions.remove(partition);
+        wire.routesChanged();
         wire.observers.forEach(observer -> observer.healed(partition));
     }
 

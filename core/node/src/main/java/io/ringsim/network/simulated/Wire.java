@@ -21,6 +21,7 @@ final class Wire {
     final LinkStates links;
     final List<NetworkObserver> observers = new ArrayList<>();
     final List<Bottleneck> bottlenecks = new ArrayList<>();
+    final List<Runnable> routeListeners = new ArrayList<>();
 
     @Nullable
     MessageCodec codec;
@@ -39,6 +40,10 @@ final class Wire {
 
     EventQueue.Event schedule(long at, Runnable task) {
         return events.schedule(at - clock.nanos(), task);
+    }
+
+    void routesChanged() {
+        routeListeners.forEach(Runnable::run);
     }
 
     /** Called when the sender starts to transmit a packet. The transmission ends at {@code sentAt}. */
