@@ -109,8 +109,17 @@ public interface LocalStore {
         }
     }
 
-    /** Requests the size of the node's live data in bytes. */
-    record GetLoad(ActorRef<? super Load> replyTo) implements Command {}
+    /**
+     * Requests the size of the node's live data in bytes, at the time of the request.
+     *
+     * @param known the size that the sender knows, or -1. If it is correct, the store may hold back its reply until the
+     *     size changes, so that the sender need not poll. Only one such request may be pending.
+     */
+    record GetLoad(long known, ActorRef<? super Load> replyTo) implements Command {
+        public GetLoad(ActorRef<? super Load> replyTo) {
+            this(-1, replyTo);
+        }
+    }
 
     record Load(long bytes) {}
 

@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 
 import io.ringsim.node.Mode;
 import io.ringsim.operation.Operation;
+import io.ringsim.spi.Membership;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.IdentityHashMap;
+import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -58,6 +60,28 @@ class SimulatedRingTest {
         var instances = Collections.newSetFromMap(new IdentityHashMap<>());
         ring.nodeStates().forEach(state -> instances.add(state.knowledge().view()));
         return instances.size();
+    }
+
+    @Test
+    void anIdleRingSendsNoMessagesAndStillBroadcastsANewLoadOnSchedule() {
+        try (var ring = SimulatedRing.of(4).data(100L << 20, 4).start()) {
+            var trace = ring.simulation().trace();
+            var broadcastsAt = new TreeSet<Long>();
+            ring.runFor(Duration.ofSeconds(90));
+            long events = trace.events();
+            trace.observe((actor, message) -> {
+                if (message instanceof Membership.AnnounceLoad) {
+                    broadcastsAt.add(ring.now().toSeconds());
+                }
+            });
+
+            ring.runFor(Duration.ofHours(1));
+            assertThat(trace.events()).isEqualTo(events);
+
+            ring.node("n2").decommission();
+            ring.runFor(Duration.ofMinutes(5));
+            assertThat(broadcastsAt).isNotEmpty().allMatch(second -> second % 60 == 2);
+        }
     }
 
     @ParameterizedTest

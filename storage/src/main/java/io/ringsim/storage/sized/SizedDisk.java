@@ -36,6 +36,7 @@ public final class SizedDisk {
     private long obsoleteBytes;
     private long cleanupBytes;
     private Consumer<Optional<ReceiveId>> observer = received -> {};
+    private Runnable onNextChange = () -> {};
 
     public SizedDisk(SizedStore store) {
         this(store, NodeRecord.NEW);
@@ -66,6 +67,11 @@ public final class SizedDisk {
     /** Replaces the observer that is called after each change: with the received files, or with empty after a cleanup. */
     public void observe(Consumer<Optional<ReceiveId>> other) {
         observer = other;
+    }
+
+    /** Runs a task once, after the next change of the live tables. Replaces a task that has not run yet. */
+    void onNextChange(Runnable task) {
+        onNextChange = task;
     }
 
     public NodeRecord record() {
@@ -124,6 +130,7 @@ public final class SizedDisk {
 
     /** Deletes the incoming files and obsolete SSTables of the previous process. Called at startup. */
     void mount() {
+        onNextChange = () -> {};
         temporaries.clear();
         obsolete.clear();
         obsoleteBytes = 0;
@@ -229,6 +236,8 @@ public final class SizedDisk {
     private void replace(TableId table, List<SizedSSTable> sstables) {
         store = store.with(new SizedTable(table, sstables));
         storedBytes = store.bytes();
+        onNextChange.run();
+        onNextChange = () -> {};
     }
 
     private SizedSSTable sstableOf(Temporary file, TableId table) {

@@ -277,7 +277,12 @@ public final class SizedStorage extends AbstractBehavior<LocalStore.Command> {
     }
 
     private Behavior<LocalStore.Command> onGetLoad(LocalStore.GetLoad get) {
-        get.replyTo().tell(new LocalStore.Load(disk.store().bytes()));
+        var load = new LocalStore.Load(disk.store().bytes());
+        if (load.bytes() == get.known()) {
+            disk.onNextChange(() -> get.replyTo().tell(load));
+        } else {
+            get.replyTo().tell(load);
+        }
         return this;
     }
 
