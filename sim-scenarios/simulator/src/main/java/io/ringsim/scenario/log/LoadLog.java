@@ -8,17 +8,16 @@ import io.ringsim.sim.NodeResource;
 import io.ringsim.sim.SimulatedNode;
 import io.ringsim.sim.SimulatedRing;
 import java.time.Duration;
-import java.util.Collections;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Samples the utilization of each node's CPU, disk and network interface, and its backlogs. */
+@SuppressWarnings("EnumOrdinal")
 final class LoadLog {
     private static final long FIRST_PERIOD = TimeUnit.SECONDS.toNanos(1);
 
@@ -26,12 +25,18 @@ final class LoadLog {
     private static final int SAMPLES_PER_PERIOD = 128;
 
     private static final double SATURATED = 0.98;
-    private static final List<Long> IDLE = List.of(0L, 0L, 0L, 0L);
+
+    /** The last sample of one node. The arrays are indexed by resource or backlog. */
+    private static final class Latest {
+        private final long[] demand = new long[NodeResource.values().length];
+        private final long[] percent = new long[demand.length];
+        private final long[] backlog = new long[NodeBacklog.values().length];
+    }
 
     /** The samples of one kind of resource. */
     private static final class Meter {
         private final NodeResource resource;
-        private final Map<NodeId, Long> demand = new HashMap<>();
+
         private double used;
         private double offered;
         private double peak;
@@ -42,11 +47,12 @@ final class LoadLog {
             this.resource = resource;
         }
 
-        /** Returns the utilization of a node in an interval, in percent. */
-        long sample(SimulatedNode node, long from, long to) {
+        /** Samples the utilization of a node in an interval, and returns whether its percentage has changed. */
+        boolean sample(SimulatedNode node, Latest latest, long from, long to) {
+            int index = resource.ordinal();
             long total = node.demandNanos(resource);
-            long nanos = Math.max(0, total - demand.getOrDefault(node.id(), 0L)); // a new disk counts from 0
-            demand.put(node.id(), total);
+            long nanos = Math.max(0, total - latest.demand[index]); // a new disk counts from 0
+            latest.demand[index] = total;
             double share = (double) nanos / (to - from);
             used += (double) nanos;
             offered += (double) (to - from);
@@ -57,14 +63,16 @@ final class LoadLog {
             if (share >= SATURATED) {
                 saturated.add(from, to);
             }
-            return Math.round(100 * Math.min(1, share));
+            long previous = latest.percent[index];
+            latest.percent[index] = Math.round(100 * Math.min(1, share));
+            return latest.percent[index] != previous;
         }
     }
 
     /** The samples of one kind of backlog. */
     private static final class Gauge {
         private final NodeBacklog backlog;
-        private final Map<NodeId, Long> latest = new TreeMap<>();
+
         private long peak;
         private @Nullable NodeId highest;
 
@@ -73,19 +81,19 @@ final class LoadLog {
         }
 
         /** Returns whether the node's value has changed. */
-        boolean sample(SimulatedNode node) {
+        boolean sample(SimulatedNode node, Latest latest) {
             long size = node.backlog(backlog);
             if (highest == null || size > peak) {
                 peak = size;
                 highest = node.id();
             }
-            long previous = of(node.id());
-            latest.put(node.id(), size);
+            long previous = of(latest);
+            latest.backlog[backlog.ordinal()] = size;
             return size != previous;
         }
 
-        long of(NodeId node) {
-            return latest.getOrDefault(node, 0L);
+        long of(Latest latest) {
+            return latest.backlog[backlog.ordinal()];
         }
     }
 
@@ -94,13 +102,16 @@ final class LoadLog {
     private final VirtualClock clock;
     private final List<Meter> meters =
             Stream.of(NodeResource.values()).map(Meter::new).toList();
-    private final Map<NodeId, List<Long>> reported = new HashMap<>();
+    private final Map<NodeId, Latest> byNode = new LinkedHashMap<>();
     private final Gauge compaction = new Gauge(NodeBacklog.COMPACTION_BACKLOG);
     private final Gauge hints = new Gauge(NodeBacklog.PENDING_HINTS);
     private long period = FIRST_PERIOD;
     private int samples;
     private long sampledAt;
     private double backgroundRate;
+
+    /** The number of events at the last sample if that found all resources unused, otherwise -1. */
+    private long idleAtEvents = -1;
 
     LoadLog(Consumer<RunEvent> events, SimulatedRing ring) {
         this.events = events;
@@ -120,7 +131,7 @@ final class LoadLog {
             events.accept(new RunEvent.BackgroundRate(ring.now(), rate));
         }
         if (isDue) {
-            ring.nodes().forEach(node -> sample(node, now));
+            sampleAll(now);
             sampledAt = now;
             if (++samples % SAMPLES_PER_PERIOD == 0) {
                 period *= 2;
@@ -128,18 +139,38 @@ final class LoadLog {
         }
     }
 
+    /** Reads no node if all resources were unused at the last sample, and nothing has happened since. */
+    private void sampleAll(long now) {
+        long eventCount = ring.simulation().trace().events();
+        if (eventCount == idleAtEvents && backgroundRate == 0) {
+            meters.forEach(meter ->
+                    meter.offered += (double) (now - sampledAt) * ring.nodes().size());
+        } else {
+            double before = totalUsed();
+            ring.nodes().forEach(node -> sample(node, now));
+            idleAtEvents = totalUsed() == before ? eventCount : -1;
+        }
+    }
+
+    private double totalUsed() {
+        return meters.stream().mapToDouble(meter -> meter.used).sum();
+    }
+
     private void sample(SimulatedNode node, long now) {
-        var shares =
-                meters.stream().map(meter -> meter.sample(node, sampledAt, now)).toList();
-        if (!shares.equals(reported.getOrDefault(node.id(), IDLE))) {
-            reported.put(node.id(), shares);
+        var latest = byNode.computeIfAbsent(node.id(), any -> new Latest());
+        boolean hasChanged = false;
+        for (var meter : meters) {
+            hasChanged |= meter.sample(node, latest, sampledAt, now);
+        }
+        if (hasChanged) {
+            var shares = latest.percent;
             long millis = TimeUnit.NANOSECONDS.toMillis(now - sampledAt);
             events.accept(new RunEvent.Utilization(
-                    ring.now(), node.id(), millis, shares.get(0), shares.get(1), shares.get(2), shares.get(3)));
+                    ring.now(), node.id(), millis, shares[0], shares[1], shares[2], shares[3]));
         }
-        boolean hasCompactionChanged = compaction.sample(node);
-        if (hints.sample(node) || hasCompactionChanged) {
-            events.accept(new RunEvent.Backlog(ring.now(), node.id(), compaction.of(node.id()), hints.of(node.id())));
+        boolean hasCompactionChanged = compaction.sample(node, latest);
+        if (hints.sample(node, latest) || hasCompactionChanged) {
+            events.accept(new RunEvent.Backlog(ring.now(), node.id(), compaction.of(latest), hints.of(latest)));
         }
     }
 
@@ -150,7 +181,13 @@ final class LoadLog {
         return (hasTraffic ? Stream.of(compaction, hints) : Stream.of(hints))
                 .flatMap(gauge -> Stream.ofNullable(gauge.highest)
                         .map(node -> new BacklogSize(
-                                gauge.backlog, gauge.peak, node, Collections.max(gauge.latest.values()))))
+                                gauge.backlog,
+                                gauge.peak,
+                                node,
+                                byNode.values().stream()
+                                        .mapToLong(gauge::of)
+                                        .max()
+                                        .orElseThrow())))
                 .toList();
     }
 
