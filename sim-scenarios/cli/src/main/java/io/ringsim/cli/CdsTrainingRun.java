@@ -23,8 +23,8 @@ import java.util.regex.Pattern;
 
 /**
  * A training run for class data sharing (CDS). It runs the common commands once in one process: a host, a development
- * ring, a plan and a scenario. The launcher starts it with {@code -XX:ArchiveClassesAtExit}, so the JVM archives the
- * loaded classes and later commands start faster.
+ * ring, a plan, a scenario and a sweep. The launcher starts it with {@code -XX:DumpLoadedClassList} and archives the listed
+ * classes and lambdas, so that later commands start faster.
  */
 @RealWorld("starts a real ring")
 final class CdsTrainingRun {
@@ -97,14 +97,10 @@ final class CdsTrainingRun {
         Files.writeString(token, "known to this process only");
         var host = new RunningCommand("node", "--config", config.toString());
         var up = new RunningCommand("up", "--port", "0");
-        new RunningCommand(
-                        "run",
-                        "bootstrap",
-                        "--until",
-                        "20s",
-                        "--out",
-                        folder.resolve("out").toString())
-                .awaitOutput();
+        var out = folder.resolve("out").toString();
+        new RunningCommand("run", "bootstrap", "--out", out).awaitOutput();
+        // Rows, clients and faults, with one seed for each profile.
+        new RunningCommand("run", "chaos", "--seeds", "1..3", "--out", out).awaitOutput();
         new RunningCommand("cql", await(up, PORT), "-e", STATEMENTS).awaitOutput();
         up.thread.interrupt();
         awaitNodes(live);
