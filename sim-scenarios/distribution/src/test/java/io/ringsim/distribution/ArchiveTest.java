@@ -27,6 +27,7 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Uses the archive from a path with spaces, without Maven, the sources or the JDK's development modules. */
@@ -38,8 +39,8 @@ class ArchiveTest {
     private static final String JRE = "--limit-modules java.se,jdk.httpserver,jdk.jfr,jdk.management,jdk.unsupported";
 
     /** The only programs on the PATH. */
-    private static final List<String> PROGRAMS =
-            List.of("cat", "chmod", "cut", "dirname", "find", "grep", "gzip", "ln", "readlink", "sed", "sleep", "tar");
+    private static final String PROGRAMS =
+            "cat chmod cksum cut dirname find grep gzip ln ls mkdir mv readlink rm sed sleep tar";
 
     @TempDir
     private static Path temporary;
@@ -49,7 +50,7 @@ class ArchiveTest {
     @BeforeAll
     static void unpack() throws Exception {
         var bin = Files.createDirectory(temporary.resolve("bin"));
-        for (var program : PROGRAMS) {
+        for (var program : PROGRAMS.split(" ", -1)) {
             var installed = Stream.of(System.getenv("PATH").split(File.pathSeparator, -1))
                     .map(directory -> Path.of(directory, program))
                     .filter(Files::isExecutable)
@@ -132,6 +133,31 @@ class ArchiveTest {
     void theLauncherAcceptsTheUsersCollectorAndCdpath() throws Exception {
         assertThat(run("cd ..; CDPATH=. RINGSIM_JAVA_OPTS=-XX:+UseG1GC " + NAME + "/ringsim help"))
                 .contains("Usage");
+    }
+
+    @Test
+    void theLauncherKeepsTheClassArchiveInTheUsersCache() throws Exception {
+        assertThat(run("""
+            export XDG_CACHE_HOME="$PWD/../cache" RINGSIM_JAVA_OPTS=-Xlog:class+load
+            RINGSIM_CDS=on ./ringsim version | grep 'cli.Commands source'
+            RINGSIM_CDS=off ./ringsim version | grep 'cli.Commands source'
+            """)).containsSubsequence("cache/ringsim", "source: shared objects file", "source: file:");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "bootstrap --seed 7 --set model.ring_delay=10s, true",
+        "examples/internals/join.yaml, true",
+        "bootstrap --seeds 1..9, false",
+        "bootstrap --set ring.datacenters.dc1.nodes=1000, false",
+        "examples/experiments/bootstrap-throughput.yaml, false",
+        "examples/recipes, false",
+        "stress, false"
+    })
+    void onlyAShortRunOmitsTheOptimizingCompiler(String arguments, boolean isShort) throws Exception {
+        var flags = run("RINGSIM_JAVA_OPTS='-XX:+PrintCommandLineFlags -version' ./ringsim run " + arguments);
+
+        assertThat(flags.contains("-XX:TieredStopAtLevel=1")).as(flags).isEqualTo(isShort);
     }
 
     @Test
