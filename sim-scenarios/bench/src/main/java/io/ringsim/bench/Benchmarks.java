@@ -4,6 +4,7 @@ import io.ringsim.bench.cql.CqlBench;
 import io.ringsim.bench.cql.EmbeddingBench;
 import io.ringsim.bench.harness.Bench;
 import io.ringsim.bench.harness.BenchResult;
+import io.ringsim.bench.harness.TimeBudget;
 import io.ringsim.bench.membership.GossipBench;
 import io.ringsim.bench.runtime.RuntimeBench;
 import io.ringsim.bench.simulator.PlanBench;
@@ -17,42 +18,52 @@ import io.ringsim.cli.terminal.Format;
 import io.ringsim.cli.terminal.Shell;
 import io.ringsim.input.BadInput;
 import io.ringsim.input.Suggestion;
+import io.ringsim.runtime.RealWorld;
+import java.time.Duration;
 import java.util.List;
+import java.util.function.Consumer;
 
 /** The registry of all benchmarks. {@code ringsim bench} finds this class with {@link java.util.ServiceLoader}. */
 public final class Benchmarks implements BenchCommand.Provider {
-    private static final List<Bench> BENCHES = List.of(
-            new RuntimeBench(),
-            new PlanBench(),
-            new StorageBench(),
-            new StreamingBench(),
-            new GossipBench(),
-            new SweepBench(),
-            new RecordBench(),
-            new CqlBench(),
-            new EmbeddingBench());
+    /** Leaves a minute of three for the rounds in progress, and for the work between and after the measurements. */
+    private static final Duration TIME_LIMIT = Duration.ofMinutes(2);
+
+    private static final Duration FULL_TIME_LIMIT = Duration.ofDays(1);
+
+    private static List<Bench> benches(TimeBudget budget) {
+        return List.of(
+                new RuntimeBench(budget),
+                new PlanBench(),
+                new StorageBench(budget),
+                new StreamingBench(budget),
+                new GossipBench(),
+                new SweepBench(budget),
+                new RecordBench(budget),
+                new CqlBench(budget),
+                new EmbeddingBench(budget));
+    }
 
     @Override
+    @RealWorld("limits the real time of a benchmark")
     public void run(BenchCommand.Request request, Shell shell) {
-        var bench = bench(request);
-        var results = bench.run(line -> shell.err().println(line + " ..."));
+        Consumer<String> progress = line -> shell.err().println(line + " ...");
+        var budget = new TimeBudget(request.full() ? FULL_TIME_LIMIT : TIME_LIMIT, progress, System::nanoTime);
+        var bench = bench(request, benches(budget));
+        var results = bench.run(progress);
         print(bench, results, request.format(), shell);
     }
 
-    private static Bench bench(BenchCommand.Request request) {
+    private static Bench bench(BenchCommand.Request request, List<Bench> benches) {
         var name = request.name();
-        var names = BENCHES.stream().map(Bench::name).toList();
-        var bench = BENCHES.stream()
+        var names = benches.stream().map(Bench::name).toList();
+        var bench = benches.stream()
                 .filter(any -> any.name().equals(name))
                 .findFirst()
                 .orElseThrow(() -> BadInput.in("NAME", "unknown benchmark " + name, Suggestion.remedy(name, names)));
         if (request.slowReceiver()) {
             return slowReceiver(bench, request.full());
         }
-        return request.full()
-                ? bench.full()
-                        .orElseThrow(() -> BadInput.in("--full", name + " has no additional cases", "omit the option"))
-                : bench;
+        return request.full() ? bench.full().orElse(bench) : bench;
     }
 
     private static Bench slowReceiver(Bench bench, boolean full) {

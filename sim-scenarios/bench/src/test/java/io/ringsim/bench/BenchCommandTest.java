@@ -28,14 +28,6 @@ class BenchCommandTest {
     }
 
     @Test
-    void fullIsRejectedForABenchmarkWithoutAdditionalCases() {
-        CommandResult ran = CommandResult.with("bench", "plan", "--full");
-
-        assertThat(ran.exitCode()).isEqualTo(2);
-        assertThat(ran.err()).contains("--full", "plan has no additional cases");
-    }
-
-    @Test
     void onlyStreamingHasASlowReceiver() {
         CommandResult ran = CommandResult.with("bench", "storage", "--slow-receiver");
 

@@ -22,6 +22,8 @@ import picocli.CommandLine.Parameters;
                     + " not in ringsim.jar; they need a checkout of the sources, where ./ringsim builds them on first use. Benchmarks that write files report the best of several rounds,"
                     + " and the others report the median. JSON output has the worst, the median and the best round.",
             "",
+            "A benchmark ends within about three minutes: it runs every case, with fewer rounds if necessary, and says so.",
+            "",
             "RINGSIM_JAVA_OPTS=-Dringsim.bench.quick=true runs a short smoke test of each benchmark;"
                     + " its results are not meaningful.",
             "",
@@ -45,7 +47,7 @@ public final class BenchCommand implements Callable<Integer> {
 
     @Option(
             names = "--full",
-            description = "Also runs the measurements that need many minutes or much memory: gossip with 10,000 nodes.")
+            description = "Runs all rounds without a time limit, and adds the cases with 10,000 nodes.")
     private boolean full;
 
     @Option(

@@ -3,6 +3,7 @@ package io.ringsim.bench.cql;
 import io.ringsim.bench.harness.Bench;
 import io.ringsim.bench.harness.BenchResult;
 import io.ringsim.bench.harness.BenchScale;
+import io.ringsim.bench.harness.TimeBudget;
 import io.ringsim.host.local.EmbeddedRing;
 import io.ringsim.runtime.RealWorld;
 import io.ringsim.workload.Percentiles;
@@ -16,11 +17,10 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 
 /** Measures writes and reads of 1 KiB rows through the Java driver, against rings of one and three nodes. */
 @RealWorld("measures real time")
-public final class CqlBench implements Bench {
+public record CqlBench(TimeBudget budget) implements Bench {
     private static final int ROWS = BenchScale.of(30_000, 200);
     private static final List<Integer> IN_FLIGHT = List.of(1, 32, 128);
 
@@ -28,7 +28,7 @@ public final class CqlBench implements Bench {
     private static final int LOOKUPS = BenchScale.of(500, 20);
 
     private static final int ROUNDS = BenchScale.of(3, 1);
-    private static final int WARMUP_ROUNDS = BenchScale.of(4, 0);
+    private static final int WARMUP_ROUNDS = BenchScale.of(4, 1);
 
     /**
      * The system property with the port of another local CQL server, such as Cassandra, to measure with the same load.
@@ -43,30 +43,31 @@ public final class CqlBench implements Bench {
     @Override
     public List<BenchResult> run(Consumer<String> progress) {
         var results = new ArrayList<BenchResult>();
+        var peerPort = Optional.ofNullable(Integer.getInteger(BASELINE_PORT));
+        int ringsLeft = peerPort.isPresent() ? 3 : 2;
         try {
             for (int nodes : List.of(1, 3)) {
                 try (var ring = EmbeddedRing.ofNodes(nodes)) {
-                    results.addAll(measure(ring.contactPoints(), nodes == 1 ? "" : "/3-nodes", progress));
+                    results.addAll(measure(ring.contactPoints(), nodes == 1 ? "" : "/3-nodes", ringsLeft--, progress));
                 }
             }
             results.add(firstQuery());
         } catch (IOException noPort) {
             throw new UncheckedIOException(noPort);
         }
-        Optional.ofNullable(Integer.getInteger(BASELINE_PORT))
-                .map(port -> new InetSocketAddress(InetAddress.getLoopbackAddress(), port))
-                .ifPresent(peer -> results.addAll(measure(List.of(peer), "/peer", progress)));
+        peerPort.map(port -> new InetSocketAddress(InetAddress.getLoopbackAddress(), port))
+                .ifPresent(peer -> results.addAll(measure(List.of(peer), "/peer", 1, progress)));
         return results;
     }
 
-    private static List<BenchResult> measure(List<InetSocketAddress> nodes, String suffix, Consumer<String> progress) {
+    private List<BenchResult> measure(
+            List<InetSocketAddress> nodes, String suffix, int ringsLeft, Consumer<String> progress) {
         var results = new ArrayList<BenchResult>();
         try (var load = new CqlLoad(nodes, nodes.size())) {
             progress.accept("warming up " + nodes);
-            for (int round = 0; round < WARMUP_ROUNDS; round++) {
-                load.insert(ROWS, 128);
-                load.read(ROWS, 128);
-            }
+            budget.divideAmong(ringsLeft * 2); // the JIT needs up to half of a ring's time
+            budget.repeat(0, WARMUP_ROUNDS, round -> List.of(load.insert(ROWS, 128), load.read(ROWS, 128)));
+            budget.divideAmong(ringsLeft * (2 * IN_FLIGHT.size() + 2)); // leaves two shares for the indexed cases
             for (int inFlight : IN_FLIGHT) {
                 int rows = inFlight == 1 ? ROWS / 10 : ROWS;
                 progress.accept(inFlight + " in flight");
@@ -92,8 +93,8 @@ public final class CqlBench implements Bench {
                 name, "ms", new Percentiles<>(byIndex), new Percentiles<>(byKey), "lookup by primary key", false);
     }
 
-    private static List<BenchResult> rounds(String name, Supplier<CqlLoad.Measured> round) {
-        var all = Stream.generate(round).limit(ROUNDS).toList();
+    private List<BenchResult> rounds(String name, Supplier<CqlLoad.Measured> round) {
+        var all = budget.repeat(0, ROUNDS, any -> round.get());
         Function<Function<CqlLoad.Measured, Double>, Percentiles<Double>> percentiles =
                 metric -> new Percentiles<>(all.stream().map(metric).toList());
         return List.of(

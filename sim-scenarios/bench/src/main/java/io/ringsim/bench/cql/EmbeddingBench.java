@@ -4,10 +4,12 @@ import akka.actor.typed.ActorSystem;
 import akka.actor.typed.javadsl.AskPattern;
 import akka.actor.typed.javadsl.Behaviors;
 import com.datastax.oss.driver.api.core.DefaultConsistencyLevel;
+import io.ringsim.bench.harness.Alternation;
 import io.ringsim.bench.harness.Bench;
 import io.ringsim.bench.harness.BenchFolder;
 import io.ringsim.bench.harness.BenchResult;
 import io.ringsim.bench.harness.BenchScale;
+import io.ringsim.bench.harness.TimeBudget;
 import io.ringsim.client.ConsistencyLevel;
 import io.ringsim.host.Codec;
 import io.ringsim.host.HostSettings;
@@ -18,10 +20,8 @@ import io.ringsim.operation.Operation;
 import io.ringsim.ring.Location;
 import io.ringsim.ring.NodeId;
 import io.ringsim.runtime.RealWorld;
-import io.ringsim.workload.Percentiles;
 import java.net.InetSocketAddress;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
@@ -29,7 +29,7 @@ import java.util.stream.Stream;
 
 /** Measures {@code Table.put} of the Ring extension, beside the Java driver on the same nodes and the same table. */
 @RealWorld("measures real time")
-public final class EmbeddingBench implements Bench {
+public record EmbeddingBench(TimeBudget budget) implements Bench {
     private static final int ROWS = BenchScale.of(20_000, 200);
     private static final int ROUNDS = BenchScale.of(3, 1);
     private static final int WARMUP_ROUNDS = BenchScale.of(3, 0);
@@ -42,6 +42,7 @@ public final class EmbeddingBench implements Bench {
 
     @Override
     public List<BenchResult> run(Consumer<String> progress) {
+        budget.divideAmong(3);
         try (var folder = BenchFolder.fresh("embedding")) {
             var system = ActorSystem.create(Behaviors.<Void>empty(), "bench");
             try {
@@ -85,23 +86,21 @@ public final class EmbeddingBench implements Bench {
                 .toList();
     }
 
-    private static BenchResult compare(
-            Table<Long, byte[]> table, CqlLoad driver, int inFlight, Consumer<String> progress) {
+    private BenchResult compare(Table<Long, byte[]> table, CqlLoad driver, int inFlight, Consumer<String> progress) {
         progress.accept(inFlight + " in flight");
         int rows = inFlight == 1 ? ROWS / 10 : ROWS;
         var value = new byte[CqlLoad.BYTES];
-        var ours = new ArrayList<Double>();
-        var theirs = new ArrayList<Double>();
-        for (int round = 0; round < WARMUP_ROUNDS + ROUNDS; round++) {
-            ours.add(CqlLoad.run(rows, inFlight, key -> table.put(key, value, ConsistencyLevel.QUORUM))
-                    .perSecond());
-            theirs.add(driver.insert(rows, inFlight, DefaultConsistencyLevel.QUORUM)
-                    .perSecond());
-        }
-        return new BenchResult("put-" + inFlight, "rows/s", measured(ours), measured(theirs), "Java driver", true);
-    }
-
-    private static Percentiles<Double> measured(List<Double> rounds) {
-        return new Percentiles<>(rounds.subList(WARMUP_ROUNDS, rounds.size()));
+        var measured = Alternation.of(
+                budget,
+                WARMUP_ROUNDS,
+                ROUNDS,
+                Alternation.Timer.WALL,
+                () -> () -> CqlLoad.run(rows, inFlight, key -> table.put(key, value, ConsistencyLevel.QUORUM))
+                        .nanos()
+                        .size(),
+                () -> () -> driver.insert(rows, inFlight, DefaultConsistencyLevel.QUORUM)
+                        .nanos()
+                        .size());
+        return new BenchResult("put-" + inFlight, "rows/s", measured.ours(), measured.reference(), "Java driver", true);
     }
 }

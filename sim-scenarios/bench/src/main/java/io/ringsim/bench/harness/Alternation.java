@@ -3,8 +3,8 @@ package io.ringsim.bench.harness;
 import io.ringsim.runtime.RealWorld;
 import io.ringsim.workload.Percentiles;
 import java.lang.management.ManagementFactory;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * Measures RingSim and a baseline in alternating rounds, so that background load on the machine affects both equally.
@@ -43,35 +43,34 @@ public final class Alternation {
         default void finish() {}
     }
 
-    private final List<Double> ours = new ArrayList<>();
-    private final List<Double> reference = new ArrayList<>();
+    private record Round(double ours, double reference) {}
 
-    private Alternation() {}
+    private final List<Round> rounds;
 
-    /** Runs each load for the given number of rounds, so that the JIT has compiled it before it is measured. */
-    public static void warm(int rounds, Load... loads) {
-        for (int round = 0; round < rounds; round++) {
-            for (var load : loads) {
-                perSecond(Timer.WALL, load);
-            }
-        }
+    private Alternation(List<Round> rounds) {
+        this.rounds = rounds;
     }
 
-    /** Runs both loads for {@code warming} unmeasured rounds, and then for {@code rounds} measured rounds. */
-    public static Alternation of(int warming, int rounds, Timer timer, Load ours, Load reference) {
-        var alternation = new Alternation();
-        for (int round = -warming; round < rounds; round++) {
+    /** Runs each load for up to the given number of rounds, so that the JIT has compiled it before it is measured. */
+    public static void warm(TimeBudget budget, int rounds, Load... loads) {
+        budget.repeat(
+                0,
+                rounds,
+                round -> Stream.of(loads)
+                        .map(load -> perSecond(Timer.WALL, load))
+                        .toList());
+    }
+
+    /** Runs both loads for up to {@code warming} unmeasured rounds, and then for up to {@code rounds} measured rounds. */
+    public static Alternation of(TimeBudget budget, int warming, int rounds, Timer timer, Load ours, Load reference) {
+        return new Alternation(budget.repeat(warming, rounds, round -> {
             // Swap the order every two rounds, so that the state one load leaves in memory or on disk affects both
             // equally.
             boolean oursFirst = (round & 2) == 0;
             double first = perSecond(timer, oursFirst ? ours : reference);
             double second = perSecond(timer, oursFirst ? reference : ours);
-            if (round >= 0) {
-                alternation.ours.add(oursFirst ? first : second);
-                alternation.reference.add(oursFirst ? second : first);
-            }
-        }
-        return alternation;
+            return oursFirst ? new Round(first, second) : new Round(second, first);
+        }));
     }
 
     private static double perSecond(Timer timer, Load load) {
@@ -84,10 +83,10 @@ public final class Alternation {
     }
 
     public Percentiles<Double> ours() {
-        return new Percentiles<>(ours);
+        return new Percentiles<>(rounds.stream().map(Round::ours).toList());
     }
 
     public Percentiles<Double> reference() {
-        return new Percentiles<>(reference);
+        return new Percentiles<>(rounds.stream().map(Round::reference).toList());
     }
 }

@@ -46,8 +46,9 @@ public final class Metered implements Alternation.Load {
         };
     }
 
-    /** Returns the CPU seconds per GiB of each round, excluding the warm-up rounds. */
-    public Percentiles<Double> cpu(int warming) {
+    /** Returns the CPU seconds per GiB of the measured rounds, which are the last ones. */
+    public Percentiles<Double> cpu(Alternation measured) {
+        int warming = secondsPerGib.size() - measured.ours().values().size();
         return new Percentiles<>(secondsPerGib.subList(warming, secondsPerGib.size()));
     }
 }

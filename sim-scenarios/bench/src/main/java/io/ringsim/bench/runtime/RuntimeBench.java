@@ -5,11 +5,12 @@ import io.ringsim.bench.harness.Alternation.Timer;
 import io.ringsim.bench.harness.Bench;
 import io.ringsim.bench.harness.BenchResult;
 import io.ringsim.bench.harness.BenchScale;
+import io.ringsim.bench.harness.TimeBudget;
 import java.util.List;
 import java.util.function.Consumer;
 
 /** Measures the message and timer throughput of the simulation runtime, and the heap footprint of an actor. */
-public final class RuntimeBench implements Bench {
+public record RuntimeBench(TimeBudget budget) implements Bench {
     private static final int ROUNDS = BenchScale.of(5, 1);
     private static final int WARMUP_ROUNDS = BenchScale.of(2, 0);
     private static final String BARE = "a bare priority-queue event loop with the same messages";
@@ -22,6 +23,7 @@ public final class RuntimeBench implements Bench {
 
     @Override
     public List<BenchResult> run(Consumer<String> progress) {
+        budget.divideAmong(6);
         var pingPong = new PingPong(100, BenchScale.of(20_000, 100));
         progress.accept("ping-pong between 100 pairs of actors");
         var bare = messages("ping-pong-100/bare", pingPong.simulated(), BARE, pingPong.bare());
@@ -42,8 +44,8 @@ public final class RuntimeBench implements Bench {
         return List.of(bare, queue, akka, thousand, tenThousand, hundredThousand, idleNode());
     }
 
-    private static BenchResult akka(PingPong pingPong) {
-        var measured = Alternation.of(WARMUP_ROUNDS, ROUNDS, Timer.WALL, pingPong.simulated(), pingPong.real());
+    private BenchResult akka(PingPong pingPong) {
+        var measured = Alternation.of(budget, WARMUP_ROUNDS, ROUNDS, Timer.WALL, pingPong.simulated(), pingPong.real());
         return new BenchResult(
                 "ping-pong-100/akka",
                 "messages/s",
@@ -53,13 +55,12 @@ public final class RuntimeBench implements Bench {
                 true);
     }
 
-    private static BenchResult gossip(String name, GossipLoad load) {
+    private BenchResult gossip(String name, GossipLoad load) {
         return messages(name, load.simulated(), BARE, load.bare());
     }
 
-    private static BenchResult messages(
-            String name, Alternation.Load ours, String referenceName, Alternation.Load reference) {
-        var measured = Alternation.of(WARMUP_ROUNDS, ROUNDS, Timer.THREAD_CPU, ours, reference);
+    private BenchResult messages(String name, Alternation.Load ours, String referenceName, Alternation.Load reference) {
+        var measured = Alternation.of(budget, WARMUP_ROUNDS, ROUNDS, Timer.THREAD_CPU, ours, reference);
         return new BenchResult(name, PER_CPU_SECOND, measured.ours(), measured.reference(), referenceName, true);
     }
 

@@ -5,6 +5,7 @@ import io.ringsim.bench.harness.Bench;
 import io.ringsim.bench.harness.BenchFolder;
 import io.ringsim.bench.harness.BenchResult;
 import io.ringsim.bench.harness.BenchScale;
+import io.ringsim.bench.harness.TimeBudget;
 import io.ringsim.input.Problems;
 import io.ringsim.input.Source;
 import io.ringsim.report.RunFolder;
@@ -25,7 +26,7 @@ import java.util.function.Consumer;
  * Measures the overhead of recording a run for its report, by running the same scenarios with a run folder and without
  * a listener.
  */
-public final class RecordBench implements Bench {
+public record RecordBench(TimeBudget budget) implements Bench {
     private static final List<String> SUITES = List.of("bootstrap", "bootstrap-with-rows", "chaos");
     private static final int SEED = 1;
     private static final int WARMUP_ROUNDS = BenchScale.of(20, 0);
@@ -40,6 +41,7 @@ public final class RecordBench implements Bench {
 
     @Override
     public List<BenchResult> run(Consumer<String> progress) {
+        budget.divideAmong(SUITES.size());
         var results = new ArrayList<BenchResult>();
         for (String suite : SUITES.subList(0, BenchScale.of(SUITES.size(), 1))) {
             progress.accept("running " + suite + " alternately with and without recording");
@@ -49,10 +51,10 @@ public final class RecordBench implements Bench {
     }
 
     /** Measures wall-clock time, because garbage collection and disk I/O are part of the overhead. */
-    private static BenchResult measure(String suite) {
+    private BenchResult measure(String suite) {
         var scenario = read(suite);
-        var rounds =
-                Alternation.of(WARMUP_ROUNDS, ROUNDS, Alternation.Timer.WALL, () -> recorded(scenario), () -> () -> {
+        var rounds = Alternation.of(
+                budget, WARMUP_ROUNDS, ROUNDS, Alternation.Timer.WALL, () -> recorded(scenario), () -> () -> {
                     new RingRunner().run(scenario, SEED, RunListener.SILENT);
                     return 1;
                 });

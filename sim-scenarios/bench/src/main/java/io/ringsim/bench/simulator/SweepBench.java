@@ -6,6 +6,7 @@ import io.ringsim.bench.harness.Alternation.Timer;
 import io.ringsim.bench.harness.Bench;
 import io.ringsim.bench.harness.BenchResult;
 import io.ringsim.bench.harness.BenchScale;
+import io.ringsim.bench.harness.TimeBudget;
 import io.ringsim.input.Problems;
 import io.ringsim.input.Source;
 import io.ringsim.runtime.RealWorld;
@@ -17,7 +18,6 @@ import io.ringsim.sweep.TrialExecutor;
 import io.ringsim.workload.Percentiles;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
@@ -51,7 +51,12 @@ public final class SweepBench implements Bench {
 
     private final Scenario scenario =
             ScenarioReader.read(Source.of("sweep.yaml", SCENARIO), Path.of("."), List.of(), new Problems());
+    private final TimeBudget budget;
     private long seed = 1;
+
+    public SweepBench(TimeBudget budget) {
+        this.budget = budget;
+    }
 
     @Override
     public String name() {
@@ -61,15 +66,14 @@ public final class SweepBench implements Bench {
     @Override
     public List<BenchResult> run(Consumer<String> progress) {
         progress.accept("sweeping a ring of five nodes that grows and shrinks, with rows and a partition");
-        Alternation.warm(WARMUP_ROUNDS, () -> () -> sweep(1));
-        var perHour = new ArrayList<Double>();
-        for (int round = 0; round < ROUNDS; round++) {
+        budget.divideAmong(2);
+        var perHour = budget.repeat(WARMUP_ROUNDS, ROUNDS, round -> {
             long before = cpuNanos();
             long seeds = sweep(1);
-            perHour.add(seeds * NANOS_PER_HOUR / (cpuNanos() - before));
-        }
+            return seeds * NANOS_PER_HOUR / (cpuNanos() - before);
+        });
         progress.accept("the same sweep, alternately on two cores and on one");
-        var cores = Alternation.of(0, ROUNDS, Timer.WALL, () -> () -> sweep(2), () -> () -> sweep(1));
+        var cores = Alternation.of(budget, 0, ROUNDS, Timer.WALL, () -> () -> sweep(2), () -> () -> sweep(1));
         return List.of(
                 new BenchResult(
                         "seeds-per-cpu-hour",

@@ -6,6 +6,7 @@ import io.ringsim.bench.harness.Bench;
 import io.ringsim.bench.harness.BenchResult;
 import io.ringsim.bench.harness.BenchScale;
 import io.ringsim.bench.harness.PageCache;
+import io.ringsim.bench.harness.TimeBudget;
 import io.ringsim.workload.Percentiles;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,7 +14,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /** Measures puts, reads, the commit log, flushes and compaction, against RocksDB and plain file I/O. */
-public final class StorageBench implements Bench {
+public record StorageBench(TimeBudget budget) implements Bench {
     private static final int ROUNDS = BenchScale.of(6, 1);
     private static final int WARMUP_ROUNDS = BenchScale.of(2, 0);
     /** The amount of page cache to warm up, which exceeds what any case writes. */
@@ -31,6 +32,7 @@ public final class StorageBench implements Bench {
 
     @Override
     public List<BenchResult> run(Consumer<String> progress) {
+        budget.divideAmong(13);
         var results = new ArrayList<BenchResult>();
         if (RocksDbBaseline.isAvailable()) {
             progress.accept("durable puts by 1, 2 and 16 callers");
@@ -66,13 +68,13 @@ public final class StorageBench implements Bench {
         return results;
     }
 
-    private static BenchResult put(String name, PutCase puts) {
+    private BenchResult put(String name, PutCase puts) {
         var measured = measure(puts.ours(), puts.rocks());
         return new BenchResult(
                 name, "rows/s", measured.ours(), measured.reference(), ROCKSDB, true, BenchResult.By.BEST);
     }
 
-    private static BenchResult read(String name, int blockBytes) {
+    private BenchResult read(String name, int blockBytes) {
         try (var reads = new ReadCase(SampleRows.of(MANY_ROWS, 1), MANY_ROWS, blockBytes)) {
             var measured = measure(reads.ours(), reads.rocks());
             return new BenchResult(
@@ -85,7 +87,7 @@ public final class StorageBench implements Bench {
         }
     }
 
-    private static void log(Consumer<String> progress, List<BenchResult> results) {
+    private void log(Consumer<String> progress, List<BenchResult> results) {
         progress.accept("the commit log");
         var log = LogCase.of(SampleRows.of(MANY_ROWS, 1));
         results.add(bytes("log/append", log::append, log::bareAppend, "a bare file append with CRC32C"));
@@ -98,7 +100,7 @@ public final class StorageBench implements Bench {
         }
     }
 
-    private static void sstables(Consumer<String> progress, List<BenchResult> results) {
+    private void sstables(Consumer<String> progress, List<BenchResult> results) {
         progress.accept("flush and compaction");
         var tables = new SSTableCase(SampleRows.of(MANY_ROWS, 1));
         var plain = "a plain write of the same rows with LZ4, CRC32C and fsync";
@@ -112,7 +114,7 @@ public final class StorageBench implements Bench {
         results.add(bytes("validate/compact", tables::validate, tables::compact, "a compaction of the same SSTables"));
     }
 
-    private static BenchResult bytes(
+    private BenchResult bytes(
             String name, Supplier<Alternation.Load> ours, Supplier<Alternation.Load> reference, String referenceName) {
         var measured = measure(ours.get(), reference.get());
         return new BenchResult(
@@ -125,8 +127,8 @@ public final class StorageBench implements Bench {
                 BenchResult.By.BEST);
     }
 
-    private static Alternation measure(Alternation.Load ours, Alternation.Load reference) {
-        return Alternation.of(WARMUP_ROUNDS, ROUNDS, Timer.WALL, collected(ours), collected(reference));
+    private Alternation measure(Alternation.Load ours, Alternation.Load reference) {
+        return Alternation.of(budget, WARMUP_ROUNDS, ROUNDS, Timer.WALL, collected(ours), collected(reference));
     }
 
     /**

@@ -1,7 +1,6 @@
 package io.ringsim.bench.streaming;
 
 import io.ringsim.bench.harness.BenchFolder;
-import io.ringsim.bench.harness.BenchScale;
 import io.ringsim.runtime.RealWorld;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -11,11 +10,11 @@ import java.time.Duration;
 import java.util.function.Consumer;
 
 /**
- * Waits until file creation is fast. Without a journal, ext4 scans all recently deleted inodes when it creates a file.
+ * Detects slow file creation. Without a journal, ext4 scans all recently deleted inodes when it creates a file.
  * After a build or an earlier benchmark, that scan dominates the cost of a file, and an SSTable has eight files where
  * the baseline has one.
  */
-@RealWorld("measures and waits in real time")
+@RealWorld("measures real time")
 final class FileCreationProbe {
     /**
      * As many files as a round creates, because the first few may find free inodes before the recently deleted ones.
@@ -23,33 +22,20 @@ final class FileCreationProbe {
     private static final int FILES = 512;
 
     private static final Duration SLOW = Duration.ofNanos(60_000);
-    private static final Duration PAUSE = Duration.ofSeconds(10);
-    /** The maximum wait. After six minutes, ext4 no longer treats an inode as recently deleted. */
-    private static final Duration MAX_WAIT = Duration.ofMinutes(BenchScale.of(7, 0));
 
     private FileCreationProbe() {}
 
-    /** Blocks until file creation is fast, or until the maximum wait has elapsed. */
-    static void await(Consumer<String> progress) {
-        long began = System.nanoTime();
+    /** Reports slow file creation. Waiting does not always help, because some machines never create files faster. */
+    static void warnIfSlow(Consumer<String> progress) {
         try {
-            if (!Files.getFileStore(BenchFolder.fresh("files").path()).type().equals("ext4")) {
-                return;
-            }
-            for (boolean reported = false; perFile().compareTo(SLOW) > 0; reported = true) {
-                if (System.nanoTime() - began > MAX_WAIT.toNanos()) {
-                    return;
-                }
-                if (!reported) {
-                    progress.accept("waiting for file creation to speed up after recent deletions, for up to "
-                            + MAX_WAIT.toMinutes() + " minutes");
-                }
-                Thread.sleep(PAUSE.toMillis());
+            var perFile = perFile();
+            if (perFile.compareTo(SLOW) > 0) {
+                progress.accept(
+                        "creating a file takes " + perFile.toNanos() / 1_000 + " us, which lowers the ratios for"
+                                + " small SSTables; ext4 is slow for six minutes after many deletions, as in a build");
             }
         } catch (IOException failed) {
             throw new UncheckedIOException(failed);
-        } catch (InterruptedException interrupted) {
-            throw new IllegalStateException(interrupted);
         }
     }
 

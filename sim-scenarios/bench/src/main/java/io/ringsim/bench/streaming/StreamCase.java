@@ -5,6 +5,7 @@ import io.ringsim.bench.harness.BenchFolder;
 import io.ringsim.bench.harness.BenchResult;
 import io.ringsim.bench.harness.Metered;
 import io.ringsim.bench.harness.PageCache;
+import io.ringsim.bench.harness.TimeBudget;
 import io.ringsim.ring.TokenRange;
 import io.ringsim.runtime.RealWorld;
 import io.ringsim.spi.RangeStreamer;
@@ -72,10 +73,10 @@ record StreamCase(StreamingHost host, String source, List<TokenRange> ranges, Lo
     }
 
     /** Runs the rounds, and returns the results for throughput and CPU time. */
-    List<BenchResult> measure(String what, Reference reference, int warming, int rounds) {
+    List<BenchResult> measure(String what, Reference reference, TimeBudget budget, int warming, int rounds) {
         var ours = new Metered(PageCache.warm(MEMORY, this), cpuNanos);
         var theirs = new Metered(PageCache.warm(MEMORY, reference.load()), cpuNanos);
-        var measured = Alternation.of(warming, rounds, Alternation.Timer.WALL, ours, theirs);
+        var measured = Alternation.of(budget, warming, rounds, Alternation.Timer.WALL, ours, theirs);
         return List.of(
                 new BenchResult(
                         what + "/" + reference.name(),
@@ -88,8 +89,8 @@ record StreamCase(StreamingHost host, String source, List<TokenRange> ranges, Lo
                 new BenchResult(
                         what + "/cpu",
                         "CPU s/GiB",
-                        ours.cpu(warming),
-                        theirs.cpu(warming),
+                        ours.cpu(measured),
+                        theirs.cpu(measured),
                         reference.description() + "; both ends together",
                         false,
                         BenchResult.By.BEST));

@@ -5,6 +5,7 @@ import io.ringsim.bench.harness.Bench;
 import io.ringsim.bench.harness.BenchFolder;
 import io.ringsim.bench.harness.BenchResult;
 import io.ringsim.bench.harness.BenchScale;
+import io.ringsim.bench.harness.TimeBudget;
 import io.ringsim.ring.Partitioner;
 import io.ringsim.ring.Token.LongToken;
 import io.ringsim.ring.TokenRange;
@@ -25,7 +26,7 @@ import java.util.function.LongSupplier;
  * same bytes.
  */
 @RealWorld("measures real processes")
-public final class StreamingBench implements Bench {
+public record StreamingBench(TimeBudget budget) implements Bench {
     private static final int ROUNDS = BenchScale.of(9, 1);
     private static final int WARMING = BenchScale.of(4, 0);
 
@@ -54,6 +55,7 @@ public final class StreamingBench implements Bench {
 
     @Override
     public List<BenchResult> run(Consumer<String> progress) {
+        budget.divideAmong(6); // the warm-up and five cases
         var sender = new AtomicReference<PeerProcess>();
         try (var folder = BenchFolder.fresh("streaming");
                 var host = StreamingHost.start(
@@ -85,11 +87,12 @@ public final class StreamingBench implements Bench {
         return directory;
     }
 
-    private static void warm(
+    private void warm(
             Consumer<String> progress, StreamingHost host, PeerProcess sender, Path little, ExecutorService executor) {
         progress.accept("warming up");
         sender.open(little);
         Alternation.warm(
+                budget,
                 SMALL_ROUNDS,
                 new StreamCase(host, "little", all(), () -> 0),
                 new StreamCase(host, "little", slices(), () -> 0),
@@ -97,7 +100,7 @@ public final class StreamingBench implements Bench {
         sender.stop("little");
     }
 
-    private static List<BenchResult> betweenProcesses(
+    private List<BenchResult> betweenProcesses(
             Consumer<String> progress,
             StreamingHost host,
             PeerProcess sender,
@@ -111,15 +114,16 @@ public final class StreamingBench implements Bench {
         var bareSmall = bare(new BareTransfer(sender, StreamedData.files(small), executor));
         var results = new ArrayList<BenchResult>();
         progress.accept("one SSTable of " + LARGE / MIB + " MiB");
-        results.addAll(new StreamCase(host, "large", all(), cpu).measure("large", bareLarge, WARMING, ROUNDS));
+        results.addAll(new StreamCase(host, "large", all(), cpu).measure("large", bareLarge, budget, WARMING, ROUNDS));
         progress.accept("the same SSTable in sections for " + VNODES + " vnodes");
-        results.addAll(new StreamCase(host, "large", slices(), cpu).measure("sections", bareLarge, WARMING, ROUNDS));
-        FileCreationProbe.await(progress);
-        progress.accept(SMALL_FILES + " SSTables of " + (LARGE / SMALL_FILES / MIB) + " MiB");
-        results.addAll(new StreamCase(host, "small", all(), cpu).measure("small", bareSmall, WARMING, ROUNDS));
-        progress.accept("the same SSTables in sections");
         results.addAll(
-                new StreamCase(host, "small", slices(), cpu).measure("sections-small", bareSmall, WARMING, ROUNDS));
+                new StreamCase(host, "large", slices(), cpu).measure("sections", bareLarge, budget, WARMING, ROUNDS));
+        FileCreationProbe.warnIfSlow(progress);
+        progress.accept(SMALL_FILES + " SSTables of " + (LARGE / SMALL_FILES / MIB) + " MiB");
+        results.addAll(new StreamCase(host, "small", all(), cpu).measure("small", bareSmall, budget, WARMING, ROUNDS));
+        progress.accept("the same SSTables in sections");
+        results.addAll(new StreamCase(host, "small", slices(), cpu)
+                .measure("sections-small", bareSmall, budget, WARMING, ROUNDS));
         return results;
     }
 
@@ -127,14 +131,14 @@ public final class StreamingBench implements Bench {
         return new StreamCase.Reference("bare", "minimal program: transferTo, CRC32C, write, fsync", transfer);
     }
 
-    private static List<BenchResult> withinProcess(StreamingHost host, Path large, ExecutorService executor) {
+    private List<BenchResult> withinProcess(StreamingHost host, Path large, ExecutorService executor) {
         var source = host.node("large", large, Throughput.UNLIMITED);
         var copy = new StreamCase.Reference(
                 "copy",
                 "plain file copy: read, CRC32C, write, fsync",
                 new PlainCopy(StreamedData.files(large), executor));
-        var results =
-                new StreamCase(host, "large", all(), PeerProcess::ownCpuNanos).measure("in-jvm", copy, WARMING, ROUNDS);
+        var results = new StreamCase(host, "large", all(), PeerProcess::ownCpuNanos)
+                .measure("in-jvm", copy, budget, WARMING, ROUNDS);
         host.stop(source);
         return results;
     }
