@@ -3,6 +3,7 @@ package io.ringsim.gossip;
 import akka.actor.typed.ActorRef;
 import io.ringsim.ring.Endpoint;
 import io.ringsim.ring.NodeId;
+import io.ringsim.ring.NodeSet;
 import io.ringsim.spi.Membership.DiscoveryCompleted;
 import io.ringsim.spi.Membership.EndpointRemoved;
 import io.ringsim.spi.Membership.EndpointsChanged;
@@ -10,7 +11,9 @@ import io.ringsim.spi.Membership.Event;
 import io.ringsim.spi.Membership.PeersDown;
 import io.ringsim.spi.Membership.PeersUp;
 import java.util.BitSet;
+import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.IntFunction;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -27,9 +30,19 @@ public final class ListenerState {
     private BitSet up = new BitSet();
     private boolean discoveryComplete;
 
+    /** The nodes of the first table, until the report of reachability that follows it. */
+    private NodeSet firstNodes = NodeSet.EMPTY;
+
+    private Optional<Endpoint> firstEndpoint = Optional.empty();
+
     public ListenerState(ActorRef<? super Event> listener, IntFunction<NodeId> nodes) {
         this.listener = listener;
         this.nodes = nodes;
+    }
+
+    /** Limits the initial endpoints to the node's own, because the listener has applied the others from its saved state. */
+    public void omitSavedPeers(Endpoint own) {
+        firstEndpoint = Optional.of(own);
     }
 
     /** Marks a node as changed, for the next notification. */
@@ -39,6 +52,7 @@ public final class ListenerState {
 
     /** Sends the whole table if the listener knows no node yet, and otherwise only the pending changes. */
     public void publishAll(MembershipTable table) {
+        firstNodes = known.isEmpty() ? table.nodes() : NodeSet.EMPTY;
         if (known.isEmpty()) {
             publishAll(table.numbers(), table.endpoints());
         } else {
@@ -50,7 +64,7 @@ public final class ListenerState {
     public void publishAll(BitSet numbers, List<Endpoint> endpoints) {
         known.or(numbers);
         pending.clear();
-        publishEndpoints(endpoints);
+        publishEndpoints(firstEndpoint.map(List::of).orElse(endpoints));
     }
 
     public void publishChanges(MembershipTable table) {
@@ -110,8 +124,19 @@ public final class ListenerState {
             listener.tell(new PeersDown(wentDown.stream().mapToObj(nodes).toList()));
         }
         if (!cameUp.isEmpty()) {
-            listener.tell(new PeersUp(cameUp.stream().mapToObj(nodes).toList()));
+            listener.tell(new PeersUp(named(cameUp)));
         }
+        firstNodes = NodeSet.EMPTY;
+    }
+
+    /** Returns the peers with the given indexes. The first report has almost all nodes, so it shares the table's set. */
+    private Collection<NodeId> named(BitSet peers) {
+        if (firstNodes.isEmpty()) {
+            return peers.stream().mapToObj(nodes).toList();
+        }
+        var others = (BitSet) known.clone();
+        others.andNot(peers);
+        return firstNodes.without(others.stream().mapToObj(nodes).toList());
     }
 
     private void publishEndpoints(List<Endpoint> endpoints) {

@@ -2,6 +2,7 @@ package io.ringsim.gossip;
 
 import io.ringsim.gossip.AnnouncedState.UnreachablePeer;
 import io.ringsim.ring.Endpoint;
+import io.ringsim.ring.NodeSet;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
@@ -23,6 +24,7 @@ public final class MembershipTable {
     private final @Nullable AnnouncedState[][] buckets;
     private final long[] fingerprints;
     private final int size;
+    private @Nullable NodeSet nodes;
 
     /** The indexes of the nodes that report an unreachable peer. Usually empty. */
     private final BitSet reporters;
@@ -92,6 +94,14 @@ public final class MembershipTable {
         var states = new ArrayList<AnnouncedState>(size);
         forEach(states::add);
         return states;
+    }
+
+    /** Returns all nodes. The set is cached, and shared by all nodes that have this view. */
+    NodeSet nodes() {
+        if (nodes == null) {
+            nodes = NodeSet.of(states().stream().map(AnnouncedState::node).toList());
+        }
+        return nodes;
     }
 
     public List<AnnouncedState> statesIn(List<Integer> chosen) {

@@ -11,6 +11,7 @@ import io.ringsim.client.RequestListener.Discard;
 import io.ringsim.client.WriteOutcome;
 import io.ringsim.data.Mutation;
 import io.ringsim.ring.NodeId;
+import io.ringsim.ring.NodeSet;
 import io.ringsim.runtime.Clock;
 import io.ringsim.schema.Schema;
 import io.ringsim.spi.LocalStore;
@@ -320,13 +321,12 @@ final class Hints extends AbstractBehavior<Hints.Command> {
 
     private Behavior<Command> onRingChanged(RingChanged change) {
         ring = change.ring();
-        for (var member : ring.view().ring().nodes()) {
-            if (isUp(member)) {
-                downSince.remove(member);
-            } else {
-                downSince.putIfAbsent(member, elapsedNanos());
-            }
-        }
+        var members = ring.view().ring();
+        downSince.keySet().removeIf(node -> members.isMember(node) && isUp(node));
+        NodeSet.of(ring.up())
+                .absentMembers(members)
+                .filter(member -> !isUp(member))
+                .forEach(member -> downSince.putIfAbsent(member, elapsedNanos()));
         return this;
     }
 

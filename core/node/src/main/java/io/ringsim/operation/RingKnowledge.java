@@ -3,6 +3,7 @@ package io.ringsim.operation;
 import io.ringsim.ring.Endpoint;
 import io.ringsim.ring.Keyspace;
 import io.ringsim.ring.NodeId;
+import io.ringsim.ring.NodeSet;
 import io.ringsim.ring.RingView;
 import io.ringsim.spi.Membership;
 import java.util.Collection;
@@ -37,12 +38,7 @@ public record RingKnowledge(
     /** {@return the initial state of a node, with no live peers and no keyspaces, before ring discovery} */
     public static RingKnowledge alone(RingView view) {
         return new RingKnowledge(
-                view,
-                Collections.emptySortedSet(),
-                Collections.emptySortedMap(),
-                false,
-                List.of(),
-                Collections.emptySortedMap());
+                view, NodeSet.EMPTY, Collections.emptySortedMap(), false, List.of(), Collections.emptySortedMap());
     }
 
     /** {@return a predicate that is true for the local node and for peers that are marked up} */
@@ -122,12 +118,12 @@ public record RingKnowledge(
 
     /** {@return a copy in which the given peers are marked up} */
     public RingKnowledge withUp(Collection<NodeId> peers) {
-        return new RingKnowledge(view, with(up, peers), otherSchema, ringDiscovered, keyspaces, loads);
+        return new RingKnowledge(view, NodeSet.of(up).with(peers), otherSchema, ringDiscovered, keyspaces, loads);
     }
 
     /** {@return a copy in which the given peers are marked down} */
     public RingKnowledge withDown(Collection<NodeId> peers) {
-        return new RingKnowledge(view, without(up, peers), otherSchema, ringDiscovered, keyspaces, loads);
+        return new RingKnowledge(view, NodeSet.of(up).without(peers), otherSchema, ringDiscovered, keyspaces, loads);
     }
 
     private RingKnowledge withSchema(NodeId peer, String theirs, String own) {
@@ -177,17 +173,5 @@ public record RingKnowledge(
             }
         }
         return withOthers(others);
-    }
-
-    private static SortedSet<NodeId> with(SortedSet<NodeId> nodes, Collection<NodeId> more) {
-        var all = new TreeSet<>(nodes);
-        all.addAll(more);
-        return Collections.unmodifiableSortedSet(all);
-    }
-
-    private static SortedSet<NodeId> without(SortedSet<NodeId> nodes, Collection<NodeId> gone) {
-        var rest = new TreeSet<>(nodes);
-        gone.forEach(rest::remove);
-        return Collections.unmodifiableSortedSet(rest);
     }
 }

@@ -3,8 +3,10 @@ package io.ringsim.spi;
 import akka.actor.typed.ActorRef;
 import io.ringsim.ring.Endpoint;
 import io.ringsim.ring.NodeId;
+import io.ringsim.ring.NodeSet;
 import io.ringsim.ring.Status;
 import io.ringsim.ring.Token;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 
@@ -223,9 +225,9 @@ public interface Membership {
     }
 
     /** Peers were marked up. Sent after their first endpoint state. */
-    record PeersUp(List<NodeId> peers) implements Event {
+    record PeersUp(Collection<NodeId> peers) implements Event {
         public PeersUp {
-            peers = List.copyOf(peers);
+            peers = peers instanceof NodeSet ? peers : List.copyOf(peers);
         }
 
         @Override

@@ -1,10 +1,14 @@
 package io.ringsim.ring;
 
+import java.lang.ref.WeakReference;
 import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.SortedMap;
 import java.util.SortedSet;
+import java.util.WeakHashMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -13,8 +17,8 @@ import org.jspecify.annotations.Nullable;
  * One node's view of the ring: its members, and the nodes that are joining, leaving or moving. Corresponds to
  * Cassandra's {@code TokenMetadata}. Immutable and thread-safe.
  *
- * <p>Recent transitions are cached, so nodes that apply the same update to the same view share the resulting instance.
- * Derived values are computed once per view.
+ * <p>Equal views that derive from the same first view are one instance, and so are their rings. Recent transitions are
+ * cached, and derived values are computed once per instance, so the nodes of a simulation share that work.
  */
 public final class RingView {
     /**
@@ -33,11 +37,18 @@ public final class RingView {
     private final SortedMap<NodeId, NodeId> replacing;
     private final SortedMap<NodeId, Integer> generations;
     private final ConcurrentHashMap<ReplicationStrategy, PendingRanges> pending = new ConcurrentHashMap<>();
-    private final ConcurrentHashMap<List<RingChange>, RingView> transitions = new ConcurrentHashMap<>();
+    private final ConcurrentHashMap<Object, RingView> transitions = new ConcurrentHashMap<>();
+
+    /** The views and rings in use that derive from the same first view. */
+    private final Map<Object, WeakReference<Object>> interned;
+
     private volatile @Nullable Transition last;
     private volatile @Nullable List<Endpoint> members;
+    private volatile @Nullable TokenRing remaining;
+    private int hash;
 
-    RingView(RingViewBuilder builder) {
+    private RingView(RingViewBuilder builder, Map<Object, WeakReference<Object>> interned) {
+        this.interned = interned;
         ring = builder.ring;
         joining = Collections.unmodifiableSortedMap(builder.joining);
         leaving = Collections.unmodifiableSortedSet(builder.leaving);
@@ -54,7 +65,7 @@ public final class RingView {
 
     /** {@return a view with the members of a ring and no topology changes in progress} */
     public static RingView of(TokenRing ring) {
-        return new RingView(new RingViewBuilder(ring));
+        return new RingView(new RingViewBuilder(ring), new WeakHashMap<>());
     }
 
     /**
@@ -81,18 +92,11 @@ public final class RingView {
         if (transition != null && transition.updates() == endpoints) {
             return transition.to();
         }
-        if (endpoints.size() == 1 && isUnchanged(endpoints.get(0))) {
+        if (endpoints.stream().allMatch(this::isUnchanged)) {
             return this;
         }
         var changes = endpoints.stream().map(RingChange::of).toList();
-        var next = transitions.get(changes);
-        if (next == null) {
-            next = changed(builder -> builder.applyAll(changes));
-            if (transitions.size() >= MAX_CACHED_TRANSITIONS) {
-                transitions.clear();
-            }
-            transitions.put(changes, next);
-        }
+        var next = changed(changes, builder -> builder.applyAll(changes));
         last = new Transition(endpoints, next);
         return next;
     }
@@ -120,7 +124,7 @@ public final class RingView {
         if (this == earlier || ring == earlier.ring) {
             return List.of();
         }
-        return earlier.ring.nodes().stream()
+        return earlier.ring.membersNotIn(ring.nodes()).stream()
                 .filter(node -> !knows(node))
                 .filter(node ->
                         updates.stream().noneMatch(endpoint -> endpoint.node().equals(node)))
@@ -129,14 +133,31 @@ public final class RingView {
 
     /** {@return a view without any state of the given node} */
     public RingView without(NodeId node) {
-        return changed(builder -> builder.forget(node));
+        return changed(node, builder -> builder.forget(node));
     }
 
-    private RingView changed(Consumer<RingViewBuilder> change) {
-        var builder = new RingViewBuilder(this);
-        change.accept(builder);
-        var view = new RingView(builder);
-        return view.equals(this) ? this : view;
+    /** Returns the result of a change, which is cached under the key. */
+    private RingView changed(Object key, Consumer<RingViewBuilder> change) {
+        var next = transitions.get(key);
+        if (next == null) {
+            var builder = new RingViewBuilder(this);
+            change.accept(builder);
+            builder.ring = intern(TokenRing.class, builder.ring);
+            var view = new RingView(builder, interned);
+            next = view.equals(this) ? this : intern(RingView.class, view);
+            if (transitions.size() >= MAX_CACHED_TRANSITIONS) {
+                transitions.clear();
+            }
+            transitions.put(key, next);
+        }
+        return next;
+    }
+
+    private <T> T intern(Class<T> type, T value) {
+        synchronized (interned) {
+            var known = interned.computeIfAbsent(value, WeakReference::new).get();
+            return known == null ? value : type.cast(known);
+        }
     }
 
     /**
@@ -153,7 +174,9 @@ public final class RingView {
     public List<Endpoint> members() {
         var known = members;
         if (known == null) {
-            known = ring.members().stream().map(this::toSavedEndpoint).toList();
+            // Every node copies the list into its record, which costs nothing only for a result of List.copyOf.
+            known = List.copyOf(
+                    ring.members().stream().map(this::toSavedEndpoint).toList());
             members = known;
         }
         return known;
@@ -233,7 +256,12 @@ public final class RingView {
 
     /** {@return the ring without the leaving members} */
     public TokenRing ringAfterAllLeft() {
-        return ring.without(leaving);
+        var known = remaining;
+        if (known == null) {
+            known = ring.without(leaving);
+            remaining = known;
+        }
+        return known;
     }
 
     /** {@return an unmodifiable map from each bootstrapping node to its location} */
@@ -254,6 +282,7 @@ public final class RingView {
     public boolean equals(@Nullable Object other) {
         return this == other
                 || (other instanceof RingView view
+                        && hashCode() == view.hashCode()
                         && joining.equals(view.joining)
                         && leaving.equals(view.leaving)
                         && moving.equals(view.moving)
@@ -265,7 +294,10 @@ public final class RingView {
 
     @Override
     public int hashCode() {
-        return 31 * ring.hashCode() + joining.keySet().hashCode() + leaving.hashCode();
+        if (hash == 0) {
+            hash = Objects.hash(ring, joining, leaving, moving, generations);
+        }
+        return hash;
     }
 
     @Override

@@ -5,7 +5,9 @@ import java.util.Arrays;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -39,7 +41,9 @@ public final class TokenRing {
     private final int[] owners;
     private final ConcurrentHashMap<ReplicationStrategy, ReplicasByPosition> replicas = new ConcurrentHashMap<>();
     private volatile @Nullable ReplicasByPosition lastUsed;
-    private int @Nullable [] tokenCounts;
+    private final IdentityHashMap<List<NodeId>, List<NodeId>> differences = new IdentityHashMap<>(2);
+    private volatile int @Nullable [][] positionsByOwner;
+    private int hash;
 
     private TokenRing(
             Partitioner partitioner, List<NodeId> nodes, List<Location> locations, SortedTokens tokens, int[] owners) {
@@ -189,6 +193,9 @@ public final class TokenRing {
      * @param leavers the nodes to remove; non-members are ignored
      */
     public TokenRing without(Collection<NodeId> leavers) {
+        if (leavers.stream().noneMatch(this::isMember)) {
+            return this;
+        }
         var newIndex = new int[nodes.size()];
         leavers.stream().mapToInt(this::indexOf).filter(index -> index >= 0).forEach(index -> newIndex[index] = -1);
         var keptNodes = new ArrayList<NodeId>();
@@ -200,9 +207,7 @@ public final class TokenRing {
                 keptLocations.add(locations.get(index));
             }
         }
-        if (keptNodes.size() == nodes.size()) {
-            return this;
-        }
+
         int[] kept = IntStream.range(0, owners.length)
                 .filter(position -> newIndex[owners[position]] >= 0)
                 .toArray();
@@ -242,35 +247,10 @@ public final class TokenRing {
 
     /** Returns whether the node is a member with exactly this location and these tokens. */
     boolean has(NodeId node, Location location, List<Token> owned) {
-        int index = indexOf(node);
-        if (index < 0
-                || countsOfTokens()[index] != owned.size()
-                || !locations.get(index).equals(location)) {
-            return false;
-        }
-        boolean ascending = true;
-        int last = -1;
-        for (var token : owned) {
-            int position = tokens.find(token);
-            if (position < 0 || owners[position] != index) {
-                return false;
-            }
-            ascending &= position > last;
-            last = position;
-        }
-        return ascending || new TreeSet<>(owned).size() == owned.size();
-    }
-
-    private int[] countsOfTokens() {
-        var counts = tokenCounts;
-        if (counts == null) {
-            counts = new int[nodes.size()];
-            for (int owner : owners) {
-                counts[owner]++;
-            }
-            tokenCounts = counts;
-        }
-        return counts;
+        var own = tokensOf(node);
+        return !own.isEmpty()
+                && location(node).equals(location)
+                && (own.equals(owned) || own.equals(owned.stream().sorted().toList()));
     }
 
     /**
@@ -394,15 +374,28 @@ public final class TokenRing {
         return Collections.binarySearch(nodes, node);
     }
 
-    /** Returns the positions of the tokens of the node with the given index. */
+    /** Returns the ascending positions of a node's tokens, or none if the index is negative. The array is shared. */
     int[] positionsOf(int index) {
-        var positions = IntStream.builder();
-        for (int position = 0; position < owners.length; position++) {
-            if (owners[position] == index) {
-                positions.add(position);
+        var all = positionsByOwner;
+        if (all == null) {
+            var counts = new int[nodes.size()];
+            Arrays.stream(owners).forEach(owner -> counts[owner]++);
+            all = Arrays.stream(counts).mapToObj(int[]::new).toArray(int[][]::new);
+            for (int position = owners.length - 1; position >= 0; position--) {
+                all[owners[position]][--counts[owners[position]]] = position;
             }
+            positionsByOwner = all;
         }
-        return positions.build().toArray();
+        return index < 0 ? new int[0] : all[index];
+    }
+
+    /** Returns the members that a sorted list lacks. Computed once per instance of the list, which many nodes share. */
+    synchronized List<NodeId> membersNotIn(List<NodeId> sorted) {
+        return differences.computeIfAbsent(
+                sorted,
+                any -> nodes.stream()
+                        .filter(node -> Collections.binarySearch(sorted, node) < 0)
+                        .toList());
     }
 
     ReplicasByPosition replicas(ReplicationStrategy strategy) {
@@ -418,6 +411,7 @@ public final class TokenRing {
     public boolean equals(@Nullable Object other) {
         return this == other
                 || (other instanceof TokenRing ring
+                        && hashCode() == ring.hashCode()
                         && partitioner.equals(ring.partitioner)
                         && nodes.equals(ring.nodes)
                         && locations.equals(ring.locations)
@@ -427,7 +421,10 @@ public final class TokenRing {
 
     @Override
     public int hashCode() {
-        return 31 * nodes.hashCode() + Arrays.hashCode(owners);
+        if (hash == 0) {
+            hash = Objects.hash(nodes, Arrays.hashCode(owners), tokens());
+        }
+        return hash;
     }
 
     @Override

@@ -7,6 +7,8 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Random;
+import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
 class RingViewTest {
@@ -68,6 +70,35 @@ class RingViewTest {
         var left = leaving.with(endpoint(N2, 1, Status.LEFT, 30));
         assertThat(left).isEqualTo(view(endpoint(N1, 1, Status.NORMAL, 10)));
         assertThat(left.knows(N2)).isFalse();
+    }
+
+    @Test
+    void updatesInAnyOrderLeadToTheSameInstance() {
+        var first = view(endpoint(N1, 1, Status.NORMAL, 10));
+        var joined = endpoint(N2, 1, Status.NORMAL, 20);
+
+        assertThat(first.with(endpoint(N2, 1, Status.BOOT, 20)).with(joined)).isSameAs(first.with(joined));
+    }
+
+    @Test
+    void aNodeSetEqualsATreeSetAfterTheSameChanges() {
+        var members = view(endpoint(N1, 1, Status.NORMAL, 10), endpoint(N2, 1, Status.NORMAL, 20))
+                .ring();
+        var expected = new TreeSet<>(List.of(N2, new NodeId("n3")));
+        var set = NodeSet.of(expected);
+        var random = new Random(1);
+        for (int i = 0; i < 100; i++) {
+            var nodes = List.of(new NodeId("n" + random.nextInt(5)), new NodeId("n" + random.nextInt(5)));
+            set = i % 2 == 0 ? set.with(nodes) : set.without(nodes);
+            nodes.forEach(i % 2 == 0 ? expected::add : expected::remove);
+
+            assertThat(set.containsAll(expected)).isTrue();
+            assertThat(List.copyOf(set)).hasSize(set.size()).isEqualTo(List.copyOf(expected));
+            assertThat(set.absentMembers(members).sorted())
+                    .isEqualTo(members.nodes().stream()
+                            .filter(node -> !expected.contains(node))
+                            .toList());
+        }
     }
 
     @Test

@@ -155,6 +155,9 @@ final class Member extends AbstractBehavior<Member.Message>
         } else {
             savedPeers = start.savedPeers(self.endpoint());
         }
+        if (own != null && start.savedMembers().size() == known.size()) {
+            listener.omitSavedPeers(own.endpoint());
+        }
         if (own != null || contacts.isEmpty() || settings.contactPoints().contains(row.node)) {
             join();
         }

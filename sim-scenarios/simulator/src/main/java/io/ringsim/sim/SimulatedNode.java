@@ -24,6 +24,7 @@ import io.ringsim.operation.Replace;
 import io.ringsim.operation.Request;
 import io.ringsim.ring.Location;
 import io.ringsim.ring.NodeId;
+import io.ringsim.ring.NodeSet;
 import io.ringsim.ring.Token;
 import io.ringsim.spi.Membership;
 import io.ringsim.spi.StartupLog;
@@ -34,7 +35,6 @@ import io.ringsim.yaml.YamlText;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.BitSet;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
@@ -42,7 +42,7 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
-import java.util.stream.Stream;
+import java.util.function.Predicate;
 import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
@@ -59,10 +59,11 @@ public final class SimulatedNode {
     private static final Duration SETTLE_POLL = Duration.ofSeconds(1);
     private static final int SETTLE_POLLS = 3;
 
-    /** The peers that the process marks up, by their {@link #index}. */
-    private final BitSet peersUp = new BitSet();
+    /** The peers that the process marks up. */
+    private NodeSet peersUp = NodeSet.EMPTY;
 
-    private final int index;
+    private Optional<SimulatedNode> lastObserver = Optional.empty();
+
     private final SimulatedRing ring;
     private final NodeId id;
     private final Location location;
@@ -106,7 +107,7 @@ public final class SimulatedNode {
         this.cpu = cpu;
         this.ring = ring;
         this.id = id;
-        this.index = ring.indexOf(id);
+
         this.location = location;
         this.tokens = List.copyOf(tokens);
         this.disk = disk;
@@ -595,7 +596,7 @@ public final class SimulatedNode {
         startupLog = ring.hasHosts()
                 ? StartupLog.discarding()
                 : StartupLog.begin(id, ring.simulation().clock(), ring::onStartupStep);
-        peersUp.clear();
+        peersUp = NodeSet.EMPTY;
         isOpenToClients = true;
         isSettled = !hasJoined || ring.hasHosts();
         hasBeenNormal = false;
@@ -649,10 +650,10 @@ public final class SimulatedNode {
 
     private void pollGossip(Duration delay, int pollsLeft) {
         int start = starts;
-        int peers = peersUp.cardinality();
+        int peers = peersUp.size();
         ring.simulation().events().schedule(delay.toNanos(), () -> {
             if (starts == start) {
-                int left = peersUp.cardinality() == peers ? pollsLeft - 1 : SETTLE_POLLS;
+                int left = peersUp.size() == peers ? pollsLeft - 1 : SETTLE_POLLS;
                 isSettled = left == 0;
                 reportClientServer("accepts simulated clients, after waiting for gossip to settle");
                 if (!isSettled) {
@@ -664,9 +665,9 @@ public final class SimulatedNode {
 
     void onMembershipEvent(Membership.Event event) {
         if (event instanceof Membership.PeersUp up) {
-            up.peers().forEach(peer -> peersUp.set(ring.indexOf(peer)));
+            peersUp = peersUp.with(up.peers());
         } else if (event instanceof Membership.PeersDown down) {
-            down.peers().forEach(peer -> peersUp.clear(ring.indexOf(peer)));
+            peersUp = peersUp.without(down.peers());
         }
     }
 
@@ -685,7 +686,7 @@ public final class SimulatedNode {
 
     /** {@return whether the node accepts clients, and every other running member marks it up} */
     public boolean isUp() {
-        return acceptsClients() && !isPaused() && observers().allMatch(peer -> peer.peersUp.get(index));
+        return acceptsClients() && !isPaused() && !anyObserver(peer -> !peer.peersUp.contains(id));
     }
 
     /**
@@ -695,13 +696,18 @@ public final class SimulatedNode {
      */
     @API(status = API.Status.INTERNAL)
     public boolean isDown(Collection<NodeId> ignored) {
-        return observers().noneMatch(peer -> peer.peersUp.get(index) && !ignored.contains(peer.id))
-                && (!isRunning() || observers().anyMatch(peer -> !ignored.contains(peer.id)));
+        return !anyObserver(peer -> peer.peersUp.contains(id) && !ignored.contains(peer.id))
+                && (!isRunning() || anyObserver(peer -> !ignored.contains(peer.id)));
     }
 
-    private Stream<SimulatedNode> observers() {
-        return ring.nodes().stream()
-                .filter(peer -> peer.index != index && peer.isServing() && peer.isPresent() && !peer.isPaused());
+    /** Tests the other running members. A step's condition asks after every turn, so the last match is tried first. */
+    private boolean anyObserver(Predicate<SimulatedNode> test) {
+        Predicate<SimulatedNode> matches = peer ->
+                !peer.id.equals(id) && peer.isServing() && peer.isPresent() && !peer.isPaused() && test.test(peer);
+        lastObserver = lastObserver
+                .filter(matches)
+                .or(() -> ring.nodes().stream().filter(matches).findFirst());
+        return lastObserver.isPresent();
     }
 
     /** {@return whether the node has not been decommissioned, removed or replaced} */

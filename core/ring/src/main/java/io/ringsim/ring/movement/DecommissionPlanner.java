@@ -66,7 +66,7 @@ final class DecommissionPlanner {
             return new Refusal(
                     "Node " + dead + " is alive and owns this ID. Use decommission command to remove it from the ring");
         }
-        if (view.ring().without(dead).size() == 0) {
+        if (view.ring().nodes().size() == 1) {
             return new Refusal(dead + " is the last node of the ring");
         }
         var plans = keyspaces.stream()

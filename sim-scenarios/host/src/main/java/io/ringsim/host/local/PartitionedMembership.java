@@ -10,6 +10,7 @@ import akka.actor.typed.javadsl.Receive;
 import io.ringsim.ring.Endpoint;
 import io.ringsim.ring.NodeId;
 import io.ringsim.spi.Membership;
+import java.util.Collection;
 import java.util.List;
 import java.util.NavigableSet;
 import java.util.TreeMap;
@@ -110,7 +111,7 @@ final class PartitionedMembership extends AbstractBehavior<PartitionedMembership
         return this;
     }
 
-    private List<NodeId> reachable(List<NodeId> peers) {
+    private List<NodeId> reachable(Collection<NodeId> peers) {
         return peers.stream().filter(unreachable.negate()).toList();
     }
 
