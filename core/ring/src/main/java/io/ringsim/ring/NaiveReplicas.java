@@ -1,14 +1,13 @@
 package io.ringsim.ring;
 
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import org.apiguardian.api.API;
 
 /**
@@ -18,11 +17,13 @@ import org.apiguardian.api.API;
 @API(status = API.Status.INTERNAL)
 public final class NaiveReplicas {
     private final TokenRing ring;
+    private final List<Location> locations;
     private final List<Token> tokens = new ArrayList<>();
     private final List<NodeId> owners = new ArrayList<>();
 
     private NaiveReplicas(TokenRing ring) {
         this.ring = ring;
+        this.locations = ring.nodes().stream().map(ring::location).toList();
         var sorted = new TreeMap<Token, NodeId>();
         ring.members().forEach(member -> member.tokens().forEach(owned -> sorted.put(owned, member.node())));
         tokens.addAll(sorted.keySet());
@@ -138,8 +139,11 @@ public final class NaiveReplicas {
         var left = new LinkedHashMap<String, Integer>();
         var repeats = new LinkedHashMap<String, Integer>();
         factors.forEach((datacenter, factor) -> {
-            left.put(datacenter, Math.min(factor, nodesIn(datacenter).size()));
-            repeats.put(datacenter, factor - racksIn(datacenter).size());
+            var local = locations.stream()
+                    .filter(any -> any.datacenter().equals(datacenter))
+                    .toList();
+            left.put(datacenter, Math.min(factor, local.size()));
+            repeats.put(datacenter, factor - new HashSet<>(local).size());
         });
         for (var node : walk) {
             if (left.values().stream().allMatch(open -> open == 0)) {
@@ -182,17 +186,5 @@ public final class NaiveReplicas {
             }
         }
         return List.copyOf(replicas);
-    }
-
-    private Set<NodeId> nodesIn(String datacenter) {
-        var nodes = new TreeSet<>(ring.nodes());
-        nodes.removeIf(node -> !ring.location(node).datacenter().equals(datacenter));
-        return nodes;
-    }
-
-    private Set<String> racksIn(String datacenter) {
-        var racks = new TreeSet<String>();
-        nodesIn(datacenter).forEach(node -> racks.add(ring.location(node).rack()));
-        return racks;
     }
 }

@@ -52,7 +52,7 @@ public interface FaultContext {
     /** Returns the target node. If the node has not been added to the ring yet, records that fact and returns empty. */
     @API(status = API.Status.INTERNAL)
     default Optional<SimulatedNode> find(Fault fault, NodeId node) {
-        var found = ring().nodes().stream().filter(any -> any.id().equals(node)).findFirst();
+        var found = ring().find(node);
         if (found.isEmpty()) {
             recordInstant(fault, node + " did not exist yet", Fault.Injection.NO_TARGET);
         }

@@ -32,7 +32,7 @@ public interface Observations {
 
     /** Returns the node, or empty if it does not exist yet. */
     default Optional<SimulatedNode> find(NodeId node) {
-        return ring().nodes().stream().filter(any -> any.id().equals(node)).findFirst();
+        return ring().find(node);
     }
 
     /** Returns the clients of each workload. */

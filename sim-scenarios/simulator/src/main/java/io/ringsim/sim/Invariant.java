@@ -7,6 +7,7 @@ import io.ringsim.node.Mode;
 import io.ringsim.node.Node;
 import io.ringsim.plugin.Plugin;
 import io.ringsim.ring.NodeId;
+import io.ringsim.ring.NodeSet;
 import io.ringsim.ring.RingView;
 import io.ringsim.ring.Status;
 import io.ringsim.spi.NodeRecord;
@@ -17,10 +18,13 @@ import io.ringsim.workload.WorkloadRequest;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apiguardian.api.API;
 
 /**
@@ -334,29 +338,42 @@ public interface Invariant extends Plugin {
             return noRunningMember();
         }
         var violations = new ArrayList<String>();
-        for (var state : states) {
-            var first = states.get(0);
-            if (!state.knowledge().view().equals(first.knowledge().view())) {
-                violations.add(state.node() + " sees " + brief(state) + ", " + first.node() + " sees " + brief(first));
-            }
-        }
+        var first = states.get(0);
+        // Each message lists all members, so the nodes that have the same view share one.
+        states.stream()
+                .collect(Collectors.groupingBy(
+                        state -> state.knowledge().view(), LinkedHashMap::new, Collectors.toList()))
+                .values()
+                .stream()
+                .skip(1)
+                .forEach(same ->
+                        violations.add(same.stream().map(Node.State::node).toList() + " see " + brief(same.get(0))
+                                + ", " + first.node() + " sees " + brief(first)));
         return CheckResult.of(states.size(), violations);
     }
 
     private static CheckResult livenessErrors(SimulatedRing ring) {
         var violations = new ArrayList<String>();
         long pairs = 0;
+        var stopped = ring.nodes().stream()
+                .filter(node -> !node.isRunning())
+                .map(SimulatedNode::id)
+                .toList();
         for (var state : members(ring)) {
-            for (var member : state.knowledge().view().ring().nodes()) {
-                var node = ring.node(member);
-                boolean isUp = state.knowledge().up().contains(member);
-                boolean isWrong = isUp ? !node.isRunning() : node.isRunning() && node.mode() == Mode.NORMAL;
-                pairs += member.equals(state.node()) ? 0 : 1;
-                if (!member.equals(state.node()) && isWrong) {
-                    violations.add(state.node() + " marks " + member
-                            + (isUp ? " UP, but that node is not running" : " DOWN, but that node is running"));
-                }
-            }
+            var members = state.knowledge().view().ring();
+            var up = NodeSet.of(state.knowledge().up());
+            pairs += members.nodes().size() - (members.isMember(state.node()) ? 1 : 0);
+            Stream.concat(
+                            stopped.stream().filter(members::isMember).filter(up::contains),
+                            up.absentMembers(members)
+                                    .filter(member -> ring.node(member).isRunning()
+                                            && ring.node(member).mode() == Mode.NORMAL))
+                    .filter(member -> !member.equals(state.node()))
+                    .sorted()
+                    .forEach(member -> violations.add(state.node() + " marks " + member
+                            + (up.contains(member)
+                                    ? " UP, but that node is not running"
+                                    : " DOWN, but that node is running")));
         }
         return CheckResult.of(pairs, violations);
     }

@@ -47,8 +47,7 @@ public record InState(NodeId node, NodeState state) implements Condition {
     public boolean isImminent(Observations run) {
         return run.removalOf(node).isPresent()
                 ? state == NodeState.LEFT
-                : run.ring().nodes().stream()
-                        .anyMatch(any -> any.id().equals(node) && any.isRunning() && any.mode() == state.mode());
+                : run.find(node).stream().anyMatch(any -> any.isRunning() && any.mode() == state.mode());
     }
 
     private boolean sees(Node.State observer) {

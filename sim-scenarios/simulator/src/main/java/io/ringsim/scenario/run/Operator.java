@@ -195,6 +195,6 @@ final class Operator {
     }
 
     private Optional<SimulatedNode> find(NodeId id) {
-        return ring.nodes().stream().filter(node -> node.id().equals(id)).findFirst();
+        return ring.find(id);
     }
 }

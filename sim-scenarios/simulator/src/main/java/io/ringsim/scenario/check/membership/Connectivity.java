@@ -8,7 +8,9 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -85,6 +87,7 @@ final class Connectivity {
     private static final Life UNBORN = new Life(Activity.STOPPED, LONG_AGO, LONG_AGO, LONG_AGO, Duration.ZERO);
 
     private final SortedMap<NodeId, Life> lives = new TreeMap<>();
+    private final SortedSet<NodeId> stopped = new TreeSet<>();
     private final List<Disturbance> disturbances = new ArrayList<>();
 
     /** Creates the record of a ring whose initial members have always been active. */
@@ -107,6 +110,11 @@ final class Connectivity {
 
     void set(NodeId node, Activity activity, Duration now) {
         var last = life(node);
+        if (activity == Activity.STOPPED) {
+            stopped.add(node);
+        } else {
+            stopped.remove(node);
+        }
         if (activity == Activity.ACTIVE) {
             var gap = last.activeUntil().equals(LONG_AGO) ? Duration.ZERO : now.minus(last.activeUntil());
             lives.put(node, new Life(activity, now, now, now, last.downtime().plus(gap)));
@@ -123,6 +131,11 @@ final class Connectivity {
     /** Returns the nodes that have ever been started. */
     Collection<NodeId> nodes() {
         return lives.keySet();
+    }
+
+    /** Returns the nodes of {@link #nodes} that have no process now. */
+    Collection<NodeId> stopped() {
+        return stopped;
     }
 
     List<Disturbance> disturbances() {

@@ -200,11 +200,7 @@ final class DetectionRules {
             return akkaDetection(longestGap(observer, peer, silentFrom));
         }
         // A node monitors further peers only after it has found the nearer ones unreachable.
-        long unreachable = links.isAnyLinkBlocked()
-                ? links.nodes().size()
-                : links.nodes().stream()
-                        .filter(node -> links.activity(node) == Activity.STOPPED)
-                        .count();
+        long unreachable = (links.isAnyLinkBlocked() ? links.nodes() : links.stopped()).size();
         return akkaDetection(totalDisturbance(silentFrom))
                 .multipliedBy(1 + unreachable / akka.monitored())
                 .plus(spreadingTime());

@@ -21,7 +21,6 @@ import io.ringsim.sim.SimulatedRing;
 import io.ringsim.spi.Membership;
 import io.ringsim.spi.NodeRecord;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -268,10 +267,7 @@ public final class MembershipChecks implements RingListener {
             return;
         }
         reviewedAt = ring.now();
-        var suspects = new ArrayList<>(links.nodes());
-        if (!links.isAnyLinkBlocked()) {
-            suspects.removeIf(node -> links.activity(node) != Activity.STOPPED);
-        }
+        var suspects = links.isAnyLinkBlocked() ? links.nodes() : links.stopped();
         views.forEach((observer, view) -> {
             view.down().keySet().forEach(peer -> judge(observer, view, peer));
             suspects.forEach(peer -> judge(observer, view, peer));
