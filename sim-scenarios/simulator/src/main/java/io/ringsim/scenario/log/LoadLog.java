@@ -24,6 +24,9 @@ final class LoadLog {
     /** The sampling period doubles after this many samples, since a chart of a long run needs no finer resolution. */
     private static final int SAMPLES_PER_PERIOD = 128;
 
+    /** A sample reads every node, so the period of a ring with more than 500 nodes doubles sooner. */
+    private static final int NODE_SAMPLES_PER_PERIOD = 500 * SAMPLES_PER_PERIOD;
+
     private static final double SATURATED = 0.98;
 
     /** The last sample of one node. The arrays are indexed by resource or backlog. */
@@ -133,7 +136,11 @@ final class LoadLog {
         if (isDue) {
             sampleAll(now);
             sampledAt = now;
-            if (++samples % SAMPLES_PER_PERIOD == 0) {
+            if (++samples
+                    >= Math.min(
+                            SAMPLES_PER_PERIOD,
+                            NODE_SAMPLES_PER_PERIOD / ring.nodes().size())) {
+                samples = 0;
                 period *= 2;
             }
         }
