@@ -54,6 +54,9 @@ public final class Node extends AbstractBehavior<Node.Command> {
     /** The stash capacity for commands that arrive before the saved state is loaded. */
     private static final int EARLY_COMMANDS_MAX = 1_000;
 
+    /** The largest ring in which every member announces every epoch. Each announcement goes to all nodes. */
+    private static final int ALL_ANNOUNCE_MEMBERS_MAX = 100;
+
     /** A message that a node accepts. */
     public sealed interface Command
             permits ClientCommand,
@@ -426,13 +429,21 @@ public final class Node extends AbstractBehavior<Node.Command> {
     private final class MetadataEffects implements MetadataLog.Owner {
         @Override
         public void serve(Schema schema, long epoch) {
+            // A node that missed an entry fetches it from the voters, so a large ring needs no other announcements.
+            boolean isLeftToVoters =
+                    localState.knowledge().view().ring().nodes().size() > ALL_ANNOUNCE_MEMBERS_MAX
+                            && localState.mode() == Mode.NORMAL
+                            && !localState.record().metadata().isVoter(settings.node())
+                            && schema.equals(localState.schema());
             if (!schema.equals(localState.schema())) {
                 localState.serve(schema);
                 coordinator.tell(new Coordinator.UseSchema(schema));
                 publish(localState.knowledge());
             }
             // Peers would take a node that announces the epoch of its own departure for a new node of the same name.
-            if (!localState.mode().hasLeft() && localState.record().stage() != Stage.DECOMMISSIONED) {
+            if (!isLeftToVoters
+                    && !localState.mode().hasLeft()
+                    && localState.record().stage() != Stage.DECOMMISSIONED) {
                 membership.tell(new Membership.AnnounceSchema(Endpoint.announced(localState.schemaVersion(), epoch)));
             }
         }

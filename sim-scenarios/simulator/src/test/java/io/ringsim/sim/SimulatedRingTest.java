@@ -56,6 +56,26 @@ class SimulatedRingTest {
         }
     }
 
+    @Test
+    void aLargeRingLearnsOfADepartureFromItsVotersAlone() {
+        try (var ring = SimulatedRing.of(110).data(0, 1).start()) {
+            var leaving = ring.node("n50").decommission();
+            ring.runFor(Duration.ofSeconds(10));
+            ring.isolate("n60");
+            ring.runUntil(leaving::isDone, Duration.ofHours(1));
+            ring.heal();
+            ring.runFor(Duration.ofMinutes(1));
+
+            assertThat(ring.nodeStates())
+                    .filteredOn(state -> state.mode() == Mode.NORMAL)
+                    .hasSize(109)
+                    .allMatch(state -> state.record().metadata().epoch() > 0);
+            assertThat(ring.network().traffic().total())
+                    .hasEntrySatisfying(
+                            "Delta", sent -> assertThat(sent.messages()).isLessThan(110 * 110 / 2));
+        }
+    }
+
     private static int computedViews(SimulatedRing ring) {
         var instances = Collections.newSetFromMap(new IdentityHashMap<>());
         ring.nodeStates().forEach(state -> instances.add(state.knowledge().view()));
