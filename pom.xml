@@ -722,7 +722,9 @@
             <exclude>io/ringsim/plugin/PluginException.java</exclude>
             <exclude>io/ringsim/plugin/PluginKind.java</exclude>
             <exclude>io/ringsim/ring/CustomStrategy.java</exclude>
+            <exclude>io/ringsim/ring/GrowingRing.java</exclude>
             <exclude>io/ringsim/ring/NaiveReplicas.java</exclude>
+            <exclude>io/ringsim/ring/NodeSet.java</exclude>
             <exclude>io/ringsim/ring/Proximity.java</exclude>
             <exclude>io/ringsim/runtime/*Hooks.java</exclude>
             <exclude>io/ringsim/runtime/BlockingCode.java</exclude>
@@ -755,6 +757,7 @@
             <exclude>io/ringsim/sim/CqlClient.java</exclude>
             <exclude>io/ringsim/sim/CqlReply.java</exclude>
             <exclude>io/ringsim/sim/DiskObserver.java</exclude>
+            <exclude>io/ringsim/sim/EvenTokens.java</exclude>
             <exclude>io/ringsim/sim/HostConfigs.java</exclude>
             <exclude>io/ringsim/sim/HostLayout.java</exclude>
             <exclude>io/ringsim/sim/LibraryConfig.java</exclude>

@@ -5,7 +5,7 @@ import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
-import java.util.stream.IntStream;
+import org.apiguardian.api.API;
 
 /**
  * The token allocator that Cassandra uses by default since 4.0. It chooses the same tokens as Cassandra's
@@ -89,7 +89,7 @@ public final class CassandraTokenAllocator implements TokenAllocator {
 
     @Override
     public List<Token> allocate(NewNode node) {
-        return allocate(node.ring(), node.location(), node.numTokens(), node.random(), node::isTaken);
+        return allocate(new GrowingRing(node.ring()), node.location(), node.numTokens(), node.random(), node::isTaken);
     }
 
     /**
@@ -101,17 +101,22 @@ public final class CassandraTokenAllocator implements TokenAllocator {
      * @throws Rejected if Cassandra would not start the node, usually because there are fewer racks than replicas
      */
     public List<Token> allocate(TokenRing ring, Location location, int count, RandomGenerator random) {
-        return allocate(ring, location, count, random, token -> false);
+        return allocate(new GrowingRing(ring), location, count, random, token -> ring.holder(token) != null);
     }
 
-    private List<Token> allocate(
-            TokenRing ring, Location location, int count, RandomGenerator random, Predicate<Token> isReserved) {
+    /**
+     * {@return the tokens for the next node of a growing ring} The caller then adds the node to the ring.
+     *
+     * @param isTaken true for the tokens of the ring, and for reserved ones
+     */
+    @API(status = API.Status.INTERNAL)
+    public List<Token> allocate(
+            GrowingRing ring, Location location, int count, RandomGenerator random, Predicate<Token> isTaken) {
         if (count < 1) {
             throw new IllegalArgumentException("num_tokens must be at least 1, but is " + count);
         }
         var tokens = new TreeSet<Token>();
-        Predicate<Token> isFree = token ->
-                !token.isMinimum() && ring.holder(token) == null && !tokens.contains(token) && !isReserved.test(token);
+        Predicate<Token> isFree = token -> !token.isMinimum() && !tokens.contains(token) && !isTaken.test(token);
         if (ring.partitioner().preservesOrder()) {
             while (tokens.size() < count) {
                 var token = ring.partitioner().randomToken(random);
@@ -132,28 +137,23 @@ public final class CassandraTokenAllocator implements TokenAllocator {
     }
 
     /** Selects the nodes that share data with the new node, as {@code TokenAllocation#createStrategy} does. */
-    private AllocationRing scope(TokenRing ring, Location location) {
+    private AllocationRing scope(GrowingRing ring, Location location) {
         int replicas = Math.max(1, replicasIn.apply(location.datacenter()));
         if (ignoresLocations) {
-            return AllocationRing.groupedByNode(ring, any -> true, replicas);
+            return ring.select(GrowingRing.Scope.RING, location, replicas);
         }
-        Predicate<Location> isLocal = other -> other.datacenter().equals(location.datacenter());
-        var racks = IntStream.range(0, ring.nodes().size())
-                .mapToObj(ring::locationAt)
-                .filter(isLocal)
-                .distinct()
-                .toList();
+        var racks = ring.racksIn(location.datacenter());
         if (replicas > 1 && racks.size() > 1 && racks.contains(location)) {
             if (racks.size() == replicas) {
-                return AllocationRing.groupedByNode(ring, location::equals, 1);
+                return ring.select(GrowingRing.Scope.RACK, location, 1);
             } else if (racks.size() > replicas) {
-                return AllocationRing.groupedByRack(ring, racks, location, replicas);
+                return ring.select(GrowingRing.Scope.DATACENTER_BY_RACK, location, replicas);
             } else if (!isLenient) {
                 throw new Rejected("Token allocation failed: the number of racks " + racks.size() + " in datacenter "
                         + location.datacenter() + " is lower than its replication factor " + replicas + ".");
             }
         }
-        return AllocationRing.groupedByNode(ring, isLocal, replicas);
+        return ring.select(GrowingRing.Scope.DATACENTER, location, replicas);
     }
 
     private List<Token> choose(AllocationRing ring, int count, RandomGenerator random) {

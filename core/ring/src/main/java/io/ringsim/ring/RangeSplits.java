@@ -56,9 +56,10 @@ final class RangeSplits {
      * than {@code count} tokens if one of those nodes has too few ranges.
      */
     static List<Token> ofLargestNodes(AllocationRing ring, int count) {
-        ring.vnodes().forEach(vnode -> vnode.resize(TokenArithmetic.size(vnode.previous.token, vnode.token)));
+        ring.nodes().stream().filter(node -> !node.isMeasured).forEach(RangeSplits::measure);
         var byLoad = new ArrayList<>(ring.nodes());
-        byLoad.sort(Comparator.comparingDouble(node -> -node.load));
+        byLoad.sort(
+                Comparator.<Node>comparingDouble(node -> -node.load).thenComparing(node -> node.vnodes.get(0).token));
         var donors = new LinkedHashMap<Node, PriorityQueue<Vnode>>();
         double total = 0;
         for (var node : byLoad) {
@@ -68,12 +69,7 @@ final class RangeSplits {
             total += node.load;
             donors.put(node, new PriorityQueue<>(Comparator.comparingDouble(vnode -> -vnode.span)));
         }
-        for (var vnode : ring.vnodes()) {
-            var ranges = donors.get(vnode.owner);
-            if (ranges != null) {
-                ranges.add(vnode);
-            }
-        }
+        donors.forEach((donor, ranges) -> ranges.addAll(donor.vnodes));
         double average = total / (donors.size() + 1);
         double spread = average * Math.min(1, (count + 1.0) / (byLoad.size() + 1)) * 2 / (2 * count + 1);
         double target = average + spread / 2;
@@ -85,6 +81,16 @@ final class RangeSplits {
             target -= spread / donors.size();
         }
         return chosen;
+    }
+
+    /** Sums from zero and in ring order, because rounding decides between nodes of equal load. */
+    private static void measure(Node node) {
+        node.load = 0;
+        for (var vnode : node.vnodes) {
+            vnode.span = TokenArithmetic.size(vnode.previous.token, vnode.token);
+            node.load += vnode.span;
+        }
+        node.isMeasured = true;
     }
 
     private static List<Token> take(double excess, PriorityQueue<Vnode> ranges, int count) {

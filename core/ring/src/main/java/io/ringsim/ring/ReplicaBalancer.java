@@ -42,7 +42,11 @@ final class ReplicaBalancer {
     }
 
     List<Token> allocate() {
-        ring.vnodes().forEach(this::measure);
+        ring.nodes().forEach(node -> node.load = 0);
+        for (var vnode : ring.vnodes()) {
+            vnode.span = 0;
+            measure(vnode);
+        }
         var queue = new PriorityQueue<Candidate>(ring.vnodes().size());
         for (var vnode : ring.vnodes()) {
             queue.add(evaluate(ring.partitioner().midpoint(vnode.previous.token, vnode.token), vnode, 1));
@@ -58,6 +62,7 @@ final class ReplicaBalancer {
                 queue.add(candidate);
             }
         }
+        joiner.vnodes.forEach(Vnode::unlink);
         return chosen;
     }
 
@@ -65,6 +70,7 @@ final class ReplicaBalancer {
         var vnode = new Vnode(candidate.token(), joiner);
         vnode.span = idealSpan;
         vnode.insertBefore(candidate.successor());
+        joiner.vnodes.add(vnode);
         measure(vnode);
         walkForward(candidate.successor());
         for (var affected : after) {

@@ -13,6 +13,7 @@ import io.ringsim.runtime.SimulationSettings;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 
 /**
  * Builds a simple {@link SimulatedRing}: nodes n1, n2, ... spread over racks r1 to r3 of datacenter dc1, and one
@@ -56,7 +57,7 @@ public final class RingBuilder {
 
     /**
      * Generates all tokens from the seed. By default, profile {@code ringsim} and profiles 4.0 and later use Cassandra's
-     * token allocator.
+     * token allocator, or evenly spaced tokens for more than 1,000 initial members.
      */
     public RingBuilder randomTokens() {
         hasRandomTokens = true;
@@ -144,9 +145,14 @@ public final class RingBuilder {
         var allocation = TokenAllocation.ofInitialRing(allocator(), partitioner, List.of(), seed);
         var members = new ArrayList<RingDesign.Member>();
         var bytes = new TreeMap<NodeId, Long>();
-        for (int i = 1; i <= nodes; i++) {
-            var node = new NodeId("n" + i);
-            members.add(new RingDesign.Member(node, location(i), allocation.allocate(node, location(i), tokens)));
+        var demands = IntStream.rangeClosed(1, nodes)
+                .mapToObj(i -> new TokenAllocation.Demand(new NodeId("n" + i), location(i), tokens))
+                .toList();
+        allocation.balanceIfLarge(demands);
+        for (var demand : demands) {
+            var node = demand.node();
+            members.add(new RingDesign.Member(
+                    node, demand.location(), allocation.allocate(node, demand.location(), tokens)));
             bytes.put(node, bytesPerNode);
         }
         var options = new TreeMap<String, String>();

@@ -4,6 +4,7 @@ import io.ringsim.data.Amounts;
 import io.ringsim.host.Profile;
 import io.ringsim.plugin.PluginKind;
 import io.ringsim.ring.CassandraTokenAllocator;
+import io.ringsim.ring.GrowingRing;
 import io.ringsim.ring.Keyspace;
 import io.ringsim.ring.Location;
 import io.ringsim.ring.NodeId;
@@ -12,14 +13,18 @@ import io.ringsim.ring.Token;
 import io.ringsim.ring.TokenAllocator;
 import io.ringsim.ring.TokenRing;
 import io.ringsim.runtime.Randomness;
-import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import org.apiguardian.api.API;
+import org.jspecify.annotations.Nullable;
 
 /** The assignment of tokens to successive nodes by a {@link TokenAllocator}. Not thread-safe. */
 @API(status = API.Status.INTERNAL)
@@ -29,14 +34,22 @@ public final class TokenAllocation {
     public static final PluginKind<TokenAllocator> KIND =
             new PluginKind<>("token allocator", TokenAllocator.class, List.of(RANDOM), List.of("cassandra"));
 
+    /** The most initial members that Cassandra's allocator places. It examines the whole ring for each of them. */
+    public static final int CASSANDRA_NODES_MAX = 1_000;
+
     private final TokenAllocator allocator;
     private final Partitioner partitioner;
     private final List<Keyspace> keyspaces;
     private final Randomness randomness;
-    private final List<TokenRing.Member> unmerged = new ArrayList<>();
-    private final Set<Token> taken = new TreeSet<>();
-    private final Set<Token> owned = new TreeSet<>();
+    private final Map<NodeId, TokenRing.Member> unmerged = new TreeMap<>();
+    private final Set<Token> taken = new HashSet<>();
+    private final Set<Token> owned = new HashSet<>();
+    private Map<NodeId, List<Token>> balanced = new HashMap<>();
     private TokenRing ring;
+    private @Nullable GrowingRing growing;
+
+    /** An initial member that needs tokens. */
+    public record Demand(NodeId node, Location location, int count) {}
 
     public TokenAllocation(TokenAllocator allocator, Partitioner partitioner, List<Keyspace> keyspaces, long seed) {
         this.allocator = allocator;
@@ -60,6 +73,19 @@ public final class TokenAllocation {
         return profile.tokenAllocator().map(TokenAllocator.class::cast).orElse(RANDOM);
     }
 
+    /**
+     * Prepares {@link EvenTokens#balanced} tokens for {@link #allocate}, if there are too many initial members for
+     * Cassandra's allocator. Returns whether it did.
+     */
+    public boolean balanceIfLarge(List<Demand> members) {
+        if (allocator instanceof CassandraTokenAllocator
+                && !partitioner.preservesOrder()
+                && members.size() > CASSANDRA_NODES_MAX) {
+            balanced = EvenTokens.balanced(partitioner, members, randomness.fork("balanced tokens"));
+        }
+        return !balanced.isEmpty();
+    }
+
     /** Keeps tokens free for a node that is not a member yet. */
     public void reserve(List<Token> tokens) {
         taken.addAll(tokens);
@@ -71,15 +97,19 @@ public final class TokenAllocation {
         // A token can occur twice: a replacement repeats a dead node's, and a bootstrap may ask for one that is in use.
         var own = tokens.stream().filter(owned::add).toList();
         if (!own.isEmpty()) {
-            unmerged.add(new TokenRing.Member(node, location, own));
+            var member = new TokenRing.Member(node, location, own);
+            if (unmerged.put(node, member) != null || ring.isMember(node)) {
+                growing = null; // the node gives up its earlier tokens
+            } else if (growing != null) {
+                growing.add(member);
+            }
         }
         return tokens;
     }
 
     /** Adds a member with new tokens, and returns them in ascending order. */
     public List<Token> allocate(NodeId node, Location location, int count) {
-        var tokens = allocator.allocate(
-                new Candidate(node, location, count, partitioner, keyspaces, randomOf(node), this::ring, taken));
+        var tokens = choose(node, location, count);
         var usable = tokens.stream()
                 .filter(token -> isOfPartitioner(token) && !taken.contains(token))
                 .distinct()
@@ -92,6 +122,19 @@ public final class TokenAllocation {
                             + " of " + partitioner.name() + " that no other node has");
         }
         return add(node, location, usable);
+    }
+
+    private List<Token> choose(NodeId node, Location location, int count) {
+        var prepared = balanced.remove(node);
+        if (prepared != null && prepared.stream().noneMatch(taken::contains)) {
+            return prepared;
+        }
+        if (allocator instanceof CassandraTokenAllocator cassandra) {
+            growing = growing == null ? new GrowingRing(ring()) : growing;
+            return cassandra.allocate(growing, location, count, randomOf(node), taken::contains);
+        }
+        return allocator.allocate(
+                new Candidate(node, location, count, partitioner, keyspaces, randomOf(node), this::ring, taken));
     }
 
     /** Returns whether the tokens are the ones that {@link #RANDOM} generates for the node from this seed. */
@@ -107,14 +150,15 @@ public final class TokenAllocation {
             owned.remove(token);
         }
         ring = ring.without(node);
+        growing = null;
     }
 
     /** Builds the ring on demand, because that would dominate the start of a large ring with random tokens. */
     private TokenRing ring() {
         if (ring.size() == 0) {
-            ring = TokenRing.of(partitioner, unmerged);
+            ring = TokenRing.of(partitioner, unmerged.values());
         } else {
-            unmerged.forEach(member -> ring = ring.with(member.node(), member.location(), member.tokens()));
+            unmerged.values().forEach(member -> ring = ring.with(member.node(), member.location(), member.tokens()));
         }
         unmerged.clear();
         return ring;
