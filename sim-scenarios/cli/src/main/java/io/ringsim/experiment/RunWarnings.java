@@ -6,6 +6,7 @@ import io.ringsim.scenario.Fault;
 import io.ringsim.scenario.log.RequestCounts;
 import io.ringsim.scenario.log.ResourceUse;
 import io.ringsim.scenario.log.RunResult;
+import io.ringsim.sim.TokenAllocation;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -22,6 +23,10 @@ public final class RunWarnings {
     private static final double OVERLOADED = 1.05;
 
     private static final Duration SUSTAINED = Duration.ofSeconds(10);
+
+    private static final String BALANCED =
+            "the initial nodes have evenly spaced tokens instead of those of Cassandra's allocator, because they are more than "
+                    + Amounts.count(TokenAllocation.CASSANDRA_NODES_MAX);
 
     /** The worst case of one kind of warning, and the number of runs that have a warning of that kind. */
     private record Warning(String text, double severity, long seed, int runs) {
@@ -50,6 +55,7 @@ public final class RunWarnings {
                 .filter(fault -> fault.injection() == Fault.Injection.NO_MATCH)
                 .map(fault -> fault.fault() + " " + fault.detail())
                 .forEach(text -> own.put(text, new Warning(text, 0, run.seed(), 1)));
+        run.tokenAllocation().ifPresent(any -> own.put(BALANCED, new Warning(BALANCED, 0, run.seed(), 1)));
         outage(run).ifPresent(warning -> own.put("outage", warning));
         run.resources().stream()
                 .filter(use -> use.peak() > OVERLOADED && use.saturated().compareTo(SUSTAINED) >= 0)

@@ -371,6 +371,13 @@ public final class LiveRun {
         }
 
         @Override
+        public boolean onSetUp(SetUp phase, int done, int nodes) {
+            synchronized (LiveRun.this) {
+                return !isObsolete();
+            }
+        }
+
+        @Override
         public boolean onProgress(Progress progress) {
             var time = progress.virtualTime();
             record.onStreams(time, progress.streams());

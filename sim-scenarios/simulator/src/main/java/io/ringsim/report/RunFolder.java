@@ -4,6 +4,7 @@ import io.ringsim.data.Amounts;
 import io.ringsim.scenario.Scenario;
 import io.ringsim.scenario.explain.KeyHistory;
 import io.ringsim.scenario.file.ScenarioLock;
+import io.ringsim.scenario.log.EarlyEnd;
 import io.ringsim.scenario.log.RunEvent;
 import io.ringsim.scenario.log.RunListener;
 import io.ringsim.scenario.log.RunResult;
@@ -112,10 +113,14 @@ public final class RunFolder implements RunListener, AutoCloseable {
 
     /** Returns whether a folder has the report of this run, rather than none or that of a different run. */
     public static boolean holds(Path folder, Scenario scenario, RunResult result) {
+        // The comparison of the lock file would resume the token allocation.
+        boolean isSetUpInterrupted = result.endedBy(EarlyEnd.Kind.INTERRUPTED) && result.events() == 0;
         try {
             return Files.exists(folder.resolve(REPORT))
                     && Files.readString(folder.resolve(VERDICT)).contains('"' + result.traceHash() + '"')
-                    && Files.readString(folder.resolve(LOCK)).equals(ScenarioLock.text(scenario, result.seed()));
+                    && (isSetUpInterrupted
+                            || Files.readString(folder.resolve(LOCK))
+                                    .equals(ScenarioLock.text(scenario, result.seed())));
         } catch (IOException incomplete) {
             return false;
         }

@@ -117,10 +117,13 @@ final class SharedSystem implements Deployment, Subsystems {
                     .writeRecord(
                             new NodeRecord(0, member.tokens(), NodeRecord.Stage.COMPLETED, List.of(), known, metadata));
             ring.start(node);
+            ring.onMemberStarted();
         }
-        if (!ring.simulation()
-                .runUntil(() -> ring.nodes().stream().allMatch(node -> node.mode() == Mode.NORMAL), STARTING_MAX)) {
-            throw new IllegalStateException("not every member came up (seed " + ring.seed() + ")");
+        for (var node : ring.nodes()) {
+            if (node.mode() != Mode.NORMAL
+                    && !ring.simulation().runUntil(() -> node.mode() == Mode.NORMAL, STARTING_MAX)) {
+                throw new IllegalStateException("not every member came up (seed " + ring.seed() + ")");
+            }
         }
     }
 

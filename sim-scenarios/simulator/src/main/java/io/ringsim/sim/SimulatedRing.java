@@ -59,10 +59,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.CancellationException;
 import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.IntConsumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -111,7 +113,7 @@ public final class SimulatedRing implements AutoCloseable {
     private final SimulatedNetwork network;
     private final ActorSystem<Guardian.Command> system;
     private final SortedMap<NodeId, SimulatedNode> nodes = new TreeMap<>();
-    private final SortedMap<NodeId, Integer> indexes = new TreeMap<>();
+
     private final List<RingListener> listeners = new ArrayList<>();
     private final CoordinatorReports requests = new CoordinatorReports(listeners);
 
@@ -136,6 +138,7 @@ public final class SimulatedRing implements AutoCloseable {
     private final Map<Latency, LatencySampler> requestTimes = new HashMap<>();
     private BiFunction<NodeId, Location, RingSettings> overrides;
     private Consumer<SimulatedNode> onEntered = node -> {};
+    private IntConsumer onMembersStarted = count -> {};
     private int helpers;
     private Duration began = Duration.ZERO;
     private @Nullable RingDriver driver;
@@ -228,10 +231,29 @@ public final class SimulatedRing implements AutoCloseable {
             Consumer<SimulatedRing> beforeStart) {
         var ring =
                 new SimulatedRing(design, settings, simulationSettings.policy(settings.policy()), layout, subsystems);
-        beforeStart.accept(ring);
-        ring.deployment.startMembers();
+        try {
+            beforeStart.accept(ring);
+            ring.deployment.startMembers();
+        } catch (CancellationException cancelled) {
+            ring.simulation.leave();
+            throw cancelled;
+        }
         ring.traffic.start();
         return ring;
+    }
+
+    /**
+     * Reports the number of initial members that have been started so far. Call this before the ring starts.
+     *
+     * @param observer may throw {@link CancellationException} to abandon the ring
+     */
+    @API(status = API.Status.INTERNAL)
+    public void observeStart(IntConsumer observer) {
+        onMembersStarted = observer;
+    }
+
+    void onMemberStarted() {
+        onMembersStarted.accept(nodes.size());
     }
 
     /** {@return whether the nodes run on whole hosts, with the code that is deployed} */
@@ -823,11 +845,6 @@ public final class SimulatedRing implements AutoCloseable {
                     .forEach(operation -> operation.progress().add(now(), part.event()));
         }
         listeners.forEach(listener -> listener.onEvent(now(), event));
-    }
-
-    /** Numbers nodes from 0. While the ring is built, a node can mark a member up that is not created yet. */
-    int indexOf(NodeId id) {
-        return indexes.computeIfAbsent(id, any -> indexes.size());
     }
 
     void onStartupStep(StartupLog.Entry step) {

@@ -94,6 +94,7 @@ final class Samples {
                 Optional.empty(),
                 List.of(),
                 List.of(),
+                Optional.empty(),
                 Optional.empty());
         var events = events(result);
         return new StoredRun(
@@ -178,6 +179,7 @@ final class Samples {
                 Optional.empty(),
                 List.of(),
                 List.of(),
+                Optional.empty(),
                 Optional.empty());
         return new StoredRun(result, run.before(), run.recording(), run.events(), run.eventCount(), run.folder());
     }
@@ -239,6 +241,7 @@ final class Samples {
                 Optional.empty(),
                 List.of(),
                 List.of(),
+                Optional.empty(),
                 Optional.empty());
         var at = Duration.ofSeconds(1);
         var events = List.<RunEvent>of(

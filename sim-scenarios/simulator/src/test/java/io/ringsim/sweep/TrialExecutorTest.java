@@ -46,6 +46,7 @@ class TrialExecutorTest {
                 Optional.empty(),
                 List.of(),
                 List.of(),
+                Optional.empty(),
                 Optional.empty());
     }
 

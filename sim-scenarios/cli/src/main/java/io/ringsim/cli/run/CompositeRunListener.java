@@ -14,6 +14,11 @@ record CompositeRunListener(List<RunListener> all) implements RunListener {
     }
 
     @Override
+    public boolean onSetUp(SetUp phase, int done, int nodes) {
+        return all.stream().allMatch(listener -> listener.onSetUp(phase, done, nodes));
+    }
+
+    @Override
     public void beforeStart(SimulatedRing ring) {
         all.forEach(listener -> listener.beforeStart(ring));
     }

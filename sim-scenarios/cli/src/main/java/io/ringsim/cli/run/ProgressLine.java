@@ -12,6 +12,8 @@ import io.ringsim.scenario.log.RunListener;
 import io.ringsim.workload.Workload;
 import java.time.Duration;
 import java.util.Locale;
+import java.util.function.LongFunction;
+import java.util.function.Supplier;
 
 /**
  * A listener that prints a run's progress to standard error: the completed fraction of the run, the event rate,
@@ -36,6 +38,8 @@ final class ProgressLine implements RunListener, AutoCloseable {
     private final Duration clientTime;
 
     private final long startNanos = System.nanoTime();
+    private String phase = "";
+    private long phaseNanos = startNanos;
     private long lastDrawn;
     private long ended;
     private int lastPercent;
@@ -64,19 +68,51 @@ final class ProgressLine implements RunListener, AutoCloseable {
     }
 
     @Override
+    public boolean onSetUp(SetUp setUp, int done, int nodes) {
+        // The cost of an allocation grows with the ring.
+        double fraction = Math.min(0.99, Math.pow((double) done / nodes, setUp == SetUp.ALLOCATING_TOKENS ? 2 : 1));
+        var activity = setUp == SetUp.ALLOCATING_TOKENS ? "allocating tokens" : "starting nodes";
+        return show(
+                activity,
+                fraction,
+                now -> "  set-up: " + activity + ", " + Amounts.count(done) + " of " + Amounts.count(nodes, "node")
+                        + remaining(fraction, now));
+    }
+
+    @Override
     public boolean onProgress(Progress progress) {
+        return show("", fraction(progress), now -> text(progress, now));
+    }
+
+    /** Prints the line if it is due. Each phase of the set-up, and then the run, counts from 0%. */
+    private boolean show(String currentPhase, double fraction, LongFunction<String> details) {
         long now = System.nanoTime();
+        if (!currentPhase.equals(phase)) {
+            phase = currentPhase;
+            phaseNanos = now;
+            lastPercent = 0;
+        }
+        int percent = (int) (fraction * 100);
+        Supplier<String> line = () -> String.format(Locale.ROOT, "%3d%%", percent) + details.apply(now);
         if (style == ProgressStyle.BAR && now - lastDrawn >= REDRAW_NANOS) {
             lastDrawn = now;
-            draw("\r" + bar(fraction(progress)) + " " + text(progress, now));
-        } else if (style == ProgressStyle.PLAIN && now - startNanos >= QUIET_NANOS) {
-            int percent = (int) (fraction(progress) * 100);
-            if (percent >= lastPercent + STEP_PERCENT) {
-                lastPercent = percent - percent % STEP_PERCENT;
-                shell.printErr(name + ": " + text(progress, now));
-            }
+            draw("\r" + bar(fraction) + " " + line.get());
+        } else if (style == ProgressStyle.PLAIN
+                && now - startNanos >= QUIET_NANOS
+                && percent >= lastPercent + STEP_PERCENT) {
+            lastPercent = percent - percent % STEP_PERCENT;
+            shell.printErr(name + ": " + line.get());
         }
         return !interrupt.isRequested();
+    }
+
+    private String remaining(double fraction, long now) {
+        return fraction > 0.01 && now > phaseNanos
+                ? "; "
+                        + Amounts.duration(
+                                Duration.ofMillis(Math.round((now - phaseNanos) / 1e6 * (1 - fraction) / fraction)))
+                        + " remaining"
+                : "";
     }
 
     private double fraction(Progress progress) {
@@ -103,9 +139,8 @@ final class ProgressLine implements RunListener, AutoCloseable {
     }
 
     private String text(Progress progress, long now) {
-        double fraction = fraction(progress);
         double seconds = Math.max(1e-3, (now - startNanos) / 1e9);
-        var text = new StringBuilder(String.format(Locale.ROOT, "%3d%%", (int) (fraction * 100)));
+        var text = new StringBuilder();
         // A narrow terminal cuts the end of the line, so the most useful parts come first.
         var operation = progress.operations().stream().findFirst();
         text.append("  virtual ").append(Amounts.duration(progress.virtualTime()));
@@ -115,10 +150,7 @@ final class ProgressLine implements RunListener, AutoCloseable {
                 text.append(", " + Amounts.bytes(first.bytes()) + " of " + Amounts.bytes(first.total()));
             }
         });
-        if (fraction > 0.01) {
-            var remaining = Duration.ofMillis(Math.round(seconds * (1 - fraction) / fraction * 1e3));
-            text.append("; ").append(Amounts.duration(remaining)).append(" remaining");
-        }
+        text.append(remaining(fraction(progress), now));
         operation.ifPresent(first -> {
             text.append(first.phase().isEmpty() ? "" : "; " + first.phase());
             if (!first.remaining().isZero()) {

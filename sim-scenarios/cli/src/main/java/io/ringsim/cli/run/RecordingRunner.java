@@ -23,7 +23,7 @@ record RecordingRunner(Shell shell, Path out, BooleanSupplier isInterrupted) {
     /** Blocks until the run has ended. No other run may be in progress if the scenario has hosts; see {@link HostLogCollector}. */
     RunResult run(VariantFolder variant, long seed, RunListener listener) {
         var scenario = variant.scenario().withProfileFor(seed);
-        try (var folder = open(variant, seed);
+        try (var folder = open(variant, seed, listener);
                 var logs = new HostLogCollector(folder)) {
             try {
                 var result = shell.runner()
@@ -47,7 +47,7 @@ record RecordingRunner(Shell shell, Path out, BooleanSupplier isInterrupted) {
         if (variant.holds(result)) {
             FolderFiles.pointLatest(out, variant.run(result.seed()));
         } else if (result.isPartial()) {
-            try (var folder = open(variant, result.seed())) {
+            try (var folder = open(variant, result.seed(), RunListener.until(isInterrupted))) {
                 folder.finish(result);
             }
         } else if (!isInterrupted.getAsBoolean()) {
@@ -72,8 +72,11 @@ record RecordingRunner(Shell shell, Path out, BooleanSupplier isInterrupted) {
                 : PluginException.in(thrown).map(Throwable::getMessage);
     }
 
-    private RunFolder open(VariantFolder variant, long seed) {
+    private RunFolder open(VariantFolder variant, long seed, RunListener listener) {
+        var scenario = variant.scenario();
+        var allocated = RunListener.SetUp.ALLOCATING_TOKENS.reportingTo(
+                listener, scenario.ring().members().size());
         return RunFolder.open(
-                out, variant.run(seed), variant.scenario().name(), seed, ScenarioLock.text(variant.scenario(), seed));
+                out, variant.run(seed), scenario.name(), seed, ScenarioLock.text(scenario, seed, allocated));
     }
 }

@@ -44,6 +44,7 @@ class ClientTableTest {
                 Optional.of(clients(requests)),
                 List.of(),
                 List.of(),
+                Optional.empty(),
                 Optional.empty())));
     }
 

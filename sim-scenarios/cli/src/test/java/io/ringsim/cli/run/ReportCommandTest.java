@@ -54,6 +54,7 @@ class ReportCommandTest {
                 Optional.empty(),
                 List.of(),
                 List.of(),
+                Optional.empty(),
                 Optional.empty());
         try (var folder = RunFolder.open(directory.resolve("out"), "quiet", 7, "")) {
             folder.finish(result);

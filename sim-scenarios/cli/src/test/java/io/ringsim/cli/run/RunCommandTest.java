@@ -68,6 +68,7 @@ class RunCommandTest {
                     Optional.empty(),
                     List.of(),
                     List.of(),
+                    Optional.empty(),
                     Optional.empty());
         }
     }

@@ -11,6 +11,8 @@ import io.ringsim.scenario.generate.ScenarioRing;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
+import java.util.concurrent.CancellationException;
+import java.util.function.IntConsumer;
 import java.util.stream.Collectors;
 
 /**
@@ -22,11 +24,15 @@ public final class ScenarioLock {
 
     /** Returns the resolved scenario. It lists all tokens that are known before the run. */
     public static Scenario of(Scenario written, long seed) {
+        return of(written, seed, nodes -> {});
+    }
+
+    private static Scenario of(Scenario written, long seed, IntConsumer progress) {
         Scenario scenario = ScenarioGenerator.of(written, seed);
         if (scenario.ring().hosts().isPresent()) {
             return scenario.withSeed(seed); // the section has no place for tokens, which the seed determines
         }
-        ScenarioRing ring = ScenarioRing.of(scenario, seed);
+        ScenarioRing ring = ScenarioRing.of(scenario, seed, progress);
         Map<NodeId, List<Token>> members = ring.design().members().stream()
                 .collect(Collectors.toMap(member -> member.node(), member -> member.tokens()));
         var datacenters = scenario.ring().datacenters().stream()
@@ -66,5 +72,14 @@ public final class ScenarioLock {
     /** Returns the resolved scenario as YAML. */
     public static String text(Scenario scenario, long seed) {
         return ScenarioWriter.write(of(scenario, seed));
+    }
+
+    /** Returns the YAML, and reports the progress of the token allocation. If that is cancelled, no tokens are listed. */
+    public static String text(Scenario scenario, long seed, IntConsumer progress) {
+        try {
+            return ScenarioWriter.write(of(scenario, seed, progress));
+        } catch (CancellationException cancelled) {
+            return ScenarioWriter.write(ScenarioGenerator.of(scenario, seed).withSeed(seed));
+        }
     }
 }

@@ -31,6 +31,9 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.IntConsumer;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
@@ -39,31 +42,73 @@ import java.util.stream.Collectors;
  *
  * @param joiners the tokens of every node that will bootstrap. Cassandra's allocator runs when the node joins, so its
  *     tokens are a prediction, which assumes that the steps succeed in the order of the file
+ * @param isBalanced whether the initial members have evenly spaced tokens, because they are too many for Cassandra's allocator
  */
-public record ScenarioRing(RingDesign design, RingSettings settings, SortedMap<NodeId, List<Token>> joiners) {
+public record ScenarioRing(
+        RingDesign design, RingSettings settings, SortedMap<NodeId, List<Token>> joiners, boolean isBalanced) {
+    private record Tokens(
+            Scenario scenario,
+            long seed,
+            List<RingDesign.Member> members,
+            SortedMap<NodeId, List<Token>> joiners,
+            boolean isBalanced) {}
+
+    /** The latest result of Cassandra's allocator, which can take seconds. A run and its lock file need the same one. */
+    private static final AtomicReference<Tokens> LATEST = new AtomicReference<>();
+
     public static ScenarioRing of(Scenario written, long seed) {
+        return of(written, seed, nodes -> {});
+    }
+
+    /** Returns the ring, and reports the number of initial members that have their tokens so far. */
+    public static ScenarioRing of(Scenario written, long seed, IntConsumer progress) {
         var scenario = written.withProfileFor(seed);
         var partitioner = scenario.ring().partitioner();
         var keyspaces = keyspaces(scenario);
-        var allocation = allocation(scenario, seed);
-        scenario.ring().nodes().stream()
-                .filter(node -> !node.tokens().isEmpty())
-                .forEach(node -> allocation.add(node.node(), node.location(), node.tokens()));
-        scenario.bootstraps().forEach(joining -> allocation.reserve(joining.tokens()));
-        var members = new ArrayList<RingDesign.Member>();
-        for (var node : scenario.ring().members()) {
-            var tokens = node.tokens().isEmpty()
-                    ? allocation.allocate(node.node(), node.location(), node.numTokens())
-                    : node.tokens();
-            members.add(new RingDesign.Member(node.node(), node.location(), tokens));
+        var tokens = LATEST.get();
+        if (tokens == null
+                || tokens.seed() != seed
+                || !allocatesAtJoin(scenario)
+                || !tokens.scenario().equals(scenario)) {
+            tokens = allocate(scenario, seed, progress);
+            LATEST.set(tokens);
         }
+        var members = tokens.members();
         var design = new RingDesign(partitioner, members, keyspaces, tables(scenario, members), rowTables(scenario));
         // A plug-in that cannot place the initial ring must fail before a simulation is started.
         keyspaces.stream()
                 .map(Keyspace::replication)
                 .filter(CustomStrategy.class::isInstance)
                 .forEach(custom -> custom.replicas(design.ring()));
-        return new ScenarioRing(design, settings(scenario), joiners(scenario, allocation));
+        return new ScenarioRing(design, settings(scenario), new TreeMap<>(tokens.joiners()), tokens.isBalanced());
+    }
+
+    private static Tokens allocate(Scenario scenario, long seed, IntConsumer progress) {
+        var allocation = allocation(scenario, seed);
+        scenario.ring().nodes().stream()
+                .filter(node -> !node.tokens().isEmpty())
+                .forEach(node -> allocation.add(node.node(), node.location(), node.tokens()));
+        scenario.bootstraps().forEach(joining -> allocation.reserve(joining.tokens()));
+        boolean isBalanced = allocation.balanceIfLarge(
+                demands(scenario, node -> node.tokens().isEmpty()));
+        var members = new ArrayList<RingDesign.Member>();
+        for (var node : scenario.ring().members()) {
+            var tokens = node.tokens().isEmpty()
+                    ? allocation.allocate(node.node(), node.location(), node.numTokens())
+                    : node.tokens();
+            members.add(new RingDesign.Member(node.node(), node.location(), tokens));
+            if (node.tokens().isEmpty()) {
+                progress.accept(members.size());
+            }
+        }
+        return new Tokens(scenario, seed, members, joiners(scenario, allocation), isBalanced);
+    }
+
+    private static List<TokenAllocation.Demand> demands(Scenario scenario, Predicate<RingSpec.Node> isIncluded) {
+        return scenario.ring().members().stream()
+                .filter(isIncluded)
+                .map(node -> new TokenAllocation.Demand(node.node(), node.location(), node.numTokens()))
+                .toList();
     }
 
     /** Returns the hosts of a scenario with {@code hosts:}. Those that are not seeds choose their tokens when they join. */
@@ -119,10 +164,11 @@ public record ScenarioRing(RingDesign design, RingSettings settings, SortedMap<N
     }
 
     /** Returns the initial members whose explicit tokens are those of Cassandra's allocator for the seed, as in a lock file. */
-    public static List<NodeId> lockedAllocations(Scenario scenario, long seed) {
+    public static List<NodeId> lockedAllocations(Scenario scenario, long seed, IntConsumer progress) {
         var matching = new ArrayList<NodeId>();
         if (allocatesAtJoin(scenario)) {
             var allocation = allocation(scenario, seed);
+            allocation.balanceIfLarge(demands(scenario, node -> !node.tokens().isEmpty()));
             for (var datacenter : scenario.ring().datacenters()) {
                 for (var node : datacenter.nodes()) {
                     if (node.tokens().isEmpty()
@@ -135,6 +181,7 @@ public record ScenarioRing(RingDesign design, RingSettings settings, SortedMap<N
                         break;
                     }
                     matching.add(node.node());
+                    progress.accept(matching.size());
                 }
             }
         }

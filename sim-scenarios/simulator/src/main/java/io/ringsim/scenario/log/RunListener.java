@@ -5,7 +5,9 @@ import io.ringsim.sim.SimulatedRing;
 import io.ringsim.workload.History;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CancellationException;
 import java.util.function.BooleanSupplier;
+import java.util.function.IntConsumer;
 
 /** Observes a run while it executes. All methods are called on the runner's thread. */
 public interface RunListener {
@@ -23,7 +25,15 @@ public interface RunListener {
         };
     }
 
-    /** Receives the simulated ring before its first nodes start. Called once, before all other methods. */
+    /**
+     * Receives the progress of the set-up of a large ring after each node. Returning false ends the run without a verdict.
+     * By default, it counts as {@link #onProgress} at time zero.
+     */
+    default boolean onSetUp(SetUp phase, int done, int nodes) {
+        return onProgress(new Progress(Duration.ZERO, 0, List.of(), List.of()));
+    }
+
+    /** Receives the simulated ring before its first nodes start. Called once, before all methods that follow here. */
     default void beforeStart(SimulatedRing ring) {}
 
     /** Receives the simulated ring, for listeners that need more than events. Called once, before the first event. */
@@ -53,6 +63,24 @@ public interface RunListener {
     /** Returns the virtual time after which the next progress report is due. Reports do not affect the run. */
     default Duration pace() {
         return NO_PACE;
+    }
+
+    /** The phases of a run's set-up. */
+    enum SetUp {
+        ALLOCATING_TOKENS,
+        STARTING_NODES;
+
+        /** The set-up of a smaller ring is too short to report. */
+        private static final int NODES_MIN = 100;
+
+        /** Returns a callback for the number of nodes done. It throws {@link CancellationException} if the listener stops the run. */
+        public IntConsumer reportingTo(RunListener listener, int nodes) {
+            return done -> {
+                if (nodes >= NODES_MIN && !listener.onSetUp(this, done, nodes)) {
+                    throw new CancellationException("the set-up was interrupted");
+                }
+            };
+        }
     }
 
     /** A snapshot of a run's progress. */

@@ -44,6 +44,7 @@ import java.util.stream.Stream;
  * @param nodes the final state of the nodes; {@link RunListener#onStart} receives the initial state
  * @param clients the client request statistics; empty without a workload
  * @param earlyEnd why the run ended before the ring had settled; empty if it did not
+ * @param tokenAllocation {@code balanced} if the initial ring was too large for Cassandra's allocator; otherwise empty
  */
 @JsonPropertyOrder({
     "scenario",
@@ -85,7 +86,8 @@ public record RunResult(
         Optional<ClientsRun> clients,
         @JsonSetter(nulls = Nulls.AS_EMPTY) List<ResourceUse> resources,
         @JsonSetter(nulls = Nulls.AS_EMPTY) List<BacklogSize> backlogs,
-        Optional<EarlyEnd> earlyEnd) {
+        Optional<EarlyEnd> earlyEnd,
+        Optional<String> tokenAllocation) {
 
     public RunResult {
         operations = List.copyOf(operations);
@@ -140,7 +142,8 @@ public record RunResult(
                 Optional.empty(),
                 List.of(),
                 List.of(),
-                Optional.of(end));
+                Optional.of(end),
+                Optional.empty());
     }
 
     /** Returns whether the run was interrupted, killed or ended by an exception before it had a verdict. */
@@ -175,7 +178,8 @@ public record RunResult(
                 clients,
                 resources,
                 backlogs,
-                earlyEnd);
+                earlyEnd,
+                tokenAllocation);
     }
 
     /** A run's verdict. */

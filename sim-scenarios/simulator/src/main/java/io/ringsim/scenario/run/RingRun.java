@@ -66,6 +66,7 @@ import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.IntConsumer;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -140,7 +141,9 @@ final class RingRun implements AutoCloseable {
     RingRun(Scenario written, long seed, RunListener listener, UnaryOperator<Subsystems> subsystems) {
         this.scenario = ScenarioGenerator.of(written, seed);
         this.listener = listener;
-        this.start = ScenarioRing.of(scenario, seed);
+        int members = scenario.ring().members().size();
+        var allocated = RunListener.SetUp.ALLOCATING_TOKENS.reportingTo(listener, members);
+        this.start = ScenarioRing.of(scenario, seed, allocated);
         this.ring = SimulatedRing.start(
                 start.design(),
                 start.settings(),
@@ -148,7 +151,8 @@ final class RingRun implements AutoCloseable {
                 ScenarioRing.layout(scenario),
                 subsystems,
                 empty -> {
-                    setTokenOrigins(empty, scenario, seed);
+                    setTokenOrigins(empty, scenario, seed, allocated);
+                    empty.observeStart(RunListener.SetUp.STARTING_NODES.reportingTo(listener, members));
                     start.applyOverrides(scenario, empty);
                     listener.beforeStart(empty);
                 });
@@ -195,7 +199,7 @@ final class RingRun implements AutoCloseable {
     }
 
     /** A lock file lists generated tokens like configured ones, so they are recognized by generating them again. */
-    private static void setTokenOrigins(SimulatedRing ring, Scenario scenario, long seed) {
+    private static void setTokenOrigins(SimulatedRing ring, Scenario scenario, long seed, IntConsumer progress) {
         var generated = generatedOrigin(scenario);
         var allocation =
                 new TokenAllocation(TokenAllocation.RANDOM, scenario.ring().partitioner(), List.of(), seed);
@@ -208,7 +212,7 @@ final class RingRun implements AutoCloseable {
         };
         scenario.ring().nodes().forEach(member -> setOrigin.accept(member.node(), member.tokens()));
         scenario.bootstraps().forEach(joining -> setOrigin.accept(joining.node(), joining.tokens()));
-        ScenarioRing.lockedAllocations(scenario, seed).forEach(node -> ring.setTokenOrigin(node, generated));
+        ScenarioRing.lockedAllocations(scenario, seed, progress).forEach(node -> ring.setTokenOrigin(node, generated));
     }
 
     static Launch.TokenOrigin generatedOrigin(Scenario scenario) {
@@ -929,7 +933,8 @@ final class RingRun implements AutoCloseable {
                 clients,
                 log.resources(),
                 log.backlogs(),
-                earlyEnd);
+                earlyEnd,
+                start.isBalanced() ? Optional.of("balanced") : Optional.empty());
     }
 
     /**

@@ -6,6 +6,8 @@ import io.ringsim.scenario.Scenario;
 import io.ringsim.scenario.log.RunListener;
 import io.ringsim.scenario.log.RunResult;
 import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CancellationException;
 import java.util.function.UnaryOperator;
 
 /** Runs scenarios on simulated rings. */
@@ -33,6 +35,9 @@ public final class RingRunner implements ScenarioRunner {
         try (var run = new RingRun(scenario, seed, listener, subsystems)) {
             var result = run.run();
             return result.took(Duration.ofNanos(System.nanoTime() - began));
+        } catch (CancellationException inSetUp) {
+            return RunResult.undecided(scenario.name(), seed, "interrupted during the set-up", Duration.ZERO, List.of())
+                    .took(Duration.ofNanos(System.nanoTime() - began));
         }
     }
 }

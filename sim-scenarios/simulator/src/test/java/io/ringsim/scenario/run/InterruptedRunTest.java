@@ -10,6 +10,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 class InterruptedRunTest {
     private static final String SLOW_HINTS = """
@@ -43,5 +45,25 @@ class InterruptedRunTest {
 
         assertThat(result.reason()).isEqualTo("interrupted");
         assertThat(result.isPartial()).isTrue();
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void eachPhaseOfTheSetUpCanBeInterrupted(RunListener.SetUp interrupted) {
+        var scenario = ScenarioReader.read(
+                Source.of("large", SLOW_HINTS),
+                Path.of("."),
+                List.of("ring.datacenters.dc1.nodes=100"),
+                new Problems());
+        var interrupt = new RunListener() {
+            @Override
+            public boolean onSetUp(SetUp phase, int done, int nodes) {
+                return phase != interrupted;
+            }
+        };
+
+        var result = new RingRunner().run(scenario, 1, interrupt);
+
+        assertThat(result.reason()).isEqualTo("interrupted during the set-up");
     }
 }

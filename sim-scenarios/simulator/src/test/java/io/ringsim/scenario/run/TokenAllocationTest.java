@@ -8,6 +8,8 @@ import io.ringsim.input.Source;
 import io.ringsim.ring.CassandraTokenAllocator;
 import io.ringsim.ring.Location;
 import io.ringsim.ring.NodeId;
+import io.ringsim.ring.Partitioner;
+import io.ringsim.ring.TokenRing;
 import io.ringsim.runtime.Randomness;
 import io.ringsim.scenario.Scenario;
 import io.ringsim.scenario.file.ScenarioLock;
@@ -108,5 +110,33 @@ class TokenAllocationTest {
         assertThatThrownBy(
                         () -> read(RING, "model.token_allocator=cassandra", "ring.partitioner=ByteOrderedPartitioner"))
                 .hasMessageContaining("whose tokens are random");
+    }
+
+    @Test
+    void allocatingInSequenceGivesTheTokensOfSeparateAllocations() {
+        for (var racks : List.of("[r1]", "[r1, r2]", "[r1, r2, r3]", "[r1, r2, r3, r4]")) {
+            var scenario = read(
+                    RING, "ring.datacenters={dc1: {racks: " + racks + ", nodes: 30}, dc2: {racks: [r1], nodes: 9}}");
+            var allocator = CassandraTokenAllocator.forLocalReplicationFactor(3).lenient();
+            var ring = TokenRing.empty(Partitioner.MURMUR3);
+            for (var member : ScenarioRing.of(scenario, 1).design().members()) {
+                assertThat(member.tokens())
+                        .isEqualTo(allocator.allocate(
+                                ring, member.location(), 16, Randomness.of(1).fork("tokens " + member.node())));
+                ring = ring.with(member.node(), member.location(), member.tokens());
+            }
+        }
+    }
+
+    @Test
+    void moreThanAThousandNodesGetBalancedTokens() {
+        var start = ScenarioRing.of(read(RING, "ring.datacenters.dc1={racks: [r1, r2, r3, r4], nodes: 1001}"), 1);
+
+        assertThat(start.isBalanced()).isTrue();
+        assertThat(start.design()
+                        .ring()
+                        .ownership(start.design().keyspaces().get(0).replication())
+                        .values())
+                .allMatch(share -> Math.abs(share * 1001 / 3 - 1) < 0.1);
     }
 }
