@@ -17,7 +17,7 @@ import picocli.CommandLine.Parameters;
         description = "Runs a benchmark on this machine and shows each result next to its baseline, limit or target.",
         footer = {
             "",
-            "Baselines and limits are measured in the same run. Rings of 10,000 nodes are measured only by gossip --full, which needs about 4"
+            "Baselines and limits are measured in the same run. Rings of 10,000 nodes are measured only with --full, for which gossip needs about 4"
                     + " more minutes and 2 GiB of heap. The benchmarks and their RocksDB baseline are"
                     + " not in ringsim.jar; they need a checkout of the sources, where ./ringsim builds them on first use. Benchmarks that write files report the best of several rounds,"
                     + " and the others report the median. JSON output has the worst, the median and the best round.",

@@ -4,6 +4,8 @@ import io.ringsim.bench.harness.Bench;
 import io.ringsim.bench.harness.BenchResult;
 import io.ringsim.bench.harness.BenchScale;
 import io.ringsim.data.TableId;
+import io.ringsim.input.Problems;
+import io.ringsim.input.Source;
 import io.ringsim.ring.Keyspace;
 import io.ringsim.ring.Location;
 import io.ringsim.ring.NodeId;
@@ -17,14 +19,20 @@ import io.ringsim.ring.movement.SourceChoice;
 import io.ringsim.runtime.Randomness;
 import io.ringsim.runtime.RealWorld;
 import io.ringsim.runtime.SimulationSettings;
+import io.ringsim.scenario.file.ScenarioReader;
+import io.ringsim.scenario.log.RunListener;
+import io.ringsim.scenario.log.RunResult;
+import io.ringsim.scenario.run.RingRunner;
 import io.ringsim.sim.RingDesign;
 import io.ringsim.sim.RingSettings;
 import io.ringsim.sim.SimulatedRing;
 import io.ringsim.workload.Percentiles;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
@@ -33,13 +41,30 @@ import java.util.function.Consumer;
 public final class PlanBench implements Bench {
     private static final int NODES = BenchScale.of(1_000, 100);
     private static final double PLAN_TARGET_SECONDS = 2;
-    private static final double BOOTSTRAP_TARGET_SECONDS = 15;
+    private static final double BOOTSTRAP_TARGET_SECONDS = 5;
+    private static final double LARGE_TARGET_SECONDS = 60;
     private static final int PLAN_ROUNDS = BenchScale.of(5, 1);
     private static final int BOOTSTRAP_ROUNDS = BenchScale.of(3, 1);
     private static final long BYTES_PER_NODE = BenchScale.of(1L << 40, 1L << 30);
     private static final int SSTABLES = 60;
     private static final NodeId JOINER = new NodeId("joiner");
     private static final Location PLACE = new Location("dc1", "r1");
+
+    private final boolean isFull;
+
+    public PlanBench() {
+        this(false);
+    }
+
+    private PlanBench(boolean isFull) {
+        this.isFull = isFull;
+    }
+
+    /** Adds a scenario of 10,000 nodes, with its set-up and all checks. */
+    @Override
+    public Optional<Bench> full() {
+        return Optional.of(new PlanBench(true));
+    }
 
     @Override
     public String name() {
@@ -58,9 +83,15 @@ public final class PlanBench implements Bench {
         for (int round = 0; round < BOOTSTRAP_ROUNDS; round++) {
             simulated.add(seconds(PlanBench::bootstrap));
         }
-        return List.of(
+        var results = new ArrayList<>(List.of(
                 result("plan-1000x256", planned, PLAN_TARGET_SECONDS),
-                result("bootstrap-1000x16", simulated, BOOTSTRAP_TARGET_SECONDS));
+                result("bootstrap-1000x16", simulated, BOOTSTRAP_TARGET_SECONDS)));
+        if (isFull) {
+            progress.accept(
+                    String.format(Locale.ROOT, "running a bootstrap into %,d nodes with all checks", 10 * NODES));
+            results.add(result("bootstrap-10000x16", List.of(seconds(PlanBench::largeScenario)), LARGE_TARGET_SECONDS));
+        }
+        return results;
     }
 
     private static BenchResult result(String name, List<Double> measured, double target) {
@@ -97,6 +128,21 @@ public final class PlanBench implements Bench {
             if (!ring.runUntil(joining::isDone, Duration.ofDays(30)) || !joining.isCompleted()) {
                 throw new IllegalStateException("bootstrap did not complete: " + joining.outcome());
             }
+        }
+    }
+
+    private static void largeScenario() {
+        var source = Source.of("large", String.format(Locale.ROOT, """
+            ringsim: 1
+            ring: { datacenters: { dc1: { racks: [r1, r2, r3], nodes: %d, num_tokens: 16 } } }
+            keyspaces:
+              ks: { replication: { class: NetworkTopologyStrategy, dc1: 3 }, tables: { t: { data_per_node: %dB } } }
+            timeline: [{ at: 10s, do: bootstrap, node: joiner }]
+            """, 10 * NODES, BYTES_PER_NODE));
+        var result = new RingRunner()
+                .run(ScenarioReader.read(source, Path.of("."), List.of(), new Problems()), 42, RunListener.SILENT);
+        if (result.outcome() != RunResult.Verdict.PASSED) {
+            throw new IllegalStateException("the scenario did not pass: " + result.reason());
         }
     }
 
