@@ -1009,19 +1009,11 @@ public final class SimulatedRing implements AutoCloseable {
      * and nodes that are still opening their storage, are omitted.
      */
     public List<Node.State> nodeStates() {
-        var running = nodes().stream()
-                .filter(node -> node.isRunning() && !node.isPaused())
+        directly(() -> simulation.runFor(Duration.ZERO)); // the nodes first process the messages that have arrived
+        return nodes().stream()
+                .filter(node -> !node.isPaused())
+                .flatMap(node -> peek(node).stream())
                 .toList();
-        var states = new TreeMap<NodeId, Node.State>();
-        for (var node : running) {
-            var process = node.process();
-            ask(
-                    Node.State.class,
-                    replyTo -> process.tell(new Node.GetState(replyTo)),
-                    state -> states.put(state.node(), state));
-        }
-        await(() -> states.size() == running.size());
-        return List.copyOf(states.values());
     }
 
     /**
