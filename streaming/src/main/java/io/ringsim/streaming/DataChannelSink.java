@@ -130,7 +130,7 @@ final class DataChannelSink
                     open(out);
                 }
                 if (file != null && channel != null) {
-                    file.transfer(piece.offset(), Math.toIntExact(piece.length()), channel);
+                    file.transfer(piece.offset(), piece.length(), channel);
                 }
             } catch (IOException failed) {
                 session.accept(new StreamSession.ContentFailed(

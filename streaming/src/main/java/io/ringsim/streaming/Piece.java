@@ -8,7 +8,7 @@ import io.ringsim.streaming.StreamMessage.FileHeader;
 /**
  * A region of a file that is being sent.
  *
- * @param isPaced whether a {@link Pacer} has already let the time of its transfer pass
+ * @param isPaced whether a {@link Pacer} has already accounted for the transfer time
  * @param content the bytes, once they have been read; empty for modelled content
  * @param corrupt whether the disk returned different bytes than were originally written
  */

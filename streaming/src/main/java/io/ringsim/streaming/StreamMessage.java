@@ -207,7 +207,7 @@ public sealed interface StreamMessage extends WireMessage, StreamSession.Command
     /**
      * A part of a file's content. Real content has its own checksums, which the receiving store verifies.
      *
-     * @param isPaced whether a {@link Pacer} has already let the time of its transfer pass
+     * @param isPaced whether a {@link Pacer} has already accounted for the transfer time
      * @param corrupt whether the chunk fails its checksum, for modelled content and fault injection
      * @param content the bytes; empty for modelled content
      */

@@ -41,10 +41,10 @@ final class Throttle {
         return Math.max(0, begin - now);
     }
 
-    /** Returns the need of a paced transfer at the current rate. It waits for the earlier reservations. */
+    /** Returns the cost of a paced transfer at the current rate. The transfer waits for the earlier reservations. */
     Capacity.Use use(long now) {
         long rate = bytesPerSecond;
-        return now < exclusiveUntil
+        return rate > 0 && now < exclusiveUntil
                 ? Capacity.Use.stalled(capacity, exclusiveUntil)
                 : new Capacity.Use(capacity, rate == 0 ? 0 : NANOS_PER_SECOND / rate);
     }

@@ -10,18 +10,18 @@ import java.util.function.LongToDoubleFunction;
  */
 public final class Capacity {
     /**
-     * The need of a transfer for a resource.
+     * The cost of a transfer on one resource.
      *
      * @param nanosPerByte the time of the whole resource that one byte takes
      * @param until the time at which that changes, such as the end of a fault
      */
     public record Use(Capacity capacity, double nanosPerByte, long until) {
-        /** Creates a need that does not change by itself. */
+        /** Creates a cost that does not change by itself. */
         public Use(Capacity capacity, double nanosPerByte) {
             this(capacity, nanosPerByte, Long.MAX_VALUE);
         }
 
-        /** Returns a need that lets no bytes pass until the given time. It is finite, so that the transfer still has a rate. */
+        /** Returns a cost that lets no bytes pass until the given time. It is finite, so that the transfer still has a rate. */
         public static Use stalled(Capacity capacity, long until) {
             return new Use(capacity, 1e15, until);
         }
@@ -89,7 +89,7 @@ public final class Capacity {
         return (long) (nanos * slowdown(now));
     }
 
-    /** Has the rates of the paced transfers computed again within the given delay. */
+    /** Requests new rates for the paced transfers within the given delay. */
     public void changed(long delay) {
         onChange.accept(delay);
     }

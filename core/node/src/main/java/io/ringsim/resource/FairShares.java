@@ -17,7 +17,7 @@ public final class FairShares {
     /** Rates that differ by less than this factor stop rising together. */
     private static final double EQUAL = 1 + 1e-9;
 
-    /** The time of a resource that is not allocated yet, and the need of the transfers whose rates still rise. */
+    /** The time of a resource that is not allocated yet, and the cost of the transfers whose rates still rise. */
     private static final class Remainder {
         private double share;
         private double nanosPerByte;

@@ -134,7 +134,7 @@ public final class ResourceQueue {
         return end;
     }
 
-    /** Returns the need of a paced transfer whose bytes take the given service time on a healthy server. */
+    /** Returns the cost of a paced transfer whose bytes take the given service time on a healthy server. */
     public Capacity.Use use(long now, double nanosPerByte) {
         return now < stalledUntil
                 ? Capacity.Use.stalled(capacity, stalledUntil)

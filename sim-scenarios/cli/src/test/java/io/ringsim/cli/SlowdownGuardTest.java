@@ -1,5 +1,6 @@
 package io.ringsim.cli;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringsim.fixtures.Golden;
@@ -45,9 +46,8 @@ class SlowdownGuardTest {
                         "The costs differ from %s:%n  %s%nIf the change is intended, update the file with:%n  %s",
                         file, String.join("\n  ", differences), UPDATE)
                 .isEmpty();
-        long events = parse(measured).get("bootstrap, events").value();
-        assertThat(events).isLessThanOrEqualTo(40_000);
-        assertThat(parse(measured).get("bootstrap-10x, events").value()).isLessThanOrEqualTo(2 * events);
+        assertThat(events(measured, "bootstrap")).isLessThanOrEqualTo(40_000);
+        assertThat(events(measured, "bootstrap-10x")).isLessThanOrEqualTo(2 * events(measured, "bootstrap"));
     }
 
     @Test
@@ -125,5 +125,9 @@ class SlowdownGuardTest {
             }
         }
         return costs;
+    }
+
+    private static long events(String table, String name) {
+        return requireNonNull(parse(table).get(name + ", events")).value();
     }
 }

@@ -346,9 +346,9 @@ public interface Invariant extends Plugin {
                 .values()
                 .stream()
                 .skip(1)
-                .forEach(same ->
-                        violations.add(same.stream().map(Node.State::node).toList() + " see " + brief(same.get(0))
-                                + ", " + first.node() + " sees " + brief(first)));
+                .forEach(same -> violations.add(
+                        same.get(0).node() + (same.size() == 1 ? "" : ", like " + (same.size() - 1) + " more,")
+                                + " sees " + brief(same.get(0)) + ", " + first.node() + " sees " + brief(first)));
         return CheckResult.of(states.size(), violations);
     }
 

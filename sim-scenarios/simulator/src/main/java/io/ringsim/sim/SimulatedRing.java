@@ -571,7 +571,7 @@ public final class SimulatedRing implements AutoCloseable {
      * @param missing the bytes that a condition still waits for
      */
     @API(status = API.Status.INTERNAL)
-    public boolean awaitStreamed(NodeId node, double missing) {
+    public boolean reportAfter(NodeId node, double missing) {
         if (missing > 0) {
             pacer.endAfter(node, missing);
         }

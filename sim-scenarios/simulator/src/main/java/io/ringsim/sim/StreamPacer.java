@@ -201,7 +201,7 @@ final class StreamPacer implements Pacer {
 
     /**
      * Sends all bytes that have passed, and starts each stream anew with one small step. A fault that is injected next
-     * therefore hits only later bytes. Runs the simulation, without advancing its time.
+     * therefore cannot stop or corrupt their sending, but finds them in flight like any last chunk. Runs the simulation, without advancing its time.
      */
     void flush() {
         var running = running();

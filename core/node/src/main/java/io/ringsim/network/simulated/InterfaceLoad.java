@@ -56,12 +56,12 @@ final class InterfaceLoad {
         return new Capacity.Use(capacity, bandwidth.nanosPerByte());
     }
 
-    /** Draws the time that an outgoing packet waits for the rest of a segment of a paced transfer. */
+    /** Returns the random wait of an outgoing packet for the rest of a segment of a paced transfer. */
     long pacedWaitToSend() {
         return segmentWait(capacity.load() / share);
     }
 
-    /** Draws that time for an incoming packet. It waits only if segments of two transfers meet; see {@link Ingress}. */
+    /** Returns that wait for an incoming packet. It waits only if segments of two transfers meet; see {@link Ingress}. */
     long pacedWaitToReceive() {
         double utilization = capacity.load() / share;
         return capacity.transfers() > 1 ? segmentWait(utilization * utilization) : 0;

@@ -79,13 +79,11 @@ final class LinkStates {
 
     /** Returns whether nothing can lose, hold, change or select a message from one node to another. */
     boolean isClear(NetworkNode from, NetworkNode to) {
-        return rules.isEmpty()
-                && filters.isEmpty()
+        return !mayDisturb(from, to)
                 && to.up
                 && !isCut(from, to)
                 && holdOn(from, to) == null
                 && between(from, to).quality().loss() == 0
-                && impairments.stream().noneMatch(any -> any.links().contains(from.node, to.node))
                 && corruptions.stream().noneMatch(any -> any.links().contains(from.node, to.node));
     }
 

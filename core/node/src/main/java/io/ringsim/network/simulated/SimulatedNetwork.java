@@ -259,7 +259,7 @@ public final class SimulatedNetwork implements Network {
                 : OptionalLong.empty();
     }
 
-    /** Returns the needs of a paced transfer: both network interfaces, and the bandwidth limits of the link. */
+    /** Returns the costs of a paced transfer: on both network interfaces, and the bandwidth limits of the link. */
     public List<Capacity.Use> uses(NodeId from, NodeId to) {
         var uses = new ArrayList<>(List.of(
                 networkNode(from).egress.load.use(),

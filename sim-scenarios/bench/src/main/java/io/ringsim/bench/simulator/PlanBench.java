@@ -3,7 +3,6 @@ package io.ringsim.bench.simulator;
 import io.ringsim.bench.harness.Bench;
 import io.ringsim.bench.harness.BenchResult;
 import io.ringsim.bench.harness.BenchScale;
-import io.ringsim.data.TableId;
 import io.ringsim.input.Problems;
 import io.ringsim.input.Source;
 import io.ringsim.ring.Keyspace;
@@ -18,17 +17,13 @@ import io.ringsim.ring.movement.RangeMovement;
 import io.ringsim.ring.movement.SourceChoice;
 import io.ringsim.runtime.Randomness;
 import io.ringsim.runtime.RealWorld;
-import io.ringsim.runtime.SimulationSettings;
 import io.ringsim.scenario.file.ScenarioReader;
 import io.ringsim.scenario.log.RunListener;
 import io.ringsim.scenario.log.RunResult;
 import io.ringsim.scenario.run.RingRunner;
 import io.ringsim.sim.RingDesign;
-import io.ringsim.sim.RingSettings;
-import io.ringsim.sim.SimulatedRing;
 import io.ringsim.workload.Percentiles;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -37,7 +32,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 
-/** Measures the time to plan a bootstrap into a ring of 1,000 nodes, and to simulate it chunk by chunk. */
+/** Measures the time to plan a bootstrap into a ring of 1,000 nodes, and to simulate one. */
 public final class PlanBench implements Bench {
     private static final int NODES = BenchScale.of(1_000, 100);
     private static final double PLAN_TARGET_SECONDS = 2;
@@ -46,7 +41,6 @@ public final class PlanBench implements Bench {
     private static final int PLAN_ROUNDS = BenchScale.of(5, 1);
     private static final int BOOTSTRAP_ROUNDS = BenchScale.of(3, 1);
     private static final long BYTES_PER_NODE = BenchScale.of(1L << 40, 1L << 30);
-    private static final int SSTABLES = 60;
     private static final NodeId JOINER = new NodeId("joiner");
     private static final Location PLACE = new Location("dc1", "r1");
 
@@ -78,10 +72,10 @@ public final class PlanBench implements Bench {
         for (int round = 0; round < PLAN_ROUNDS; round++) {
             planned.add(seconds(() -> plan(256)));
         }
-        progress.accept("simulating a bootstrap, chunk by chunk");
+        progress.accept("running a bootstrap into as many nodes of 16 tokens, with all checks");
         var simulated = new ArrayList<Double>();
         for (int round = 0; round < BOOTSTRAP_ROUNDS; round++) {
-            simulated.add(seconds(PlanBench::bootstrap));
+            simulated.add(seconds(() -> bootstrap(NODES)));
         }
         var results = new ArrayList<>(List.of(
                 result("plan-1000x256", planned, PLAN_TARGET_SECONDS),
@@ -89,7 +83,8 @@ public final class PlanBench implements Bench {
         if (isFull) {
             progress.accept(
                     String.format(Locale.ROOT, "running a bootstrap into %,d nodes with all checks", 10 * NODES));
-            results.add(result("bootstrap-10000x16", List.of(seconds(PlanBench::largeScenario)), LARGE_TARGET_SECONDS));
+            results.add(
+                    result("bootstrap-10000x16", List.of(seconds(() -> bootstrap(10 * NODES))), LARGE_TARGET_SECONDS));
         }
         return results;
     }
@@ -107,7 +102,7 @@ public final class PlanBench implements Bench {
 
     /** Plans a bootstrap from a plain list of nodes and tokens. Building the ring is part of the measurement. */
     private static void plan(int tokensPerNode) {
-        var design = design(tokensPerNode, 0);
+        var design = design(tokensPerNode);
         var movement = RangeMovement.bootstrap(
                 RingView.of(design.ring()),
                 design.keyspaces(),
@@ -120,25 +115,14 @@ public final class PlanBench implements Bench {
         }
     }
 
-    private static void bootstrap() {
-        var design = design(16, BYTES_PER_NODE);
-        try (var ring = SimulatedRing.start(
-                design, RingSettings.defaults(), SimulationSettings.defaults().seed(42))) {
-            var joining = ring.add(JOINER, PLACE, joinerTokens(design, 16)).bootstrap();
-            if (!ring.runUntil(joining::isDone, Duration.ofDays(30)) || !joining.isCompleted()) {
-                throw new IllegalStateException("bootstrap did not complete: " + joining.outcome());
-            }
-        }
-    }
-
-    private static void largeScenario() {
+    private static void bootstrap(int nodes) {
         var source = Source.of("large", String.format(Locale.ROOT, """
             ringsim: 1
             ring: { datacenters: { dc1: { racks: [r1, r2, r3], nodes: %d, num_tokens: 16 } } }
             keyspaces:
               ks: { replication: { class: NetworkTopologyStrategy, dc1: 3 }, tables: { t: { data_per_node: %dB } } }
             timeline: [{ at: 10s, do: bootstrap, node: joiner }]
-            """, 10 * NODES, BYTES_PER_NODE));
+            """, nodes, BYTES_PER_NODE));
         var result = new RingRunner()
                 .run(ScenarioReader.read(source, Path.of("."), List.of(), new Problems()), 42, RunListener.SILENT);
         if (result.outcome() != RunResult.Verdict.PASSED) {
@@ -146,27 +130,24 @@ public final class PlanBench implements Bench {
         }
     }
 
-    private static RingDesign design(int tokensPerNode, long bytesPerNode) {
+    private static RingDesign design(int tokensPerNode) {
         var randomness = Randomness.of(42);
         var taken = new TreeSet<Token>();
         var members = new ArrayList<RingDesign.Member>();
-        var bytes = new TreeMap<NodeId, Long>();
+
         for (int i = 1; i <= NODES; i++) {
             var node = new NodeId("n" + i);
             var tokens = RingDesign.generateTokens(Partitioner.MURMUR3, randomness, node, tokensPerNode, taken);
             members.add(new RingDesign.Member(node, new Location("dc1", "r" + (i % 3 + 1)), tokens));
-            bytes.put(node, bytesPerNode);
         }
         var options = new TreeMap<String, String>();
         options.put("replication_factor", "3");
-        var tables = bytesPerNode == 0
-                ? List.<RingDesign.Table>of()
-                : List.of(new RingDesign.Table(new TableId("ks", "t"), bytes, SSTABLES));
+
         return new RingDesign(
                 Partitioner.MURMUR3,
                 members,
                 List.of(new Keyspace("ks", ReplicationStrategy.of("SimpleStrategy", options))),
-                tables);
+                List.of());
     }
 
     private static List<Token> joinerTokens(RingDesign design, int count) {

@@ -16,6 +16,8 @@ import java.util.regex.Pattern;
  * True once the node has received or sent the given fraction of the bytes of its stream plan. If the node runs no
  * operation, the plan may be that of another node's operation, such as a decommission.
  *
+ * <p>While it is false, evaluating it makes the node's streams end their current steps at the awaited byte.
+ *
  * @param fraction from 0 to 1
  */
 public record HasStreamed(NodeId node, Direction direction, double fraction) implements Condition {
@@ -49,12 +51,12 @@ public record HasStreamed(NodeId node, Direction direction, double fraction) imp
         if (direction == Direction.SENT) {
             // Until the node's own operation sends, its last outgoing plan is an earlier one.
             return (isIdle || own.orElseThrow().bytesSent() > 0)
-                    && ring.awaitStreamed(node, ring.streams().untilSent(node, fraction));
+                    && ring.reportAfter(node, ring.streams().untilSent(node, fraction));
         }
-        return (isIdle && ring.awaitStreamed(node, ring.streams().untilReceived(node, fraction)))
+        return (isIdle && ring.reportAfter(node, ring.streams().untilReceived(node, fraction)))
                 || own.map(RunningOperation::progress)
                         .filter(progress -> progress.total() > 0
-                                && ring.awaitStreamed(node, fraction * progress.total() - progress.bytes()))
+                                && ring.reportAfter(node, fraction * progress.total() - progress.bytes()))
                         .isPresent();
     }
 }

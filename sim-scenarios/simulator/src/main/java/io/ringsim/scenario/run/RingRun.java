@@ -226,7 +226,7 @@ final class RingRun implements AutoCloseable {
     /** Returns the allocator for a node that joins now. */
     TokenAllocator tokenAllocator() {
         var plugins = scenario.model().plugins();
-        // Reading the current keyspaces sends messages, which would change the trace.
+        // Reading the current keyspaces runs the simulation, which could change the trace.
         var keyspaces = plugins.allocateForKeyspace().isPresent()
                 ? ring.keyspaces()
                 : start.design().keyspaces();

@@ -32,12 +32,19 @@ public final class RingRunner implements ScenarioRunner {
     public RunResult run(Scenario scenario, long seed, RunListener listener) {
         long began = System.nanoTime();
 
-        try (var run = new RingRun(scenario, seed, listener, subsystems)) {
-            var result = run.run();
-            return result.took(Duration.ofNanos(System.nanoTime() - began));
-        } catch (CancellationException inSetUp) {
-            return RunResult.undecided(scenario.name(), seed, "interrupted during the set-up", Duration.ZERO, List.of())
-                    .took(Duration.ofNanos(System.nanoTime() - began));
+        return untimed(scenario, seed, listener).took(Duration.ofNanos(System.nanoTime() - began));
+    }
+
+    private RunResult untimed(Scenario scenario, long seed, RunListener listener) {
+        RingRun run;
+        try {
+            run = new RingRun(scenario, seed, listener, subsystems);
+        } catch (CancellationException cancelled) {
+            return RunResult.undecided(
+                    scenario.name(), seed, "interrupted during the set-up", Duration.ZERO, List.of());
+        }
+        try (run) {
+            return run.run();
         }
     }
 }
