@@ -51,6 +51,9 @@ public final class ResourceQueue {
     private long bulkFreeAt;
     private long bulkUntil;
 
+    /** The time of paced transfers that {@link #bulkFreeAt} includes. */
+    private double queuedPaced;
+
     private List<Arrivals> background = List.of();
     private SharedArrivals shared = SharedArrivals.NONE;
     /** The arrivals per nanosecond, without the shared ones. */
@@ -120,22 +123,28 @@ public final class ResourceQueue {
         while (!bulkEnds.isEmpty() && bulkEnds.peek() <= now) {
             bulkEnds.remove();
         }
-        double share = bulkShare(now) / capacity.slowdown(now);
-        capacity.charge(now, (double) (endOf(now, cost) - now) / freeAt.length);
+        double share = bulkShare(now);
         double time = cost / (share * freeAt.length);
         long begin = Math.max(now, stalledUntil);
-        bulkFreeAt = endOf(bulkEnds.isEmpty() ? begin : Math.max(begin, bulkFreeAt), (long) time);
+        bulkFreeAt += (long) ((capacity.pacedNanos(now) - queuedPaced) / share);
+        queuedPaced = capacity.pacedNanos(now);
+        boolean isIdle = bulkEnds.isEmpty() && capacity.transfers() == 0;
+        bulkFreeAt = endOf(isIdle ? begin : Math.max(begin, bulkFreeAt), (long) time);
         // Short work shares the resource with long work, instead of waiting for its end.
-        long shared = endOf(begin, (long) (time * (bulkEnds.size() + 1)));
-        long end = Math.max(Math.min(bulkFreeAt, shared), endOf(begin, cost));
+        double sharers = (bulkEnds.size() + 1) * capacity.slowdown(now);
+        long end = Math.max(Math.min(bulkFreeAt, endOf(begin, (long) (time * sharers))), endOf(begin, cost));
         bulkEnds.add(end);
         bulkUntil = Math.min(bulkFreeAt, Math.max(bulkUntil, end));
-        currentBulk = share;
+        currentBulk = share / capacity.slowdown(now);
+        capacity.charge(now, (double) (endOf(begin, cost) - begin) / freeAt.length);
         return end;
     }
 
     /** Returns the cost of a paced transfer whose bytes take the given service time on a healthy server. */
     public Capacity.Use use(long now, double nanosPerByte) {
+        if (now - bulkUntil > SMOOTHING_MIN) {
+            capacity.clear(); // like queued chunks, paced transfers make room only while other work lasts
+        }
         return now < stalledUntil
                 ? Capacity.Use.stalled(capacity, stalledUntil)
                 : new Capacity.Use(
@@ -175,7 +184,7 @@ public final class ResourceQueue {
             backgroundRequests += arrivals.perSecond() * arrivals.meanNanos() / SECOND / freeAt.length;
         }
         backgroundBulk = bulk / freeAt.length;
-        capacity.changed(FOLLOW_DELAY);
+        capacity.changed(0);
     }
 
     /** Returns the share of the capacity that requests leave to bulk work, from 0.05 to 1. */

@@ -2,6 +2,7 @@ package io.ringsim.sim;
 
 import static java.util.Objects.requireNonNull;
 
+import io.ringsim.network.simulated.SimulatedNetwork;
 import io.ringsim.resource.Capacity;
 import io.ringsim.resource.Capacity.Use;
 import io.ringsim.resource.FairShares;
@@ -13,7 +14,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.OptionalLong;
+import java.util.Optional;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
@@ -21,8 +22,8 @@ import org.jspecify.annotations.Nullable;
  * Streams size-only tables in large steps, so that the number of events does not grow with the bytes. Each step is a
  * paced transfer, whose rate is its fair share of the throttles, disks, CPUs and links on its way.
  *
- * <p>A stream keeps its ordinary chunks where a rate cannot describe it: if a fault can affect its messages, or if its
- * window limits it.
+ * <p>A stream keeps its ordinary chunks where a rate cannot describe it: if a fault can affect its messages, or if it
+ * waits for credit or retransmissions.
  */
 final class StreamPacer implements Pacer {
     /** A smaller stream needs few events anyway, and the start and the end of its pipeline matter for its duration. */
@@ -33,8 +34,14 @@ final class StreamPacer implements Pacer {
 
     private static final long STEP_BYTES_MIN = 32 << 20;
 
-    /** The number of ordinary chunks after which a stream that its window limits tests whether that is still so. */
+    /** The number of ordinary chunks after which a stream that its link limits tests whether that is still so. */
     private static final int CHUNKS_PER_TEST = 256;
+
+    /** Two default windows. Ordinary chunks show how much of a fault the window absorbs. */
+    private static final int CHUNKS_AFTER_FAULT = 16;
+
+    /** The share of a stream's time that retransmissions may take, and that large steps then ignore. */
+    private static final double RETRANSMISSION_MAX = 0.01;
 
     /** A step ends when its rate changes by this factor, so that charts of the progress show the change. */
     private static final double RATE_CHANGE = 2;
@@ -52,9 +59,9 @@ final class StreamPacer implements Pacer {
         private @Nullable LongConsumer onEnd;
 
         private boolean sendsOrdinaryChunks;
-        private int chunksUntilTest;
+        private int ordinaryChunksLeft;
 
-        /** Whether the previous step has run to its planned end, so that the next one may be large. */
+        /** Whether the previous chunk was paced, so that the rate is known and the next step may be large. */
         private boolean isSteady;
 
         private long length;
@@ -73,8 +80,8 @@ final class StreamPacer implements Pacer {
             rest = next;
             boolean isPaced = next.streamBytes() >= STREAM_BYTES_MIN
                     && isSizeOnly()
-                    && --chunksUntilTest < 0
-                    && roundTrip().isPresent();
+                    && --ordinaryChunksLeft < 0
+                    && delays().isPresent();
             boolean wasOrdinary = sendsOrdinaryChunks;
             sendsOrdinaryChunks = !isPaced && next.bytes() > next.chunkBytes();
             if (isPaced) {
@@ -85,8 +92,11 @@ final class StreamPacer implements Pacer {
                 length = Math.min(next.bytes(), isSteady && !next.isFirst() ? stepBytes() : next.chunkBytes());
                 deadline = now() + stepNanosMax;
                 updateWithin(0);
-            } else if (sendsOrdinaryChunks && !wasOrdinary && updateAt < Long.MAX_VALUE) {
-                update(); // the paced streams make room before the chunk is queued
+            } else {
+                thread.charge(now(), threadNanosPerByte() * Math.min(next.bytes(), next.chunkBytes()));
+                if (sendsOrdinaryChunks && !wasOrdinary && updateAt < Long.MAX_VALUE) {
+                    update(); // the paced streams make room before the chunk is queued
+                }
             }
             isSteady = isPaced;
             return isPaced;
@@ -109,26 +119,37 @@ final class StreamPacer implements Pacer {
             return Math.max(rest.chunkBytes(), Math.min(planned, free / (2L * senders.size())));
         }
 
-        private OptionalLong roundTrip() {
-            return ring.network().clearRoundTrip(rest.from(), rest.to());
+        private Optional<SimulatedNetwork.Delays> delays() {
+            return ring.network().delaysIfClear(rest.from(), rest.to());
         }
 
         List<Use> uses() {
             var sender = ring.node(rest.from());
             var receiver = ring.node(rest.to());
-            double sending = (double) sender.settings().costs().cpuNanos(MEBIBYTE) / MEBIBYTE;
-            double receiving = (double) receiver.settings()
-                            .costs()
-                            .receiveNanos(MEBIBYTE, rest.file().isEntire())
-                    / MEBIBYTE;
             var uses = new ArrayList<>(ring.network().uses(rest.from(), rest.to()));
             uses.addAll(rest.throttles().apply(now()));
-            uses.add(new Use(thread, Math.max(1.0 / MEBIBYTE, Math.max(sending, receiving))));
-            uses.add(sender.cpu().queue().use(now(), sending));
-            uses.add(receiver.cpu().queue().use(now(), receiving));
+            uses.add(new Use(thread, threadNanosPerByte()));
+            uses.add(sender.cpu().queue().use(now(), sendingNanosPerByte()));
+            uses.add(receiver.cpu().queue().use(now(), receivingNanosPerByte()));
             uses.add(diskOf(sender, sender.settings().storage().readBytesPerSecond()));
             uses.add(diskOf(receiver, receiver.settings().storage().writeBytesPerSecond()));
             return uses;
+        }
+
+        private double threadNanosPerByte() {
+            return Math.max(1.0 / MEBIBYTE, Math.max(sendingNanosPerByte(), receivingNanosPerByte()));
+        }
+
+        private double sendingNanosPerByte() {
+            return (double) ring.node(rest.from()).settings().costs().cpuNanos(MEBIBYTE) / MEBIBYTE;
+        }
+
+        private double receivingNanosPerByte() {
+            return (double) ring.node(rest.to())
+                            .settings()
+                            .costs()
+                            .receiveNanos(MEBIBYTE, rest.file().isEntire())
+                    / MEBIBYTE;
         }
 
         private Use diskOf(SimulatedNode node, long bytesPerSecond) {
@@ -136,11 +157,12 @@ final class StreamPacer implements Pacer {
         }
 
         void setRate(double next) {
-            var roundTrip = roundTrip();
             // The receiver grants credit for half a window at a time.
-            boolean isWindowFull = next * roundTrip.orElse(0) > windowBytes / 2.0;
-            chunksUntilTest = isWindowFull ? CHUNKS_PER_TEST : 0;
-            if (isWindowFull || roundTrip.isEmpty() || next > rate * RATE_CHANGE || next < rate / RATE_CHANGE) {
+            boolean waitsForLink = delays().filter(delays -> next * delays.roundTrip() <= windowBytes / 2.0
+                            && next * delays.retransmission() <= RETRANSMISSION_MAX * rest.chunkBytes())
+                    .isEmpty();
+            ordinaryChunksLeft = waitsForLink ? CHUNKS_PER_TEST : Math.min(ordinaryChunksLeft, CHUNKS_AFTER_FAULT);
+            if (waitsForLink || next > rate * RATE_CHANGE || next < rate / RATE_CHANGE) {
                 endAfter(0);
             }
             rate = next;
@@ -200,7 +222,7 @@ final class StreamPacer implements Pacer {
     }
 
     /**
-     * Sends all bytes that have passed, and starts each stream anew with one small step. A fault that is injected next
+     * Sends all bytes that have passed, and continues each stream with ordinary chunks. A fault that is injected next
      * therefore cannot stop or corrupt their sending, but finds them in flight like any last chunk. Runs the simulation, without advancing its time.
      */
     void flush() {
@@ -208,7 +230,7 @@ final class StreamPacer implements Pacer {
         if (!running.isEmpty()) {
             advance();
             for (var sender : running) {
-                sender.isSteady = false;
+                sender.ordinaryChunksLeft = CHUNKS_AFTER_FAULT;
                 sender.endAfter(0);
             }
             update();

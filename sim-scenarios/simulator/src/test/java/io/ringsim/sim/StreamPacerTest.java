@@ -86,6 +86,9 @@ class StreamPacerTest {
                 duringJoin("a bandwidth limit", "{ at: 20s, fault: bandwidth, node: n7, rate: 5MiB/s, for: 50s }"),
                 duringJoin("a slow disk", "{ at: 20s, fault: slow-disk, node: n7, factor: 100, for: 30s }"),
                 duringJoin("a stuck disk", "{ at: 20s, fault: stuck-disk, node: n7, for: 30s }"),
+                duringJoin(
+                        "short stalls", "{ at: 10s, repeat: 30, every: 1s, fault: stuck-disk, node: n7, for: 300ms }"),
+                named("a little loss", scenario("network: { loss: 0.1% }", JOIN)),
                 duringJoin("a pause", "{ at: 20s, fault: pause, node: n7, for: 3s }"),
                 duringJoin("a corrupt file", "{ at: 20s, fault: corrupt-file, node: [n1, n2, n3, n4] }"),
                 named(
@@ -161,6 +164,22 @@ class StreamPacerTest {
 
         assertThat(seconds(run(text, true).operations().get(0).ended()))
                 .isCloseTo(seconds(run(text, false).operations().get(0).ended()), within(0.5));
+    }
+
+    @Test
+    void aRunThatEndsDuringAStepReportsItsBytes() {
+        var text = scenario("stream_throughput_outbound: 1MiB/s", JOIN) + "limits: { virtual: 25s }";
+        var scenario = ScenarioReader.read(Source.of("steps.yaml", text), Path.of("."), List.of(), new Problems());
+
+        var session = new RingRunner()
+                .run(scenario, 1, RunListener.SILENT)
+                .operations()
+                .get(0)
+                .sessions()
+                .get(0);
+
+        assertThat(session.bytesReceived() / (double) (1 << 20))
+                .isCloseTo(seconds(session.ended().minus(session.started())), within(1.0));
     }
 
     private static double seconds(Duration time) {

@@ -61,10 +61,10 @@ final class InterfaceLoad {
         return segmentWait(capacity.load() / share);
     }
 
-    /** Returns that wait for an incoming packet. It waits only if segments of two transfers meet; see {@link Ingress}. */
+    /** Returns that wait for an incoming packet. It is rarer, because an idle {@link Ingress} receives a message during its transmission. */
     long pacedWaitToReceive() {
         double utilization = capacity.load() / share;
-        return capacity.transfers() > 1 ? segmentWait(utilization * utilization) : 0;
+        return segmentWait(utilization * utilization);
     }
 
     private long segmentWait(double probability) {
@@ -118,7 +118,7 @@ final class InterfaceLoad {
 
     private void countBusyTime(long now) {
         long total = busy.totalAt(now);
-        used += (total - countedBusy) * share;
+        used += (total - countedBusy) * share / capacity.slowdown(now);
         countedBusy = total;
     }
 }

@@ -77,13 +77,12 @@ final class LinkStates {
                         .worst(to.links.getOrDefault(from.location.datacenter(), usual));
     }
 
-    /** Returns whether nothing can lose, hold, change or select a message from one node to another. */
+    /** Returns whether no fault can lose, hold, change or select a message from one node to another. */
     boolean isClear(NetworkNode from, NetworkNode to) {
         return !mayDisturb(from, to)
                 && to.up
                 && !isCut(from, to)
                 && holdOn(from, to) == null
-                && between(from, to).quality().loss() == 0
                 && corruptions.stream().noneMatch(any -> any.links().contains(from.node, to.node));
     }
 

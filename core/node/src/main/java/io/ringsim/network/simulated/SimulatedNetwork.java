@@ -16,7 +16,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.OptionalLong;
+import java.util.Optional;
 
 /**
  * The network of a deterministic simulation. It is not an actor: it schedules events on the simulation's event queue,
@@ -246,17 +246,23 @@ public final class SimulatedNetwork implements Network {
     }
 
     /**
-     * Returns a round-trip time between two nodes, in nanoseconds, that about 1 % of the round trips exceed. Empty if a
-     * fault or a rule can affect their messages.
+     * The delays of a connection, in nanoseconds.
+     *
+     * @param roundTrip the time that about 1 % of the round trips exceed
+     * @param retransmission the mean time per message for which the link's own loss blocks the connection
      */
-    public OptionalLong clearRoundTrip(NodeId one, NodeId other) {
+    public record Delays(long roundTrip, double retransmission) {}
+
+    /** Returns the delays between two nodes, or empty if a fault or a rule can affect their messages. */
+    public Optional<Delays> delaysIfClear(NodeId one, NodeId other) {
         var from = networkNode(one);
         var to = networkNode(other);
-        var links = wire.links;
-        return links.isClear(from, to) && links.isClear(to, from)
-                ? OptionalLong.of(links.between(from, to).sampler().p99()
-                        + links.between(to, from).median())
-                : OptionalLong.empty();
+        if (!wire.links.isClear(from, to) || !wire.links.isClear(to, from)) {
+            return Optional.empty();
+        }
+        var link = wire.links.between(from, to);
+        return Optional.of(new Delays(
+                link.sampler().p99() + link.median(), link.quality().loss() * wire.retransmissionTimeout(from, to, 0)));
     }
 
     /** Returns the costs of a paced transfer: on both network interfaces, and the bandwidth limits of the link. */

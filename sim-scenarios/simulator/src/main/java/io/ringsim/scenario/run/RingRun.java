@@ -408,6 +408,7 @@ final class RingRun implements AutoCloseable {
         if (limit.isEmpty() && !invariants.hasFatalViolation()) {
             limit = settle();
         }
+        ring.flushStreams();
         membership.finish();
         availability.ifPresent(requests -> invariants.report(
                 Check.CONDITIONAL_WRITES_ARE_LINEARIZABLE, CheckResult.of(requests.serialSuccesses(), List.of())));
