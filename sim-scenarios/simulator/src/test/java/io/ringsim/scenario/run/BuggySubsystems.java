@@ -47,8 +47,9 @@ final class BuggySubsystems implements Subsystems {
             }
         }
 
+        /** A node gets no state of an initial member until that state changes. */
         boolean marksAnyPeerDown() {
-            return down.stream().anyMatch(peer -> statuses.get(peer) == Status.NORMAL);
+            return down.stream().anyMatch(peer -> statuses.getOrDefault(peer, Status.NORMAL) == Status.NORMAL);
         }
 
         boolean knowsAnyJoiningPeer() {

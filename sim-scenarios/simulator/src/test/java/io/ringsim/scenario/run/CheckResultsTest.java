@@ -15,6 +15,7 @@ import io.ringsim.input.BadInput;
 import io.ringsim.input.Problems;
 import io.ringsim.input.Source;
 import io.ringsim.network.Network;
+import io.ringsim.node.Node;
 import io.ringsim.node.Subsystems;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.movement.Transfer;
@@ -33,6 +34,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -296,6 +298,11 @@ class CheckResultsTest {
         @Override
         public Network network() {
             return well.network();
+        }
+
+        @Override
+        public void expose(NodeId self, Supplier<Node.State> state) {
+            well.expose(self, state);
         }
 
         @Override

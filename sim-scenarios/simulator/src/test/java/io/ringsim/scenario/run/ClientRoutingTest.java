@@ -36,7 +36,7 @@ class ClientRoutingTest {
     private static final String KILL = """
         timeline:
           - { at: 1s, fault: pause, node: n2, for: 3s }
-          - { at: 3s, fault: kill, node: n2, restart_after: 3s }
+          - { at: 3s, fault: kill, node: n2 }
         """;
 
     private static History run(String workload, String rest) {

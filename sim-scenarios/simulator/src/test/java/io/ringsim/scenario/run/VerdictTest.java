@@ -8,6 +8,7 @@ import akka.actor.typed.javadsl.Behaviors;
 import io.ringsim.input.Problems;
 import io.ringsim.input.Source;
 import io.ringsim.network.Network;
+import io.ringsim.node.Node;
 import io.ringsim.node.Subsystems;
 import io.ringsim.ring.NodeId;
 import io.ringsim.scenario.Expectation;
@@ -21,6 +22,7 @@ import io.ringsim.spi.Membership;
 import io.ringsim.spi.RangeStreamer;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 
 /** Tests when a run passes, fails or is undecided. The ring has five nodes and replication factor 2. */
@@ -216,6 +218,11 @@ class VerdictTest {
         @Override
         public Network network() {
             return well.network();
+        }
+
+        @Override
+        public void expose(NodeId self, Supplier<Node.State> state) {
+            well.expose(self, state);
         }
 
         @Override
