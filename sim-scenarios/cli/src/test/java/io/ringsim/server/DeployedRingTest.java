@@ -80,8 +80,11 @@ class DeployedRingTest {
             }
         }
 
-        for (var operation : List.of("rebuild", "repair", "cleanup")) {
-            hosts.get(0).operate(operation + "?node=" + hosts.get(0).name() + "-1");
+        var first = hosts.get(0);
+        // A connection that is still in TCP's backoff after the partition can time out, and fail the first attempt.
+        Wait.untilAsserted("the rebuild completes", () -> first.operate("rebuild?node=" + first.name() + "-1"));
+        for (var operation : List.of("repair", "cleanup")) {
+            first.operate(operation + "?node=" + first.name() + "-1");
         }
 
         verify();
