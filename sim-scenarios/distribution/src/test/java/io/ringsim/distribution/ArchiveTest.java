@@ -135,9 +135,11 @@ class ArchiveTest {
                 .contains("Usage");
     }
 
+    /** JDK 17 archives no class of a jar whose path has a space. */
     @Test
     void theLauncherKeepsTheClassArchiveInTheUsersCache() throws Exception {
         assertThat(run("""
+            mkdir -p ../../plain/lib && ln ringsim ../../plain && ln lib/ringsim.jar ../../plain/lib && cd ../../plain
             export XDG_CACHE_HOME="$PWD/../cache" RINGSIM_JAVA_OPTS=-Xlog:class+load
             RINGSIM_CDS=on ./ringsim version | grep 'cli.Commands source'
             RINGSIM_CDS=off ./ringsim version | grep 'cli.Commands source'
