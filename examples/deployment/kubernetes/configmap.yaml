@@ -61,6 +61,3 @@ data:
         hostname-verification = on
       }
     }
-
-    # Suitable for up to five hosts; see "Network partitions" in docs/guides/operate.md.
-    akka.cluster.split-brain-resolver.stable-after = 7s

@@ -14,7 +14,7 @@ keyspaces:
       orders: { rows: 60, row: 100B }
 model:
   token_allocator: random # each seed has another ring; --set model.token_allocator=cassandra gives a balanced one
-  ring_delay: 8s # with 5s, gossip takes longer than the ring delay in about one run of 2,000
+  ring_delay: 8s # for the Cassandra profiles, in which 5s is too short for gossip in one run of 2,000; ringsim passes with 0s
   stream_throughput_outbound: 512B/s
   commitlog_sync: batch
   streaming_socket_timeout: 15s

@@ -7,7 +7,6 @@ hosts:
   seeds: 4
   nodes: 2
   num_tokens: 4
-  config: akka.cluster.split-brain-resolver.stable-after = 7s # so that short faults get hosts downed
 keyspaces:
   shop:
     replication: { class: NetworkTopologyStrategy, dc1: 3 }

@@ -4,6 +4,7 @@ import akka.actor.typed.ActorRef;
 import io.ringsim.ring.Endpoint;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.NodeSet;
+import io.ringsim.spi.Membership;
 import io.ringsim.spi.Membership.DiscoveryCompleted;
 import io.ringsim.spi.Membership.EndpointRemoved;
 import io.ringsim.spi.Membership.EndpointsChanged;
@@ -92,6 +93,10 @@ public final class ListenerState {
     public void publishLocal(int number, Endpoint endpoint) {
         known.set(number);
         listener.tell(new EndpointsChanged(List.of(endpoint)));
+    }
+
+    public void publishGeneration(int raised) {
+        listener.tell(new Membership.GenerationRaised(raised));
     }
 
     public void publishRemoved(int number) {

@@ -8,7 +8,6 @@ hosts:
   seeds: 4
   nodes: 1
   num_tokens: 4
-  config: akka.cluster.split-brain-resolver.stable-after = 7s
 keyspaces:
   shop:
     replication: { class: NetworkTopologyStrategy, dc1: 3 }

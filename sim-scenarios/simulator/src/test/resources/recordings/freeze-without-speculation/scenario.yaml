@@ -1,6 +1,7 @@
 ringsim: 1
 description: One replica is frozen for 40 s, and reads do not speculate.
 profile: "5.0"
+seed: 1 # with some seeds, a coordinator happens to avoid n3 when it freezes, and has its first timeout later
 ring: { datacenters: { datacenter1: { nodes: { n1: {}, n3: {}, n4: {}, n5: {} } } } }
 keyspaces:
   shop:

@@ -6,7 +6,7 @@ keyspaces:
   shop:
     replication: { class: SimpleStrategy, replication_factor: 3 }
     tables: { orders: { rows: 30, row: 50B } }
-model: { ring_delay: 4s, commitlog_sync: batch }
+model: { ring_delay: 4s, replace_delay: 2s, commitlog_sync: batch }
 workload: { clients: 2, rate: 4/s, mix: { writes: 50%, batches: 20%, adds: 50% }, keys: { count: 4 }, for: 1m }
 timeline:
   - { at: 1s, fault: loss, message: MUTATION, next: 1 }
@@ -29,9 +29,9 @@ timeline:
   - { after: previous, wait: 1s, do: start, node: n2 }
   - { after: previous, wait: 20s, do: stop, node: n1, restart_after: 5s }
   - { after: previous, wait: 20s, fault: lose-disk, node: n4 }
-  - { after: previous, wait: 10s, do: replace, dead: n4, retry: 5s }
+  - { after: previous, wait: 10s, do: replace, dead: n4, node: n5, retry: 5s }
   - { with: previous, fault: corrupt-message, rate: 10%, for: 20s }
   - { at: 3m30s, fault: bandwidth, node: n1, rate: 10KiB/s, for: 2s }
   - { after: previous, fault: reset, between: [n1, n2] }
-  - { at: 4m, fault: partition, between: [n3, all], for: 90s } # n3 downs itself and restarts
+  - { at: 4m, fault: partition, between: [n3, all], for: 90s }
   - { at: 7m, fault: corrupt-file, node: n1 }

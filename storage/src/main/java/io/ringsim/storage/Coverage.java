@@ -54,6 +54,18 @@ public final class Coverage {
         return new Coverage(List.copyOf(common));
     }
 
+    /** Returns the token ranges of this coverage that are not in the other. */
+    public Coverage minus(Coverage other) {
+        var gaps = new ArrayList<TokenRange>();
+        for (int i = 0; i < other.ranges.size(); i++) {
+            var from = other.ranges.get(i).right();
+            var to = other.ranges.get((i + 1) % other.ranges.size()).left();
+            gaps.add(new TokenRange(from, to));
+        }
+        gaps.removeIf(TokenRange::isWholeRing); // The last range and the first one meet at the minimum token.
+        return other.isEmpty() ? this : intersect(of(gaps));
+    }
+
     /** Splits this coverage into at most the given number of consecutive parts of about equal width. */
     public List<Coverage> split(int count) {
         var width = width().divide(BigInteger.valueOf(count)).add(BigInteger.ONE);

@@ -1,11 +1,14 @@
 package io.ringsim.storage;
 
 import io.ringsim.data.Bytes;
+import io.ringsim.data.TableId;
 import io.ringsim.ring.NodeId;
+import io.ringsim.spi.NodeRecord;
 import io.ringsim.storage.engine.StorageEngine;
 import io.ringsim.storage.sstable.ContentReceiver;
 import io.ringsim.storage.sstable.SSTableReader;
 import io.ringsim.storage.sstable.SSTableSection;
+import io.ringsim.storage.table.Io;
 import io.ringsim.storage.table.TableStore;
 import java.io.Closeable;
 import java.io.IOException;
@@ -16,6 +19,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,10 +39,12 @@ final class IncomingFiles implements Closeable {
     }
 
     private final StorageEngine engine;
+    private final Supplier<NodeRecord> record;
     private final SortedMap<ReceiveId, List<SSTableReader>> sealed = new TreeMap<>();
     private final SortedMap<Name, ContentReceiver> files = new TreeMap<>();
 
-    IncomingFiles(StorageEngine engine) {
+    IncomingFiles(StorageEngine engine, Supplier<NodeRecord> record) {
+        this.record = record;
         this.engine = engine;
     }
 
@@ -72,7 +78,6 @@ final class IncomingFiles implements Closeable {
     }
 
     private void checkReceiving(ReceiveId id) throws IOException {
-        table(id).availability().check();
         if (!sealed.containsKey(id)) {
             throw new IOException("no incoming stream is open for " + id.table() + " from " + id.peer());
         }
@@ -85,11 +90,14 @@ final class IncomingFiles implements Closeable {
     /** Returns the receiver of a file, creating it if needed, and checks that the file continues at {@code offset}. */
     ContentReceiver receive(ReceiveId id, int sequence, long offset) throws IOException {
         ContentReceiver file;
+        unlessObsolete(id, () -> Optional.of(table(id)), Optional.empty());
         synchronized (this) {
             checkReceiving(id);
             var name = new Name(id, sequence);
             var known = files.get(name);
-            file = known == null ? table(id).beginReceiving() : known;
+            file = known == null
+                    ? unlessObsolete(id, () -> table(id).beginReceiving(), ContentReceiver.discarding())
+                    : known;
             files.put(name, file);
         }
         if (file.received() != offset) {
@@ -99,17 +107,50 @@ final class IncomingFiles implements Closeable {
         return file;
     }
 
-    /**
-     * Returns the store that receives a table's files. After a truncation, this is the store of the later incarnation,
-     * so that the session can finish. Such files never become live.
-     */
+    /** Returns the store that receives a table's files, and checks that it is available. */
     private TableStore table(ReceiveId id) throws IOException {
-        return engine.tables()
-                .latest(id.table())
-                .filter(store -> store.table().id().isSameTable(id.table())
-                        && store.table().id().compareTo(id.table()) >= 0)
+        var store = engine.tables()
+                .find(id.table())
                 .orElseThrow(() -> new IOException("table " + id.table()
                         + " does not exist on this node, but exists on " + id.peer() + "; wait for schema agreement"));
+        store.availability().check();
+        return store;
+    }
+
+    /** Runs a step of a stream. Returns the fallback if the step fails and the node no longer needs the table's files. */
+    private <T> T unlessObsolete(ReceiveId id, Io.Task<T> step, T fallback) throws IOException {
+        try {
+            return step.run();
+        } catch (IOException failed) {
+            if (isObsolete(id.table())) {
+                return fallback;
+            }
+            throw failed;
+        }
+    }
+
+    private boolean isObsolete(TableId table) {
+        boolean isTruncated = engine.tables()
+                .latest(table)
+                .map(store -> store.table().id())
+                .filter(latest -> latest.isSameTable(table) && latest.compareTo(table) > 0)
+                .isPresent();
+        return isTruncated
+                || (engine.streamsSurviveSchemaChanges()
+                        && record.get()
+                                .metadata()
+                                .schema()
+                                .filter(schema -> schema.isObsolete(table))
+                                .isPresent());
+    }
+
+    /** Returns whether an open stream is for an incarnation that only a later schema has. */
+    synchronized boolean awaitsSchema(ReceiveId id) {
+        return engine.streamsSurviveSchemaChanges()
+                && !id.table().isInitial()
+                && sealed.containsKey(id)
+                && engine.tables().find(id.table()).isEmpty()
+                && !isObsolete(id.table());
     }
 
     /** Discards the unverified tail of a file, and returns the offset at which the transfer must resume. */
@@ -133,15 +174,18 @@ final class IncomingFiles implements Closeable {
 
     /** Completes and fsyncs a received SSTable. Fails if the file is incomplete or has keys outside the coverage. */
     void seal(ReceiveId id, int sequence, Coverage coverage) throws IOException {
+        unlessObsolete(id, () -> finish(id, sequence, coverage), false);
+    }
+
+    private boolean finish(ReceiveId id, int sequence, Coverage coverage) throws IOException {
         var file = take(id, sequence);
         if (file == null) {
-            table(id).availability().check();
             throw new IOException("file " + sequence + " of " + id.table() + " was never received");
         }
         try (file) {
             var sstable = file.finish();
             if (isWithin(sstable, coverage) && addSealed(id, sstable)) {
-                return;
+                return true;
             }
             discard(sstable);
             throw new IOException("file " + sequence + " of " + id.table()
@@ -165,8 +209,12 @@ final class IncomingFiles implements Closeable {
         sstable.release();
     }
 
-    /** Adds all sealed SSTables to their table atomically, and returns their number. */
+    /** Adds all sealed SSTables to their table atomically, and returns their number. Those of an obsolete table are left to {@link #abort}. */
     int commit(ReceiveId id) throws IOException {
+        return unlessObsolete(id, () -> ingest(id), 0);
+    }
+
+    private int ingest(ReceiveId id) throws IOException {
         var table = table(id);
         List<SSTableReader> received;
         synchronized (this) {
@@ -174,10 +222,7 @@ final class IncomingFiles implements Closeable {
             received = List.copyOf(sealed.getOrDefault(id, List.of()));
             sealed.remove(id);
         }
-        if (!table.table().id().equals(id.table())) {
-            received.forEach(IncomingFiles::discard);
-            return 0;
-        }
+
         table.ingest(received);
         table.observer().received(id.plan(), id.peer());
         return received.size();
@@ -189,7 +234,7 @@ final class IncomingFiles implements Closeable {
         var discarded = new ArrayList<SSTableReader>();
         synchronized (this) {
             for (var id : List.copyOf(sealed.keySet())) {
-                if (id.plan().equals(plan) && id.peer().equals(peer) && id.session() == session) {
+                if (id.isOf(plan, peer, session)) {
                     discarded.addAll(sealed.getOrDefault(id, List.of()));
                     sealed.remove(id);
                 }

@@ -5,6 +5,7 @@ import akka.actor.typed.Behavior;
 import akka.actor.typed.PostStop;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
+import io.ringsim.data.Mutation;
 import io.ringsim.data.TableId;
 import io.ringsim.spi.BlockingIo;
 import io.ringsim.spi.LocalStore;
@@ -51,8 +52,9 @@ final class OpenStore {
     private final StoreStreamingHandlers streams;
     private final Stage reads;
     private final Stage writes;
+    private final DiscardedRanges discarded = new DiscardedRanges();
 
-    private NodeRecord record;
+    private volatile NodeRecord record;
     private boolean retryScheduled;
 
     /** The record whose write failed. Only tasks of the flush queue use this field. */
@@ -81,6 +83,7 @@ final class OpenStore {
 
     Behavior<LocalStore.Command> behavior() {
         var handlers = Behaviors.receive(LocalStore.Command.class)
+                .onMessage(LocalStore.Command.class, discarded::intercept, handled -> Behaviors.same())
                 .onMessage(LocalStore.Apply.class, this::onApply)
                 .onMessage(LocalStore.Read.class, this::onRead)
                 .onMessage(LocalStore.ReadRange.class, this::onReadRange)
@@ -97,7 +100,7 @@ final class OpenStore {
                 .onMessageEquals(Written.INSTANCE, Behaviors::same)
                 .onMessage(Maintenance.GetOpenResources.class, this::onGetOpen)
                 .onSignal(PostStop.class, stop -> onStop());
-        return new StoreMaintenanceHandlers(engine, io)
+        return new StoreMaintenanceHandlers(engine, io, discarded)
                 .addTo(streams.addTo(handlers))
                 .build();
     }
@@ -107,7 +110,7 @@ final class OpenStore {
             try {
                 engine.apply(
                         apply.mutation(),
-                        new WriteReply(apply.replyTo(), apply.tracing().on(Tracing.Stage.MUTATION), ended));
+                        new WriteReply(apply.replyTo(), apply.tracing().on(Tracing.Stage.MUTATION), discarded, ended));
             } catch (RuntimeException bug) {
                 ended.run();
                 throw bug;
@@ -254,8 +257,17 @@ final class OpenStore {
     }
 
     /** The callback that replies to the sender of a write. */
-    private record WriteReply(ActorRef<? super LocalStore.ApplyOutcome> replyTo, Tracing tracing, Runnable ended)
+    private record WriteReply(
+            ActorRef<? super LocalStore.ApplyOutcome> replyTo,
+            Tracing tracing,
+            DiscardedRanges discarded,
+            Runnable ended)
             implements PendingWrite {
+        @Override
+        public void check(Mutation mutation) throws IOException {
+            discarded.check(mutation);
+        }
+
         @Override
         public void acknowledged() {
             replyTo.tell(new LocalStore.Applied());

@@ -1,6 +1,7 @@
 package io.ringsim.storage;
 
 import io.ringsim.data.TableId;
+import io.ringsim.storage.engine.StorageEngine;
 import io.ringsim.storage.sstable.ContentSink;
 import io.ringsim.storage.sstable.ContentSource;
 import io.ringsim.storage.sstable.SSTableSection;
@@ -22,12 +23,11 @@ final class OutgoingFiles {
         /**
          * Creates the outgoing file for a selected part of an SSTable.
          *
-         * @param entire whether a fully selected SSTable is streamed component by component
-         *     ({@code stream_entire_sstables})
+         * <p>The engine's settings decide whether a fully selected SSTable is streamed component by component.
          */
-        static Outgoing of(TableStore table, Selection.Part part, boolean entire) throws IOException {
+        static Outgoing of(TableStore table, Selection.Part part, StorageEngine engine) throws IOException {
             var sstable = part.sstable();
-            boolean sendEntire = entire && part.whole();
+            boolean sendEntire = engine.streamsEntire() && part.whole();
             var source = sendEntire ? sstable.entireSource() : sstable.source(part.sections());
             var ranges = part.sections().stream().map(SSTableSection::range).toList();
             var file = new StreamableFile(
@@ -37,12 +37,13 @@ final class OutgoingFiles {
                     source.length(),
                     source.length(),
                     sendEntire ? sstable.components().size() : 1);
-            return new Outgoing(file, part, new GuardedSource(table, source));
+            return new Outgoing(file, part, new GuardedSource(table, source, engine.streamsSurviveSchemaChanges()));
         }
     }
 
-    /** A content source that fails once its table is dropped or quarantined. It survives a truncation. */
-    private record GuardedSource(TableStore table, ContentSource content) implements ContentSource {
+    /** A content source that fails once its table is quarantined. It survives a truncation, and optionally a drop. */
+    private record GuardedSource(TableStore table, ContentSource content, boolean survivesDrop)
+            implements ContentSource {
         @Override
         public long length() {
             return content.length();
@@ -50,7 +51,9 @@ final class OutgoingFiles {
 
         @Override
         public void transfer(long offset, long count, ContentSink to) throws IOException {
-            if (!table.availability().isTruncated()) {
+            if (survivesDrop || table.availability().isTruncated()) {
+                table.availability().checkNotQuarantined();
+            } else {
                 table.availability().check();
             }
             table.availability().guarded(() -> {

@@ -34,10 +34,12 @@ final class StoreMaintenanceHandlers {
 
     private final ExecutorIo io;
     private final StorageEngine engine;
+    private final DiscardedRanges discarded;
     /** The number of requests to stop cleanup so far. Disk I/O threads read this counter. */
     private final AtomicLong stops = new AtomicLong();
 
-    StoreMaintenanceHandlers(StorageEngine engine, ExecutorIo io) {
+    StoreMaintenanceHandlers(StorageEngine engine, ExecutorIo io, DiscardedRanges discarded) {
+        this.discarded = discarded;
         this.engine = engine;
         this.io = io;
     }
@@ -46,6 +48,7 @@ final class StoreMaintenanceHandlers {
         return store.onMessage(Maintenance.Flush.class, this::onFlush)
                 .onMessage(Maintenance.Compact.class, this::onCompact)
                 .onMessage(Maintenance.Cleanup.class, this::onCleanup)
+                .onMessage(Maintenance.Discard.class, this::onDiscard)
                 .onMessageEquals(Maintenance.StopCleanup.INSTANCE, () -> {
                     stops.incrementAndGet();
                     return Behaviors.same();
@@ -79,6 +82,17 @@ final class StoreMaintenanceHandlers {
         return Behaviors.same();
     }
 
+    private Behavior<LocalStore.Command> onDiscard(Maintenance.Discard discard) {
+        engine.tables()
+                .discard(
+                        discard.ranges(),
+                        Io.Outcome.of(
+                                bytes -> discarded.end(discard, new Maintenance.Done(bytes)),
+                                reason -> discarded.end(
+                                        discard, new Maintenance.Failed(DiskOutcomes.messageOf(reason)))));
+        return Behaviors.same();
+    }
+
     private Behavior<LocalStore.Command> onValidate(Maintenance.Validate validate) {
         var keyspace = validate.ranges().keyspace();
         Io.Outcome<SortedMap<TableId, List<MerkleTree>>> done =
@@ -108,11 +122,15 @@ final class StoreMaintenanceHandlers {
     private SortedMap<TableId, List<MerkleTree>> hash(KeyspaceRanges requested) throws IOException {
         var trees = new TreeMap<TableId, List<MerkleTree>>();
         for (var table : engine.tables().of(requested.keyspace())) {
-            var ofTable = new ArrayList<MerkleTree>();
-            for (var range : requested.ranges()) {
-                ofTable.add(table.merkleTree(range));
-            }
-            trees.put(table.table().id(), ofTable);
+            Io.Task<Boolean> hash = () -> {
+                var ofTable = new ArrayList<MerkleTree>();
+                for (var range : requested.ranges()) {
+                    ofTable.add(table.merkleTree(range));
+                }
+                trees.put(table.table().id(), ofTable);
+                return true;
+            };
+            table.availability().unlessDropped(hash, false);
         }
         return trees;
     }

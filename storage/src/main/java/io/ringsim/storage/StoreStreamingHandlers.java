@@ -16,6 +16,7 @@ import io.ringsim.storage.table.Io;
 import io.ringsim.storage.table.Selection;
 import java.io.Closeable;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeSet;
@@ -27,6 +28,14 @@ import java.util.function.Supplier;
  * incoming files.
  */
 final class StoreStreamingHandlers implements Closeable {
+    /** How long a receiver waits for the schema of an incoming table: five minutes. */
+    private static final int SCHEMA_CHECKS = 1_500;
+
+    private static final Duration SCHEMA_CHECK_INTERVAL = Duration.ofMillis(200);
+
+    /** A command for a table that the sender has already created or truncated, and this node has not yet. */
+    private record AwaitingSchema(StreamStore.Incoming command, int checks) implements LocalStore.Extension {}
+
     private record SelectionReady(StreamStore.Select select, List<OutgoingFiles.Outgoing> files)
             implements LocalStore.Extension {}
 
@@ -55,7 +64,7 @@ final class StoreStreamingHandlers implements Closeable {
         this.context = context;
         this.io = io;
         this.engine = engine;
-        this.incoming = new IncomingFiles(engine);
+        this.incoming = new IncomingFiles(engine, record);
     }
 
     BehaviorBuilder<LocalStore.Command> addTo(BehaviorBuilder<LocalStore.Command> store) {
@@ -67,9 +76,10 @@ final class StoreStreamingHandlers implements Closeable {
                 .onMessage(StreamStore.Release.class, this::onRelease)
                 .onMessage(StreamStore.ReleaseAll.class, this::onReleaseAll)
                 .onMessage(StreamStore.Begin.class, this::onBegin)
-                .onMessage(StreamStore.Receive.class, this::onReceive)
-                .onMessage(StreamStore.Rewind.class, this::onRewind)
-                .onMessage(StreamStore.Write.class, this::onWriteChunk)
+                .onMessage(StreamStore.Receive.class, receive -> onceDefined(receive, 0))
+                .onMessage(StreamStore.Rewind.class, rewind -> onceDefined(rewind, 0))
+                .onMessage(StreamStore.Write.class, write -> onceDefined(write, 0))
+                .onMessage(AwaitingSchema.class, held -> onceDefined(held.command(), held.checks()))
                 .onMessage(StreamStore.Discard.class, this::onDiscard)
                 .onMessage(StreamStore.Seal.class, this::onSeal)
                 .onMessage(StreamStore.Commit.class, this::onCommit)
@@ -108,11 +118,11 @@ final class StoreStreamingHandlers implements Closeable {
         try {
             for (var request : select.requests()) {
                 for (var table : engine.tables().of(request.keyspace())) {
-                    var parts = table.select(request.ranges()).parts();
+                    List<Selection.Part> parts = table.availability()
+                            .unlessDropped(() -> table.select(request.ranges()).parts(), List.of());
                     openFiles.addAll(parts);
                     for (var part : parts) {
-                        files.add(table.availability()
-                                .guarded(() -> OutgoingFiles.Outgoing.of(table, part, engine.streamsEntire())));
+                        files.add(table.availability().guarded(() -> OutgoingFiles.Outgoing.of(table, part, engine)));
                     }
                 }
             }
@@ -172,6 +182,19 @@ final class StoreStreamingHandlers implements Closeable {
         open.replyTo()
                 .tell(new StreamStore.Opened((table, sstable) -> outgoing.source(open.selection(), table, sstable)));
         return Behaviors.same();
+    }
+
+    /** Holds back a command until its table exists. The session waits for the reply, so no later content overtakes it. */
+    private Behavior<LocalStore.Command> onceDefined(StreamStore.Incoming command, int checks) {
+        if (checks < SCHEMA_CHECKS && incoming.awaitsSchema(command.id())) {
+            context.scheduleOnce(SCHEMA_CHECK_INTERVAL, context.getSelf(), new AwaitingSchema(command, checks + 1));
+            return Behaviors.same();
+        } else if (command instanceof StreamStore.Write write) {
+            return onWriteChunk(write);
+        }
+        return command instanceof StreamStore.Rewind rewind
+                ? onRewind(rewind)
+                : onReceive((StreamStore.Receive) command);
     }
 
     private Behavior<LocalStore.Command> onReceive(StreamStore.Receive receive) {

@@ -333,6 +333,6 @@ class StorageTest {
 
     private static NodeRecord recordWith(Schema schema) {
         var founder = new Founding.Founder(new NodeId("n1"), new Location("dc1", "r1"), "n1");
-        return NodeRecord.NEW.with(SavedMetadata.founding(new Founding("ring", List.of(founder)), schema));
+        return NodeRecord.NEW.with(SavedMetadata.founding(new Founding("ring", List.of(founder)), schema, List.of()));
     }
 }

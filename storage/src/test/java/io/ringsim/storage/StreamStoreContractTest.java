@@ -23,8 +23,11 @@ import io.ringsim.storage.sized.SizedTable;
 import io.ringsim.storage.sized.StorageSettings;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -260,5 +263,84 @@ class StreamStoreContractTest {
         var read = world.ask(store, replyTo -> new StreamStore.Read("unknown", TABLE, "1", 0, 10, false, replyTo));
 
         assertThat(read).isInstanceOf(StreamStore.IoFailed.class);
+    }
+
+    private static Maintenance.Discard discard(TokenRange range, ActorRef<Object> replyTo) {
+        return new Maintenance.Discard(List.of(new KeyspaceRanges("shop", List.of(range))), replyTo);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aDiscardRemovesAndRejectsOnlyItsRangesWhileOtherMaintenanceRuns(Kind kind) {
+        var store = source(kind);
+        var results = new ArrayList<Object>();
+        var listener = world.listener(results);
+        var ignored = world.listener(new ArrayList<>());
+        var most = List.of(new TokenRange(new LongToken(-1L << 62), ALL.right()));
+        var half = new KeyspaceRanges("shop", List.of(HALF));
+
+        store.tell(new Maintenance.Compact(ignored));
+        store.tell(new Maintenance.Cleanup(List.of(new KeyspaceRanges("shop", most)), ignored));
+        store.tell(discard(HALF, listener));
+        store.tell(discard(HALF, listener));
+        store.tell(Maintenance.StopCleanup.INSTANCE);
+        store.tell(Maintenance.ServeDiscarded.INSTANCE);
+        world.simulation().runFor(Duration.ofSeconds(10));
+
+        assertThat(results).hasSize(2).hasOnlyElementsOfType(Maintenance.Done.class);
+        assertThat(world.ask(store, to -> new StreamStore.Select("s", List.of(half), to)))
+                .isInstanceOf(StreamStore.IoFailed.class);
+        assertThat(world.ask(store, to -> new Maintenance.Validate(half, to))).isInstanceOf(Maintenance.Failed.class);
+        assertThat(select(store, new TokenRange(new LongToken(0), ALL.right()))).isNotEmpty();
+        store.tell(Maintenance.ServeDiscarded.INSTANCE);
+        assertThat(select(store, HALF)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void filesReceivedBeforeADiscardAreNeverCommitted(Kind kind) {
+        var source = source(kind);
+        var receiver = receiver(kind);
+        var file = select(source, HALF).get(0);
+        receiver.tell(new StreamStore.Begin(RECEIVING, 0));
+        copy(source, file, receiver, 0);
+        world.ask(receiver, replyTo -> new StreamStore.Seal(RECEIVING, 0, file.sections(), file.stored(), replyTo));
+
+        world.ask(receiver, replyTo -> discard(HALF, replyTo));
+        receiver.tell(Maintenance.ServeDiscarded.INSTANCE);
+
+        assertThat(world.ask(receiver, replyTo -> new StreamStore.Commit(RECEIVING, replyTo)))
+                .isInstanceOf(StreamStore.IoFailed.class);
+    }
+
+    @Test
+    void onAFullDiskOnlyTheDiscardOfAnEmptyRangeSucceedsAndARetrySurvivesACrash() {
+        var disk = SimulatedDisk.empty();
+        var store = rows(disk);
+        var empty = new TokenRange(new LongToken(0), new LongToken(1));
+        long kept = IntStream.range(0, ROWS)
+                .filter(i -> !HALF.contains(StoreWorld.key(i).token()))
+                .count();
+        int inside = IntStream.range(0, ROWS)
+                .filter(i -> HALF.contains(StoreWorld.key(i).token()))
+                .findFirst()
+                .orElseThrow();
+        world.apply(store, 0, ROWS);
+        disk.faults().noSpaceFrom(0);
+
+        assertThat(world.ask(store, replyTo -> discard(empty, replyTo))).isEqualTo(new Maintenance.Done(0));
+        assertThat(world.ask(store, replyTo -> discard(HALF, replyTo))).isInstanceOf(Maintenance.Failed.class);
+        disk.faults().clearNoSpace();
+        store.tell(Maintenance.ServeDiscarded.INSTANCE);
+        assertThat(world.count(store, 0, ROWS)).isEqualTo(kept);
+        assertThat(world.ask(store, replyTo -> new LocalStore.Apply(StoreWorld.write(inside), replyTo)))
+                .isInstanceOf(LocalStore.Refused.class);
+
+        assertThat(world.ask(store, replyTo -> discard(HALF, replyTo))).isInstanceOf(Maintenance.Done.class);
+        store.tell(Maintenance.ServeDiscarded.INSTANCE);
+        assertThat(select(store, HALF)).isEmpty();
+        var after = disk.crash(Randomness.of(1));
+        world.stop(store);
+        assertThat(world.count(rows(after), 0, ROWS)).isEqualTo(kept);
     }
 }

@@ -21,8 +21,8 @@ import java.util.zip.CRC32C;
  * The header frame that precedes each file's content on a data channel.
  *
  * <pre>
- * frame    int length of the body, body, int CRC32C of both
- * body     byte 1, text keyspace, text table, varint created, varint truncations, varint sequence,
+ * frame    byte XOR of the length's bytes, 3 bytes length of the body, body, int CRC32C of both
+ * body     byte 1, text keyspace, text table, varint created, varint truncations, varint tag, varint sequence,
  *          varint offset of the content that follows, varint bytes of
  *          the file, varint stored size in bytes, varint components, text SSTable,
  *          varint ranges, for each: token left, token right
@@ -49,6 +49,7 @@ final class FileFrame {
         text(body, file.table().table());
         number(body, file.table().incarnation().created());
         number(body, file.table().incarnation().truncations());
+        number(body, file.table().incarnation().tag());
         number(body, file.sequence());
         number(body, file.offset());
         number(body, header.bytes());
@@ -81,7 +82,7 @@ final class FileFrame {
                 throw new IllegalArgumentException(
                         "cannot send a file with this many ranges: its header of " + end + " bytes exceeds the limit");
             }
-            all.putInt(0, end - Integer.BYTES);
+            all.putInt(0, withParity(end - Integer.BYTES));
             return all.putInt(crc(all.slice(0, end))).flip();
         }
     }
@@ -119,9 +120,15 @@ final class FileFrame {
         return (int) crc.getValue();
     }
 
-    /** Validates a received frame length before any buffer is allocated for it. */
-    static int checkLength(int length) throws Malformed {
-        if (length < 1 || length > MAX_BODY) {
+    /** Returns the first four bytes of a frame. A corrupt length would make the receiver wait for bytes that never come. */
+    static int withParity(int length) {
+        return (length ^ (length >> 8) ^ (length >> 16)) << 24 | length;
+    }
+
+    /** Validates the first four bytes of a frame before any buffer is allocated for it, and returns its length. */
+    static int checkLength(int prefix) throws Malformed {
+        int length = prefix & 0xFF_FFFF;
+        if (length < 1 || length > MAX_BODY || prefix != withParity(length)) {
             throw new Malformed("invalid file header length: " + length + " bytes");
         }
         return length;
@@ -150,7 +157,9 @@ final class FileFrame {
                 text(body),
                 text(body),
                 new TableId.Incarnation(
-                        Varint.getInt(body, Integer.MAX_VALUE), Varint.getInt(body, Integer.MAX_VALUE)));
+                        Varint.getInt(body, Integer.MAX_VALUE),
+                        Varint.getInt(body, Integer.MAX_VALUE),
+                        Varint.getInt(body, Integer.MAX_VALUE)));
         int sequence = Varint.getInt(body, Integer.MAX_VALUE);
         long offset = Varint.get(body);
         long bytes = Varint.get(body);

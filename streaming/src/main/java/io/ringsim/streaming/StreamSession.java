@@ -10,6 +10,7 @@ import io.ringsim.ring.KeyspaceRanges;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.movement.Transfer;
 import io.ringsim.runtime.Clock;
+import io.ringsim.spi.FailureHook;
 import io.ringsim.spi.LocalStore;
 import io.ringsim.spi.RangeStreamer;
 import io.ringsim.spi.RangeStreamer.FailureCause;
@@ -255,13 +256,19 @@ final class StreamSession implements Handshake.Session {
         var id = new ReceiveId(setup.id().plan(), setup.peer(), setup.id().index(), summary.table());
         setup.store().tell(new StreamStore.Begin(id, summary.bytes()));
         var task = ReceiveTask.create(id, summary.files(), setup.store(), context.getSelf());
-        return context.spawn(task, "receive-" + number);
+        return spawn(ReceiveTask.Command.class, task, "receive-" + number);
     }
 
     private ActorRef<TransferTask.Command> spawnSender(TableId table, List<StreamableFile> files, int number) {
         var task = TransferTask.create(
                 table, files, protocol().sendsOneByOne(), content, setup.store(), selection, context.getSelf());
-        return context.spawn(task, "transfer-" + number);
+        return spawn(TransferTask.Command.class, task, "transfer-" + number);
+    }
+
+    /** Spawns a task whose exception fails the session. */
+    private <T> ActorRef<T> spawn(Class<T> messages, Behavior<T> task, String name) {
+        var self = context.getSelf();
+        return context.spawn(FailureHook.around(messages, task, reason -> self.tell(new ContentFailed(reason))), name);
     }
 
     /** Keeps streaming if tasks remain; otherwise starts the completion exchange. */

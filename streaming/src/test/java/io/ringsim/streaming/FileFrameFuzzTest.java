@@ -90,12 +90,15 @@ class FileFrameFuzzTest {
 
     @Test
     void lengthsAboveTheLimitAreRejected() throws Malformed {
-        assertThat(FileFrame.checkLength(1)).isEqualTo(1);
-        assertThat(FileFrame.checkLength(FileFrame.MAX_BODY)).isEqualTo(FileFrame.MAX_BODY);
-        for (int length : new int[] {0, -1, Integer.MIN_VALUE, FileFrame.MAX_BODY + 1, Integer.MAX_VALUE}) {
+        assertThat(FileFrame.checkLength(FileFrame.withParity(1))).isEqualTo(1);
+        assertThat(FileFrame.checkLength(FileFrame.withParity(FileFrame.MAX_BODY)))
+                .isEqualTo(FileFrame.MAX_BODY);
+        for (int length : new int[] {
+            0, -1, Integer.MIN_VALUE, FileFrame.withParity(FileFrame.MAX_BODY + 1), FileFrame.withParity(100) ^ 1 << 12
+        }) {
             assertThatThrownBy(() -> FileFrame.checkLength(length))
                     .isInstanceOf(Malformed.class)
-                    .hasMessageContaining(" " + length + " bytes");
+                    .hasMessageContaining(" " + (length & 0xFF_FFFF) + " bytes");
         }
     }
 

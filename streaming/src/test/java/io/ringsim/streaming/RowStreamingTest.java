@@ -40,8 +40,11 @@ class RowStreamingTest {
     /** The size of one SSTable chunk plus the network chunk in which it ends. */
     private static final long AT_MOST_AGAIN = (64 << 10) + (4 << 10);
 
-    private final RowDisks disks =
-            new RowDisks(List.of(ORDERS, ITEMS), EngineSettings.simulated().withEntireSSTables(false), 600, 1_000);
+    private RowDisks disks = new RowDisks(
+            List.of(ORDERS, ITEMS),
+            EngineSettings.simulated().withEntireSSTables(false).withStreamsSurvivingSchemaChanges(false),
+            600,
+            1_000);
 
     private StreamRing ring(StreamingSettings settings) {
         var ring = new StreamRing(1, settings, NetworkSettings.defaults(), (any, node) -> disks.store(node));
@@ -257,6 +260,24 @@ class RowStreamingTest {
             ring.assertNothingOpen();
             assertThat(disks.disk(node(2)).list(Tables.directoryOf(truncated))).containsExactly("manifest");
             assertThat(disks.disk(node(2)).list(Tables.directoryOf(ITEMS))).isSubsetOf("manifest");
+        }
+    }
+
+    @Test
+    void aReceiverWaitsForTheSchemaOfATableThatTheSenderHasCreated() {
+        var created = ITEMS.with(new TableId.Incarnation(1, 0));
+        disks = new RowDisks(List.of(ORDERS, created), EngineSettings.simulated(), 100, 1_000);
+        disks.schema.put(node(2), List.of(ORDERS));
+        try (var ring = ring(settings(StreamProtocol.V2_1))) {
+            var events = ring.stream(node(2), "p", new Transfer("shop", ALL, node(1), node(2)));
+            ring.simulation.runFor(Duration.ofSeconds(30));
+
+            ring.define(node(2), ITEMS, List.of(TableMetadata.standard(created)));
+
+            assertThat(ring.runUntilFinished(events, AN_HOUR)).isTrue();
+            assertThat(finished(events).sessions().get(0).failure()).isEmpty();
+            var rows = disks.rows(node(1), node(2), created, Coverage.of(List.of(ALL)));
+            assertThat(rows.found()).isPositive().isEqualTo(rows.expected());
         }
     }
 

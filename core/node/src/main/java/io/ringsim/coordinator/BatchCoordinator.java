@@ -76,7 +76,7 @@ final class BatchCoordinator {
             if (batchlogNode.equals(self)) {
                 setup.coordinator().tell(new Coordinator.FromPeer(self, message));
             } else {
-                setup.replicas().network().send(self, batchlogNode, StorageMessage.CHANNEL, message);
+                setup.replicas().node().send(batchlogNode, message);
             }
         }
     }

@@ -34,7 +34,7 @@ final class ClientReads {
         var round = PartitionRound.first(read.query(), requests.plans().table(table));
         var token = read.query().key().token();
         var plan = requests.plans().read(table, token, read.level(), read.ring());
-        begin(round, plan, requests.speculation(table), client);
+        begin(round, plan, read.ring(), requests.speculation(table), client);
         if (requests.shouldReadRepair()) {
             repair(round, plan, read.ring());
         }
@@ -46,12 +46,13 @@ final class ClientReads {
         var localDatacenter = ring.view().location(setup.self()).datacenter();
         read.ofAll(replica ->
                         !isLocal || ring.view().location(replica).datacenter().equals(localDatacenter))
-                .ifPresent(all -> begin(round, all, Optional.empty(), requests.discardingClient()));
+                .ifPresent(all -> begin(round, all, ring, Optional.empty(), requests.discardingClient()));
     }
 
     private void begin(
             ReadRound round,
             ReadPlan plan,
+            Coordinator.RingSnapshot ring,
             Optional<ReadCoordinator.Speculation> speculation,
             WaitingClient<ReadOutcome> client) {
         var unavailable = plan.unavailable();
@@ -65,7 +66,15 @@ final class ClientReads {
                 "read-",
                 id,
                 ReadCoordinator.create(new ReadCoordinator.Setup(
-                        id, round, plan, replicas, timeout, speculation, client, requests.coordinator())));
+                        id,
+                        round,
+                        plan,
+                        ring.epoch(),
+                        replicas,
+                        timeout,
+                        speculation,
+                        client,
+                        requests.coordinator())));
     }
 
     void readRange(Coordinator.ReadRange read, WaitingClient.OnObsolete onObsolete) {
@@ -99,6 +108,11 @@ final class ClientReads {
         var client = requests.<ReadOutcome>internalClient(RequestListener.Kind.RANGE, part.replyTo());
         var plan = requests.plans().read(query.table(), query.range().right(), part.level(), part.ring());
         // As in Cassandra, a range read does not speculate.
-        begin(RangeRound.first(query, requests.plans().table(query.table())), plan, Optional.empty(), client);
+        begin(
+                RangeRound.first(query, requests.plans().table(query.table())),
+                plan,
+                part.ring(),
+                Optional.empty(),
+                client);
     }
 }

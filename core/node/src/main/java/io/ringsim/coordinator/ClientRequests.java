@@ -33,12 +33,14 @@ final class ClientRequests {
         this.context = context;
         this.setup = setup;
         this.clock = Clock.of(context.getSystem());
-        this.random = Randomness.of(context.getSystem(), "read-repair-" + setup.self() + "-" + setup.generation());
+        this.random = Randomness.of(
+                context.getSystem(),
+                "read-repair-" + setup.self() + "-" + setup.generation().getAsInt());
         this.discards = new DiscardLog(setup.self(), setup.requests(), clock);
         this.latencies = new ReadLatencies(setup, clock);
         this.plans = new ReplicaPlanner(
                 setup.self(), setup.schema(), setup.settings().acknowledgements(), latencies.proximity());
-        this.next = (long) setup.generation() << Integer.SIZE;
+        this.next = (long) setup.generation().getAsInt() << Integer.SIZE;
     }
 
     ActorRef<Coordinator.Command> coordinator() {

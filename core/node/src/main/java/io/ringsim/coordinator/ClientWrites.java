@@ -9,6 +9,7 @@ import io.ringsim.client.WriteOutcome;
 import io.ringsim.client.WriteType;
 import io.ringsim.data.Mutation;
 import io.ringsim.data.Rejection;
+import io.ringsim.metadata.RingTopology;
 import io.ringsim.ring.NodeId;
 import java.util.List;
 import java.util.Optional;
@@ -74,14 +75,22 @@ final class ClientWrites {
             client.tell(unavailable.get());
             return;
         }
-        write(mutation, plan, type, client);
+        var here = ring.view().location(setup.self());
+        var plans = requests.plans();
+        var replanner = new Replanner<>(
+                setup,
+                ring,
+                later -> Optional.of(
+                        plans.write(mutation.keyspace(), mutation.key().token(), level, here, later)));
+        write(mutation, plan, replanner, type, client);
     }
 
     private void write(
             long id,
-            StorageMessage.Request request,
+            StorageMessage.Mutate request,
             WriteType type,
             WritePlan plan,
+            Replanner<WritePlan> replanner,
             WaitingClient<WriteOutcome> client,
             Optional<Consumer<NodeId>> storeHint) {
         var timeout = setup.settings().writeRequestTimeout();
@@ -89,7 +98,16 @@ final class ClientWrites {
                 "write-",
                 id,
                 WriteCoordinator.create(new WriteCoordinator.Setup(
-                        id, request, type, plan, replicas, timeout, client, storeHint, requests.coordinator())));
+                        id,
+                        request,
+                        type,
+                        plan,
+                        replanner,
+                        replicas,
+                        timeout,
+                        client,
+                        storeHint,
+                        requests.coordinator())));
     }
 
     /**
@@ -116,19 +134,25 @@ final class ClientWrites {
             client.tell(new WriteOutcome.Written(List.of()));
             return;
         }
-        requests.plans()
-                .replay(write, ring)
+        var plans = requests.plans();
+        var replanner = new Replanner<>(setup, ring, later -> plans.replay(write, later));
+        plans.replay(write, ring)
                 .ifPresentOrElse(
-                        plan -> write(write, plan, WriteType.BATCH, client),
+                        plan -> write(write, plan, replanner, WriteType.BATCH, client),
                         () -> client.tell(
                                 new NotCoordinated(setup.self() + " cannot replay the batch: no replica is up")));
     }
 
-    private void write(Mutation mutation, WritePlan plan, WriteType type, WaitingClient<WriteOutcome> client) {
+    private void write(
+            Mutation mutation,
+            WritePlan plan,
+            Replanner<WritePlan> replanner,
+            WriteType type,
+            WaitingClient<WriteOutcome> client) {
         var storeHint = hints(mutation);
         storeHint.ifPresent(plan.down()::forEach);
         long id = requests.next();
-        write(id, new StorageMessage.Mutate(id, mutation), type, plan, client, storeHint);
+        write(id, new StorageMessage.Mutate(id, mutation), type, plan, replanner, client, storeHint);
     }
 
     private Optional<Consumer<NodeId>> hints(Mutation mutation) {
@@ -191,12 +215,7 @@ final class ClientWrites {
                 "count-",
                 id,
                 ForwardedCounterUpdate.create(id, updateCounter.level(), timeout, client, requests.coordinator()));
-        setup.network()
-                .send(
-                        setup.self(),
-                        leader,
-                        StorageMessage.CHANNEL,
-                        new StorageMessage.CounterMutation(id, updateCounter.increments(), updateCounter.level()));
+        setup.send(leader, new StorageMessage.CounterMutation(id, updateCounter.increments(), updateCounter.level()));
     }
 
     private void leadCounterUpdate(Coordinator.UpdateCounter updateCounter, WaitingClient<WriteOutcome> client) {
@@ -217,7 +236,12 @@ final class ClientWrites {
                 new PartitionId(table, updateCounter.increments().key()),
                 CounterTask.create(new CounterTask.Setup(
                         setup.self(),
-                        setup.generation(),
+                        setup.generation().getAsInt(),
+                        updateCounter
+                                .ring()
+                                .topology()
+                                .map(RingTopology::version)
+                                .orElse(0),
                         updateCounter.increments(),
                         requests.plans().table(table),
                         setup.store(),
@@ -262,6 +286,14 @@ final class ClientWrites {
         var client = requests.<WriteOutcome>internalClient(RequestListener.Kind.WRITE, hint.replyTo());
         long id = requests.next();
         var request = new StorageMessage.Mutate(id, hint.mutation());
-        write(id, request, WriteType.of(hint.mutation()), WritePlan.to(hint.replica()), client, Optional.empty());
+        var fixed = new Replanner<WritePlan>(setup, setup.ring().get(), later -> Optional.empty());
+        write(
+                id,
+                request,
+                WriteType.of(hint.mutation()),
+                WritePlan.to(hint.replica()),
+                fixed,
+                client,
+                Optional.empty());
     }
 }

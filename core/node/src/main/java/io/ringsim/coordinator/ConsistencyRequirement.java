@@ -5,17 +5,26 @@ import io.ringsim.client.Unavailable;
 import io.ringsim.ring.Keyspace;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.RingView;
+import io.ringsim.ring.Token;
+import io.ringsim.ring.TokenRing;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * The responses that a consistency level requires, as a count for each group of nodes. Only
  * {@link ConsistencyLevel#EACH_QUORUM} has more than one group.
+ *
+ * @param parts the groups of the current replicas
+ * @param future the groups of the replicas after each topology change in progress; they overlap the current ones
  */
-record ConsistencyRequirement(List<Part> parts) {
+record ConsistencyRequirement(List<Part> parts, List<Part> future) {
     /** A group of nodes and the number of responses required from it. */
     record Part(int count, List<NodeId> among) {
         Part {
@@ -33,6 +42,53 @@ record ConsistencyRequirement(List<Part> parts) {
 
     ConsistencyRequirement {
         parts = List.copyOf(parts);
+        future = List.copyOf(future);
+    }
+
+    ConsistencyRequirement(List<Part> parts) {
+        this(parts, List.of());
+    }
+
+    /**
+     * Returns a requirement that must also be met after each of the topology changes.
+     *
+     * @param futureRings the ring after each change
+     * @param requirementOf computes the requirement for a ring and the token's replicas in it
+     */
+    ConsistencyRequirement andAfter(
+            List<NodeId> natural,
+            Collection<TokenRing> futureRings,
+            Function<TokenRing, List<NodeId>> replicasIn,
+            BiFunction<TokenRing, List<NodeId>, ConsistencyRequirement> requirementOf) {
+        var all = new LinkedHashSet<Part>();
+        for (var ring : futureRings) {
+            var replicas = replicasIn.apply(ring);
+            if (!natural.containsAll(replicas)) {
+                // A ring that will have too few nodes for the level does not fail requests before it has.
+                requirementOf
+                        .apply(ring, replicas)
+                        .parts()
+                        .forEach(part -> all.add(
+                                new Part(Math.min(part.count(), part.among().size()), part.among())));
+            }
+        }
+        return all.isEmpty() ? this : new ConsistencyRequirement(parts, List.copyOf(all));
+    }
+
+    /** Returns the nodes that count only for a future ring. */
+    List<NodeId> futureReplicas(List<NodeId> natural) {
+        return future.stream()
+                .flatMap(part -> part.among().stream())
+                .filter(node -> !natural.contains(node))
+                .distinct()
+                .toList();
+    }
+
+    /** Returns the current and the future groups. */
+    List<Part> allParts() {
+        return future.isEmpty()
+                ? parts
+                : Stream.concat(parts.stream(), future.stream()).toList();
     }
 
     /**
@@ -48,12 +104,42 @@ record ConsistencyRequirement(List<Part> parts) {
             String datacenter,
             List<NodeId> natural,
             List<NodeId> pending) {
+        return of(level, view, view.ring(), keyspace, datacenter, natural, pending);
+    }
+
+    /** Returns the requirement of a level in the current ring and in each of the future rings. */
+    static ConsistencyRequirement inAll(
+            ConsistencyLevel level,
+            RingView view,
+            Collection<TokenRing> futureRings,
+            Keyspace keyspace,
+            Token token,
+            String datacenter,
+            List<NodeId> natural) {
+        var current = of(level, view, keyspace, datacenter, natural, List.of());
+        return futureRings.isEmpty()
+                ? current
+                : current.andAfter(
+                        natural,
+                        futureRings,
+                        ring -> keyspace.replication().replicas(ring, token),
+                        (ring, replicas) -> of(level, view, ring, keyspace, datacenter, replicas, List.of()));
+    }
+
+    private static ConsistencyRequirement of(
+            ConsistencyLevel level,
+            RingView view,
+            TokenRing ring,
+            Keyspace keyspace,
+            String datacenter,
+            List<NodeId> natural,
+            List<NodeId> pending) {
         var replication = keyspace.replication();
         var factors = ConsistencyLevel.datacenters(replication);
         if (level == ConsistencyLevel.EACH_QUORUM && !factors.isEmpty()) {
             var parts = new ArrayList<Part>();
             factors.forEach((each, factor) -> {
-                int count = ConsistencyLevel.quorumOf(replication, view.ring(), each);
+                int count = ConsistencyLevel.quorumOf(replication, ring, each);
                 parts.add(part(
                         count,
                         natural,
@@ -62,7 +148,7 @@ record ConsistencyRequirement(List<Part> parts) {
             });
             return new ConsistencyRequirement(parts);
         }
-        int count = level.required(replication, view.ring(), datacenter);
+        int count = level.required(replication, ring, datacenter);
         if (level == ConsistencyLevel.ANY) {
             var all = new ArrayList<>(natural);
             all.addAll(pending);
@@ -94,19 +180,24 @@ record ConsistencyRequirement(List<Part> parts) {
 
     /** Returns the number of responses that count towards the requirement. */
     int received(Collection<NodeId> responders) {
-        return parts.stream()
+        int current = parts.stream()
                 .mapToInt(part -> Math.min(part.count(), part.of(responders)))
                 .sum();
+        int lackingInFuture = future.stream()
+                .mapToInt(part -> part.count() - part.of(responders))
+                .max()
+                .orElse(0);
+        return Math.max(0, Math.min(current, required() - lackingInFuture));
     }
 
     /** Returns true if responses from the given nodes satisfy the consistency level. */
     boolean isMetBy(Collection<NodeId> responders) {
-        return parts.stream().allMatch(part -> part.of(responders) >= part.count());
+        return allParts().stream().allMatch(part -> part.of(responders) >= part.count());
     }
 
     /** Returns the Unavailable error if the live nodes cannot satisfy the consistency level. */
     Optional<Unavailable> unavailable(ConsistencyLevel level, Collection<NodeId> alive) {
-        for (var part : parts) {
+        for (var part : allParts()) {
             if (part.of(alive) < part.count()) {
                 return Optional.of(new Unavailable(level, part.count(), part.of(alive)));
             }

@@ -19,10 +19,13 @@ import io.ringsim.data.Mutation;
 import io.ringsim.data.PartitionQuery;
 import io.ringsim.data.RangeQuery;
 import io.ringsim.data.TableId;
+import io.ringsim.metadata.RingTopology;
 import io.ringsim.network.Inbox;
 import io.ringsim.network.Network;
+import io.ringsim.ring.Keyspace;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.RingView;
+import io.ringsim.ring.TokenRing;
 import io.ringsim.schema.Schema;
 import io.ringsim.schema.SchemaOutcome;
 import io.ringsim.spi.LocalStore;
@@ -30,7 +33,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.function.Consumer;
+import java.util.function.IntSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * The actor that coordinates a node's client requests and serves replica requests from other coordinators. Each client
@@ -49,23 +54,35 @@ public final class Coordinator extends AbstractBehavior<Coordinator.Command> {
     /**
      * The dependencies and settings of a coordinator.
      *
-     * @param generation the node's generation, which distinguishes responses to this process from responses to requests
+     * @param generation the node's current generation, which distinguishes responses to this process from responses to requests
      *     made before a restart
      * @param schema the initial schema
      * @param node receives the peer requests that the coordinator cannot handle alone
+     * @param ring supplies the node's newest view of the ring; thread-safe
      * @param requests the listener that is notified of each client request
      */
     public record Setup(
             NodeId self,
-            int generation,
+            IntSupplier generation,
             Network network,
             ActorRef<LocalStore.Command> store,
             Schema schema,
             ActorRef<? super ForNode> node,
             Supplier<CoordinatorSettings> currentSettings,
+            Supplier<RingSnapshot> ring,
             RequestListener requests) {
         CoordinatorSettings settings() {
             return currentSettings.get();
+        }
+
+        /** Sends a message with the epoch that the node has now. Thread-safe. */
+        void send(NodeId peer, StorageMessage message) {
+            long epoch = ring.get().epoch();
+            network.send(
+                    self,
+                    peer,
+                    StorageMessage.CHANNEL,
+                    epoch == 0 ? message : new StorageMessage.Stamped(epoch, message));
         }
     }
 
@@ -73,19 +90,40 @@ public final class Coordinator extends AbstractBehavior<Coordinator.Command> {
      * A snapshot of the node's view of the ring, taken when a request starts.
      *
      * @param up the peers that are marked up, excluding the local node
+     * @param keyspaces the keyspaces at the time of the view
+     * @param topology the source of the view; empty if that is gossip
      */
-    public record RingSnapshot(RingView view, SortedSet<NodeId> up) {}
+    public record RingSnapshot(
+            RingView view, SortedSet<NodeId> up, List<Keyspace> keyspaces, Optional<RingTopology> topology) {
+        /** Returns the epoch of the topology. It stays 0 if the view comes from gossip. */
+        long epoch() {
+            return topology.isPresent() ? topology.get().epoch() : 0;
+        }
+
+        /** Returns the future rings in which a read must meet its consistency level too. */
+        List<TokenRing> switchingRings() {
+            if (topology.isEmpty() || view.futureRings().isEmpty()) {
+                return List.of();
+            }
+            return topology.get().placements().stream()
+                    .filter(RingTopology.NodePlacement::isSwitching)
+                    .flatMap(placement -> Stream.ofNullable(view.futureRings().get(placement.node())))
+                    .toList();
+        }
+    }
 
     public sealed interface Command {}
 
     /** A read or write, which is bound to the current incarnations of its tables when it starts. */
-    public sealed interface ClientRequest extends Command {}
+    public sealed interface ClientRequest extends Command {
+        RingSnapshot ring();
+    }
 
     /** Runs a part of a batch or of a Paxos round, which is already bound to the incarnations of the whole request. */
     record Substep(ClientRequest request) implements Command {}
 
     /**
-     * Starts a request again once this node knows that one of its tables was dropped or truncated.
+     * Starts a request again once this node knows that the ring has changed, or one of its tables was dropped or truncated.
      *
      * @param fail reports the failure of the first attempt, if the schema change does not arrive in time
      */
@@ -119,7 +157,7 @@ public final class Coordinator extends AbstractBehavior<Coordinator.Command> {
     /** A peer's request that the coordinator forwards to its parent node actor. */
     public sealed interface ForNode {}
 
-    /** Reports that a peer has schema changes that this node lacks. The node catches up and sends {@link UseSchema}. */
+    /** Reports that a peer has a later schema or topology. The node catches up, and sends what has changed. */
     public record SchemaBehind(NodeId peer) implements ForNode {}
 
     /** Requests a schema change, which is not applied if the current schema differs from {@code from}. */
@@ -254,13 +292,13 @@ public final class Coordinator extends AbstractBehavior<Coordinator.Command> {
         super(context);
         this.setup = setup;
         this.partitionQueue = new PartitionQueue(context::spawnAnonymous);
-        this.replicas = new Replicas(setup.self(), setup.network(), setup.store(), Optional.empty());
+        this.replicas = new Replicas(setup, Optional.empty());
         this.traces = new Traces(setup.self(), setup.network());
         this.requests = new ClientRequests(context, setup);
         this.writes = new ClientWrites(setup, requests, replicas, partitionQueue);
         this.serial = new SerialRequests(setup, requests, replicas);
         this.reads = new ClientReads(setup, requests, replicas, serial);
-        this.peers = new PeerRequests(context, setup, replicas, partitionQueue, requests.discards());
+        this.peers = new PeerRequests(context, setup, replicas, partitionQueue, requests);
         this.waits = new SchemaWaits(context, setup);
         setup.network()
                 .attach(
@@ -315,16 +353,23 @@ public final class Coordinator extends AbstractBehavior<Coordinator.Command> {
     }
 
     private void start(ClientRequest request, Replicas via, boolean isNew) {
-        var bound = new Incarnations(requests.plans().schema(), isNew).bind(request);
+        var bound = new Incarnations(requests.plans().schema(), isNew)
+                .bind(request, isNew ? request.ring() : setup.ring().get());
         var self = getContext().getSelf();
         run(bound, via, fail -> self.tell(new Restart(bound, via, fail)));
     }
 
-    /** Repeating a request is safe, because its effects on an obsolete incarnation are deleted with that incarnation. */
+    /**
+     * Repeating a request is safe: its effects on an obsolete incarnation are deleted with that incarnation, and only reads
+     * end because the ring has changed.
+     */
     private void restart(Restart restart) {
         var tables = Incarnations.tablesOf(restart.request());
+        boolean isRead = restart.request() instanceof Read || restart.request() instanceof ReadRange;
+        boolean isRingObsolete =
+                isRead && restart.request().ring().epoch() < setup.ring().get().epoch();
         waits.add(new SchemaWaits.Waiting(
-                schema -> tables.stream().anyMatch(schema::isObsolete),
+                schema -> isRingObsolete || tables.stream().anyMatch(schema::isObsolete),
                 0,
                 () -> start(restart.request(), restart.replicas(), false),
                 restart.fail()));
@@ -389,6 +434,7 @@ public final class Coordinator extends AbstractBehavior<Coordinator.Command> {
     /** Starts the batchlog and hinted handoff on the first ring update, and forwards every update to the hints actor. */
     private Behavior<Command> onRingChanged(RingChanged change) {
         lastRingChange = Optional.of(change);
+        waits.resumeReady();
         peers.enableBatchlog(change.ring().view().ring().partitioner());
         if (hints.isEmpty() && setup.settings().hints().isEnabled()) {
             var hintsActor = Hints.create(
@@ -404,8 +450,26 @@ public final class Coordinator extends AbstractBehavior<Coordinator.Command> {
         return this;
     }
 
+    /** Unwraps a message once this node has caught up with the topology that its sender had. */
+    private Behavior<Command> onStamped(NodeId peer, StorageMessage.Stamped stamped) {
+        var unwrapped = new FromPeer(peer, stamped.message());
+        if (stamped.epoch() <= setup.ring().get().epoch()) {
+            return onFromPeer(unwrapped);
+        }
+        waits.behind(peer);
+        waits.add(new SchemaWaits.Waiting(
+                any -> stamped.epoch() <= setup.ring().get().epoch(),
+                stamped.wireBytes(),
+                () -> onFromPeer(unwrapped),
+                () -> {}));
+        return this;
+    }
+
     /** Serves a message if this node and the sender agree on the incarnations of its tables. */
     private Behavior<Command> onFromPeer(FromPeer from) {
+        if (from.message() instanceof StorageMessage.Stamped stamped) {
+            return onStamped(from.peer(), stamped);
+        }
         var schema = requests.plans().schema();
         for (var table : Incarnations.tablesOf(from.message())) {
             if (schema.isObsolete(table)) {

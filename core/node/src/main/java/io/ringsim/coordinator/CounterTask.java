@@ -25,7 +25,8 @@ import java.util.function.Consumer;
  * reconcile like ordinary cells, and the counter's value is the sum of its shards. [db/CounterMutation]
  *
  * <p>A restarted replica must not continue its old shard: after a power loss or a replacement, its copy can be older than
- * those of the other replicas, and would overwrite acknowledged increments.
+ * those of the other replicas, and would overwrite acknowledged increments. The same holds for a replica that has lost and
+ * regained the range, so each completed topology change starts a new shard too.
  */
 final class CounterTask {
     private static final long MICROS_PER_SECOND = 1_000_000;
@@ -46,11 +47,13 @@ final class CounterTask {
     /**
      * The parameters of one counter update.
      *
+     * @param ringVersion the number of completed topology changes that the metadata log records
      * @param increments the increments for counters of one table, as 8-byte cell values
      */
     record Setup(
             NodeId self,
             int generation,
+            int ringVersion,
             Mutation increments,
             TableMetadata table,
             ActorRef<LocalStore.Command> store,
@@ -116,7 +119,8 @@ final class CounterTask {
     private Row onCounterApplied(Row increments, Row before, long deleted) {
         var now = Clock.of(context.getSystem()).instant();
         long micros = now.getEpochSecond() * MICROS_PER_SECOND + now.getNano() / 1_000;
-        var own = Bytes.utf8(setup.self().value() + "@" + setup.generation());
+        var own = Bytes.utf8(setup.self().value() + "@" + setup.generation()
+                + (setup.ringVersion() == 0 ? "" : "." + setup.ringVersion()));
         var cells = new ArrayList<Cell>();
         for (var increment : increments.cells()) {
             long last = Math.max(deleted, micros - 1);

@@ -118,7 +118,7 @@ final class Hints extends AbstractBehavior<Hints.Command> {
                 Mutation.class,
                 setup.store(),
                 ring.view().ring().partitioner());
-        this.next = (long) setup.generation() << Integer.SIZE;
+        this.next = (long) setup.generation().getAsInt() << Integer.SIZE;
         this.clock = Clock.of(context.getSystem());
         this.ring = ring;
         this.schema = schema;

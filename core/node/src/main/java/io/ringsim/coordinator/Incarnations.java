@@ -24,24 +24,24 @@ import java.util.Optional;
  * @param resolvesNames whether an initial id is only a name; false for a request that has been bound before
  */
 record Incarnations(Schema schema, boolean resolvesNames) {
-    Coordinator.ClientRequest bind(Coordinator.ClientRequest request) {
+    Coordinator.ClientRequest bind(Coordinator.ClientRequest request, Coordinator.RingSnapshot ring) {
         if (request instanceof Coordinator.Write write) {
-            return new Coordinator.Write(bind(write.mutation()), write.level(), write.ring(), write.replyTo());
+            return new Coordinator.Write(bind(write.mutation()), write.level(), ring, write.replyTo());
         } else if (request instanceof Coordinator.Read read) {
-            return new Coordinator.Read(bind(read.query()), read.level(), read.ring(), read.replyTo());
+            return new Coordinator.Read(bind(read.query()), read.level(), ring, read.replyTo());
         } else if (request instanceof Coordinator.ReadRange read) {
-            return new Coordinator.ReadRange(bind(read.query()), read.level(), read.ring(), read.replyTo());
+            return new Coordinator.ReadRange(bind(read.query()), read.level(), ring, read.replyTo());
         } else if (request instanceof Coordinator.WriteBatch batch) {
             var writes = batch.writes().stream().map(this::bind).toList();
-            return new Coordinator.WriteBatch(writes, batch.logged(), batch.level(), batch.ring(), batch.replyTo());
+            return new Coordinator.WriteBatch(writes, batch.logged(), batch.level(), ring, batch.replyTo());
         } else if (request instanceof Coordinator.WriteIf write) {
             CasRequest cas = (current, timestamp) ->
                     write.casRequest().evaluate(current, timestamp).map(this::bind);
             return new Coordinator.WriteIf(
-                    bind(write.read()), cas, write.serial(), write.commit(), write.ring(), write.replyTo());
+                    bind(write.read()), cas, write.serial(), write.commit(), ring, write.replyTo());
         }
         var count = (Coordinator.UpdateCounter) request;
-        return new Coordinator.UpdateCounter(bind(count.increments()), count.level(), count.ring(), count.replyTo());
+        return new Coordinator.UpdateCounter(bind(count.increments()), count.level(), ring, count.replyTo());
     }
 
     private TableId bind(TableId id) {
@@ -146,13 +146,15 @@ record Incarnations(Schema schema, boolean resolvesNames) {
                 : response instanceof StorageMessage.CounterResponse counted && isObsolete(counted.outcome());
     }
 
-    /** Returns whether a request failed because its table was dropped or truncated. */
+    /** Returns whether a request failed because its table was dropped or truncated, or the ring changed. */
     static boolean isObsolete(RequestListener.Outcome outcome) {
         if (outcome instanceof WriteOutcome.WriteFailed failed) {
             return failed.reasons().values().stream().anyMatch(Rejection.ObsoleteTable.class::isInstance);
         } else if (outcome instanceof ReadOutcome.ReadFailed failed) {
             return failed.reasons().values().stream().anyMatch(Rejection.ObsoleteTable.class::isInstance);
         }
-        return outcome instanceof NotCoordinated rejected && rejected.reason() instanceof Rejection.ObsoleteTable;
+        return outcome instanceof NotCoordinated rejected
+                && (rejected.reason() instanceof Rejection.ObsoleteTable
+                        || rejected.reason() instanceof Rejection.ObsoleteRing);
     }
 }

@@ -171,24 +171,25 @@ public final class KeyRequests {
     }
 
     /** Inspects a message from one node to another. */
-    public void onSent(NodeId from, NodeId to, WireMessage message) {
+    public void onSent(NodeId from, NodeId to, WireMessage sent) {
+        var message = StorageMessage.unstamped(sent);
         if (message instanceof StorageMessage.Mutate mutate) {
             update(mutate.mutation()).ifPresent(update -> {
                 var origin = Optional.ofNullable(hinting.at(to).remove(update))
                         .orElseGet(() -> coordinating.at(from).getOrDefault(update, new Origin(from, READ_REPAIR)));
                 arriving.at(to).put(update, origin);
                 sentOrigins.put(new Sent(to, update), origin);
-                listener.sent(from, to, message, origin.purpose(), update);
+                listener.sent(from, to, sent, origin.purpose(), update);
             });
         } else if (message instanceof StorageMessage.Propose propose) {
-            update(propose.proposal()).ifPresent(update -> listener.sent(from, to, message, "Paxos proposal", update));
+            update(propose.proposal()).ifPresent(update -> listener.sent(from, to, sent, "Paxos proposal", update));
         } else if (message instanceof StorageMessage.Commit commit) {
-            update(commit.proposal()).ifPresent(update -> listener.sent(from, to, message, "Paxos commit", update));
+            update(commit.proposal()).ifPresent(update -> listener.sent(from, to, sent, "Paxos commit", update));
         } else if (message instanceof StorageMessage.StoreBatch batch) {
-            update(batch.writes()).ifPresent(update -> listener.sent(from, to, message, "batchlog entry", update));
+            update(batch.writes()).ifPresent(update -> listener.sent(from, to, sent, "batchlog entry", update));
         } else if (message instanceof StorageMessage.Hint hint) {
             update(hint.write())
-                    .ifPresent(update -> listener.sent(from, to, message, "hint for " + hint.replica(), update));
+                    .ifPresent(update -> listener.sent(from, to, sent, "hint for " + hint.replica(), update));
         } else if (message instanceof StorageMessage.Response response) {
             onVote(from, response);
         }
@@ -249,7 +250,7 @@ public final class KeyRequests {
         } else if (command instanceof Coordinator.LocalPaxosRequest local) {
             onPaxos(node, node, local.request().request());
         } else if (command instanceof Coordinator.FromPeer from
-                && from.message() instanceof StorageMessage.PaxosRequest paxos) {
+                && StorageMessage.unstamped(from.message()) instanceof StorageMessage.PaxosRequest paxos) {
             onPaxos(node, from.peer(), paxos);
         }
     }

@@ -1,5 +1,7 @@
 package io.ringsim.coordinator;
 
+import static java.util.Objects.requireNonNull;
+
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.ActorContext;
@@ -12,7 +14,6 @@ import io.ringsim.client.ConsistencyLevel;
 import io.ringsim.client.NotCoordinated;
 import io.ringsim.client.ReadOutcome;
 import io.ringsim.client.ReadOutcome.Found;
-import io.ringsim.client.Unavailable;
 import io.ringsim.client.WriteOutcome.WriteTimedOut;
 import io.ringsim.client.WriteType;
 import io.ringsim.coordinator.StorageMessage.Accepted;
@@ -26,6 +27,7 @@ import io.ringsim.coordinator.StorageMessage.Refused;
 import io.ringsim.data.Mutation;
 import io.ringsim.data.Partition;
 import io.ringsim.data.PartitionQuery;
+import io.ringsim.data.Rejection;
 import io.ringsim.paxos.Ballot;
 import io.ringsim.paxos.PaxosState;
 import io.ringsim.paxos.Proposal;
@@ -33,14 +35,18 @@ import io.ringsim.ring.NodeId;
 import io.ringsim.runtime.Clock;
 import io.ringsim.runtime.Randomness;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableSet;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Coordinates one conditional write or serial read, using the phases of Cassandra's Paxos. [service/StorageProxy.cas]
@@ -56,6 +62,8 @@ import java.util.function.Consumer;
  * <p>A coordinator that sees a higher ballot backs off for a random time and starts a new round. A proposal that only
  * some replicas accepted may still be completed by another coordinator, so the client gets a timeout: the outcome is
  * unknown.
+ *
+ * <p>If the participants change, a new round begins among the new ones. It completes the client's update if it finds it.
  */
 final class PaxosCoordinator {
     private static final int MAX_BACKOFF_MILLIS = 100;
@@ -63,8 +71,7 @@ final class PaxosCoordinator {
     /**
      * The parameters of one request.
      *
-     * @param plan the Paxos participants; must not be {@linkplain PaxosPlan#unavailable unavailable}
-     * @param committing the replicas that must acknowledge the commit before the client gets a reply
+     * @param plans the first plans; must not be {@linkplain PaxosPlan#unavailable unavailable}
      * @param client receives the outcome
      * @param coordinator the actor that serves the local replica, executes the read, and is notified when the request
      *     ends
@@ -73,13 +80,18 @@ final class PaxosCoordinator {
             long id,
             PartitionQuery query,
             CasRequest casRequest,
-            PaxosPlan plan,
-            WritePlan committing,
+            Plans plans,
+            Replanner<Plans> replanner,
             Replicas replicas,
             Duration timeout,
-            Coordinator.RingSnapshot ring,
             Consumer<ConditionalOutcome> client,
             ActorRef<Coordinator.Command> coordinator) {}
+
+    /** The Paxos participants in one ring, and the replicas that must acknowledge the commit before the client's reply. */
+    record Plans(Coordinator.RingSnapshot ring, PaxosPlan paxos, WritePlan commit) {}
+
+    /** The client's update, and the rows that it was computed from. */
+    private record Update(Mutation write, Partition before) {}
 
     /** Signals that the contention backoff has elapsed. */
     private enum BackoffElapsed implements Replicas.Event {
@@ -97,11 +109,17 @@ final class PaxosCoordinator {
     private final Setup setup;
     private final Randomness random;
     private Ballot ballot;
+    private Plans plans;
+    /** The update, while some replicas may have accepted it. */
+    private @Nullable Update proposed;
+    /** Whether the participants changed while the update was proposed, so that a later round must find out its fate. */
+    private boolean isUndecided;
 
     private PaxosCoordinator(ActorContext<Replicas.Event> context, TimerScheduler<Replicas.Event> timers, Setup setup) {
         this.context = context;
         this.timers = timers;
         this.setup = setup;
+        this.plans = setup.plans();
         this.random =
                 Randomness.of(context.getSystem(), "paxos " + setup.replicas().self() + " " + setup.id());
         this.ballot = new Ballot(0, setup.replicas().self(), setup.id());
@@ -123,7 +141,7 @@ final class PaxosCoordinator {
                             request, answer -> replyTo.tell(new Replicas.Answered(self, answer)))));
         } else {
             setup.replicas().sending(request, replica);
-            setup.replicas().network().send(self, replica, StorageMessage.CHANNEL, request);
+            setup.replicas().node().send(replica, request);
         }
     }
 
@@ -144,19 +162,19 @@ final class PaxosCoordinator {
         nextBallot();
         var round = ballot;
         var query = setup.query();
-        setup.plan()
+        plans.paxos()
                 .alive()
                 .forEach(replica -> sendRequest(replica, new Prepare(setup.id(), query.table(), query.key(), round)));
         var promised = new TreeMap<NodeId, PaxosState<Mutation>>();
         var refused = new TreeSet<NodeId>();
-        return waiting(() -> promised.size(), answered -> {
+        return waiting(promised.keySet(), answered -> {
             if (answered.answer() instanceof Promised answer && answer.ballot().equals(round)) {
                 if (!answer.granted()) {
                     observeBallot(answer.state().promised());
                     return backOff();
                 }
                 promised.put(answered.replica(), answer.state());
-                return promised.size() == setup.plan().required() ? onPromised(promised) : Behaviors.same();
+                return plans.paxos().quorum().isMetBy(promised.keySet()) ? onPromised(promised) : Behaviors.same();
             }
             return answered.answer() instanceof Refused ? onRefused(answered.replica(), refused) : Behaviors.same();
         });
@@ -171,11 +189,14 @@ final class PaxosCoordinator {
                         .toList())
                 .filter(proposal -> proposal.isLaterThan(last))
                 .filter(proposal -> proposal.value().isPresent());
+        if (isUndecided) {
+            return resolve(requireNonNull(proposed), unfinished.or(() -> last));
+        }
         if (unfinished.isPresent()) {
             var again = new Proposal<>(ballot, unfinished.get().value());
             return propose(
                     again,
-                    () -> commit(again, setup.plan().alive(), setup.plan().required(), this::prepare));
+                    () -> commit(again, plans.paxos().alive(), plans.paxos().quorum()::isMetBy, this::prepare));
         }
         var behind = promised.entrySet().stream()
                 .filter(each -> last.filter(
@@ -183,7 +204,24 @@ final class PaxosCoordinator {
                         .isPresent())
                 .map(each -> each.getKey())
                 .toList();
-        return behind.isEmpty() ? read() : commit(last.orElseThrow(), behind, behind.size(), this::read);
+        return behind.isEmpty()
+                ? read()
+                : commit(last.orElseThrow(), behind, written -> written.containsAll(behind), this::read);
+    }
+
+    /** Completes the client's update if it is the latest proposal. Otherwise its outcome is unknown. */
+    private Behavior<Replicas.Event> resolve(Update update, Optional<Proposal<Mutation>> latest) {
+        var again = new Proposal<>(ballot, Optional.of(update.write()));
+        return latest.flatMap(Proposal::value).equals(again.value())
+                ? propose(again, () -> committing(again, update.before()))
+                : end(timedOut(0));
+    }
+
+    /** Adopts the plans for a newer ring, and returns whether the quorum has changed. */
+    private boolean replan() {
+        var quorum = plans.paxos().quorum();
+        plans = setup.replanner().changedPlan().orElse(plans);
+        return !plans.paxos().quorum().equals(quorum);
     }
 
     /** Reads the rows that the conditions refer to, then makes the proposal. */
@@ -191,13 +229,17 @@ final class PaxosCoordinator {
         setup.coordinator()
                 .tell(new Coordinator.Substep(new Coordinator.Read(
                         setup.query(),
-                        setup.plan().readLevel(),
-                        setup.ring(),
+                        plans.paxos().readLevel(),
+                        plans.ring(),
                         context.messageAdapter(ReadOutcome.class, Read::new))));
         return Behaviors.receive(Replicas.Event.class)
                 .onMessage(Read.class, read -> {
                     if (read.outcome() instanceof Found found) {
                         return decide(found.partition());
+                    }
+                    if (read.outcome() instanceof NotCoordinated rejected
+                            && rejected.reason() instanceof Rejection.ObsoleteRing) {
+                        return replan() ? prepare() : read();
                     }
                     return end((ConditionalOutcome) read.outcome());
                 })
@@ -211,6 +253,7 @@ final class PaxosCoordinator {
         if (proposal.value().isEmpty()) {
             return propose(proposal, () -> end(new Decided(false, current)));
         }
+        proposed = new Update(proposal.value().get(), current);
         return propose(proposal, () -> committing(proposal, current));
     }
 
@@ -220,38 +263,43 @@ final class PaxosCoordinator {
      */
     private Behavior<Replicas.Event> propose(Proposal<Mutation> proposal, Next agreed) {
         var query = setup.query();
-        setup.plan()
+        plans.paxos()
                 .alive()
                 .forEach(
                         replica -> sendRequest(replica, new Propose(setup.id(), query.table(), query.key(), proposal)));
         var accepted = new TreeSet<NodeId>();
         var declined = new TreeSet<NodeId>();
-        return waiting(() -> accepted.size(), answered -> {
+        return waiting(accepted, answered -> {
             if (answered.answer() instanceof Accepted answer && answer.ballot().equals(proposal.ballot())) {
                 observeBallot(answer.promised());
                 (answer.granted() ? accepted : declined).add(answered.replica());
             } else if (answered.answer() instanceof Refused) {
                 declined.add(answered.replica());
             }
-            if (accepted.size() >= setup.plan().required()) {
+            if (plans.paxos().quorum().isMetBy(accepted)) {
                 return agreed.begin();
             }
-            if (accepted.size() + declined.size() < setup.plan().alive().size()) {
+            if (accepted.size() + declined.size() < plans.paxos().alive().size()) {
                 return Behaviors.same();
             }
-            return accepted.isEmpty() || proposal.value().isEmpty() ? backOff() : end(timedOut(accepted.size()));
+            if (!accepted.isEmpty() && proposal.value().isPresent()) {
+                return end(timedOut(plans.paxos().quorum().received(accepted)));
+            }
+            proposed = isUndecided ? proposed : null;
+            return backOff();
         });
     }
 
-    /** Sends Commit to the replicas and continues with {@code next} after {@code required} acknowledgements. */
-    private Behavior<Replicas.Event> commit(Proposal<Mutation> agreed, List<NodeId> replicas, int required, Next next) {
+    /** Sends Commit to the replicas and continues with {@code next} after enough acknowledgements. */
+    private Behavior<Replicas.Event> commit(
+            Proposal<Mutation> agreed, List<NodeId> replicas, Predicate<Set<NodeId>> isEnough, Next next) {
         send(agreed, replicas);
         var written = new TreeSet<NodeId>();
-        return waiting(() -> written.size(), answered -> {
+        return waiting(written, answered -> {
             if (answered.answer() instanceof Committed answer
                     && answer.ballot().equals(agreed.ballot())
                     && written.add(answered.replica())
-                    && written.size() == required) {
+                    && isEnough.test(written)) {
                 return next.begin();
             }
             return Behaviors.same();
@@ -263,12 +311,22 @@ final class PaxosCoordinator {
         replicas.forEach(replica -> sendRequest(replica, new Commit(setup.id(), query.table(), query.key(), agreed)));
     }
 
+    /**
+     * Returns whether the client may learn that its update is applied. If the topology comes from the metadata log, a quorum
+     * must have the commit at any level: streaming moves the rows to new replicas, but not the accepted proposals.
+     */
+    private boolean isCommitted(Set<NodeId> written) {
+        return (plans.commit().level() == ConsistencyLevel.ANY
+                        || plans.commit().requirement().isMetBy(written))
+                && (plans.ring().topology().isEmpty() || plans.paxos().quorum().isMetBy(written));
+    }
+
     /** Commits the client's update and replies as soon as the commit consistency level is met. */
     private Behavior<Replicas.Event> committing(Proposal<Mutation> agreed, Partition before) {
-        var plan = setup.committing();
+        var plan = plans.commit();
         send(agreed, plan.alive());
         var written = new TreeSet<NodeId>();
-        if (plan.level() == ConsistencyLevel.ANY) {
+        if (isCommitted(written)) {
             return end(new Decided(true, before));
         }
         return Behaviors.receive(Replicas.Event.class)
@@ -281,7 +339,11 @@ final class PaxosCoordinator {
                             && answer.ballot().equals(agreed.ballot())) {
                         written.add(answered.replica());
                     }
-                    return plan.requirement().isMetBy(written) ? end(new Decided(true, before)) : Behaviors.same();
+                    replan();
+                    if (!plans.commit().equals(plan)) {
+                        return committing(agreed, before);
+                    }
+                    return isCommitted(written) ? end(new Decided(true, before)) : Behaviors.same();
                 })
                 .onMessageEquals(
                         Replicas.TimedOut.INSTANCE,
@@ -297,18 +359,22 @@ final class PaxosCoordinator {
         Behavior<Replicas.Event> on(Replicas.Answered answered);
     }
 
-    private interface Count {
-        int now();
-    }
-
-    private Behavior<Replicas.Event> waiting(Count received, ResponseHandler handler) {
+    private Behavior<Replicas.Event> waiting(Set<NodeId> responders, ResponseHandler handler) {
         return Behaviors.receive(Replicas.Event.class)
                 .onMessage(
                         Replicas.Answered.class,
                         answered -> Incarnations.isObsolete(answered.answer()),
                         this::onObsolete)
-                .onMessage(Replicas.Answered.class, handler::on)
-                .onMessageEquals(Replicas.TimedOut.INSTANCE, () -> end(timedOut(received.now())))
+                .onMessage(Replicas.Answered.class, answered -> {
+                    if (!replan()) {
+                        return handler.on(answered);
+                    }
+                    isUndecided = proposed != null;
+                    return prepare();
+                })
+                .onMessageEquals(
+                        Replicas.TimedOut.INSTANCE,
+                        () -> end(timedOut(plans.paxos().quorum().received(responders))))
                 .build();
     }
 
@@ -319,10 +385,14 @@ final class PaxosCoordinator {
     /** Counts a replica whose store rejected the request as unavailable. */
     private Behavior<Replicas.Event> onRefused(NodeId replica, NavigableSet<NodeId> refused) {
         refused.add(replica);
-        int remaining = setup.plan().alive().size() - refused.size();
-        return remaining < setup.plan().required()
-                ? end(new Unavailable(setup.plan().level(), setup.plan().required(), remaining))
-                : Behaviors.same();
+        var remaining = new ArrayList<>(plans.paxos().alive());
+        remaining.removeAll(refused);
+        // Unavailable would tell the client that its update will never be applied.
+        return plans.paxos()
+                .quorum()
+                .unavailable(plans.paxos().level(), remaining)
+                .map(unavailable -> end(isUndecided ? timedOut(0) : unavailable))
+                .orElseGet(Behaviors::same);
     }
 
     /** Backs off for a random time after contention with another coordinator, then starts a new round. */
@@ -336,7 +406,7 @@ final class PaxosCoordinator {
     }
 
     private WriteTimedOut timedOut(int received) {
-        return new WriteTimedOut(setup.plan().level(), received, setup.plan().required(), WriteType.CAS);
+        return new WriteTimedOut(plans.paxos().level(), received, plans.paxos().required(), WriteType.CAS);
     }
 
     private Behavior<Replicas.Event> end(ConditionalOutcome outcome) {

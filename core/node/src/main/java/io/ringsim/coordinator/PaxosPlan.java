@@ -7,19 +7,22 @@ import io.ringsim.ring.Location;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.RingView;
 import io.ringsim.ring.Token;
+import io.ringsim.ring.TokenRing;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * The participants in Paxos for a partition: its natural and pending replicas, restricted to the coordinator's
  * datacenter at LOCAL_SERIAL.
  *
  * @param alive the live participants, which are contacted
- * @param required the quorum size: a majority of the natural replicas, plus one for each pending replica
+ * @param quorum in Cassandra, a majority of the natural replicas, plus one for each pending replica
  */
-record PaxosPlan(ConsistencyLevel level, List<NodeId> alive, int required) {
+record PaxosPlan(ConsistencyLevel level, List<NodeId> alive, ConsistencyRequirement quorum) {
     PaxosPlan {
         alive = List.copyOf(alive);
     }
@@ -31,8 +34,7 @@ record PaxosPlan(ConsistencyLevel level, List<NodeId> alive, int required) {
             ConsistencyLevel level,
             Location here,
             Predicate<NodeId> isAlive) {
-        Predicate<NodeId> counts = node -> level == ConsistencyLevel.SERIAL
-                || view.location(node).datacenter().equals(here.datacenter());
+        var counts = participants(view, level, here);
         var natural = keyspace.replication().replicas(view.ring(), token).stream()
                 .filter(counts)
                 .toList();
@@ -41,11 +43,47 @@ record PaxosPlan(ConsistencyLevel level, List<NodeId> alive, int required) {
         pending.removeIf(counts.negate());
         var all = new ArrayList<>(natural);
         all.addAll(pending);
-        return new PaxosPlan(level, all.stream().filter(isAlive).toList(), natural.size() / 2 + 1 + pending.size());
+        return new PaxosPlan(
+                level, all.stream().filter(isAlive).toList(), requiring(natural.size() / 2 + 1 + pending.size(), all));
+    }
+
+    /** Creates a plan whose quorum is a majority of the current replicas, and of those after each change in progress. */
+    static PaxosPlan inAllRings(
+            RingView view,
+            Keyspace keyspace,
+            Token token,
+            ConsistencyLevel level,
+            Location here,
+            Predicate<NodeId> isAlive) {
+        Function<TokenRing, List<NodeId>> replicasIn = ring -> keyspace.replication().replicas(ring, token).stream()
+                .filter(participants(view, level, here))
+                .toList();
+        var natural = replicasIn.apply(view.ring());
+        var quorum = majorityOf(natural)
+                .andAfter(natural, view.futureRings().values(), replicasIn, (ring, replicas) -> majorityOf(replicas));
+        var all = Stream.concat(natural.stream(), quorum.futureReplicas(natural).stream());
+        return new PaxosPlan(level, all.filter(isAlive).toList(), quorum);
+    }
+
+    private static Predicate<NodeId> participants(RingView view, ConsistencyLevel level, Location here) {
+        return node -> level == ConsistencyLevel.SERIAL
+                || view.location(node).datacenter().equals(here.datacenter());
+    }
+
+    private static ConsistencyRequirement majorityOf(List<NodeId> replicas) {
+        return requiring(replicas.size() / 2 + 1, replicas);
+    }
+
+    private static ConsistencyRequirement requiring(int count, List<NodeId> among) {
+        return new ConsistencyRequirement(List.of(new ConsistencyRequirement.Part(count, among)));
+    }
+
+    int required() {
+        return quorum.required();
     }
 
     Optional<Unavailable> unavailable() {
-        return alive.size() < required ? Optional.of(new Unavailable(level, required, alive.size())) : Optional.empty();
+        return quorum.unavailable(level, alive);
     }
 
     /** Returns the consistency level of the read between the prepare and propose phases. */

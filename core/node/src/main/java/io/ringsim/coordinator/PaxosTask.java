@@ -36,8 +36,11 @@ import org.jspecify.annotations.Nullable;
  */
 final class PaxosTask {
     private static final Bytes COLUMN = Bytes.utf8("state");
-    /** The TTL of the Paxos state, long enough for every round that could depend on it to have ended. */
-    private static final int STATE_TTL_SECONDS = (int) Duration.ofDays(10).toSeconds();
+    /**
+     * The state lives for the table's gc grace period, but at least this long. A commit that was repeated later could bring
+     * back a deleted row. [db/SystemKeyspace.paxosTtlSec]
+     */
+    private static final Duration STATE_TTL_MIN = Duration.ofHours(3);
 
     private static final WireCodec CODEC = new WireCodec(256 << 20);
 
@@ -91,6 +94,7 @@ final class PaxosTask {
     private final PartitionId partitionId;
     private final Invocation invocation;
     private final ActorRef<? super Coordinator.PartitionTaskEnded> ended;
+    private final int ttlSeconds;
     private long stateTimestamp;
 
     private PaxosTask(
@@ -98,7 +102,9 @@ final class PaxosTask {
             ActorRef<LocalStore.Command> store,
             StateCodec codec,
             Invocation invocation,
+            Duration gcGrace,
             ActorRef<? super Coordinator.PartitionTaskEnded> ended) {
+        this.ttlSeconds = (int) Math.max(gcGrace.toSeconds(), STATE_TTL_MIN.toSeconds());
         this.context = context;
         this.store = store;
         this.codec = codec;
@@ -111,9 +117,10 @@ final class PaxosTask {
             ActorRef<LocalStore.Command> store,
             StateCodec codec,
             Invocation invocation,
+            Duration gcGrace,
             ActorRef<? super Coordinator.PartitionTaskEnded> ended) {
         return Behaviors.<Event>setup(
-                context -> new PaxosTask(context, store, codec, invocation, ended).loadingState(true));
+                context -> new PaxosTask(context, store, codec, invocation, gcGrace, ended).loadingState(true));
     }
 
     /** Each incarnation has its own state, so a proposal from before a drop or truncation is never completed. */
@@ -186,7 +193,7 @@ final class PaxosTask {
 
     private Behavior<Event> persist(PaxosState<Mutation> state, StorageMessage.Response response) {
         long now = Clock.of(context.getSystem()).instant().getEpochSecond();
-        var cell = Cell.expiring(COLUMN, stateTimestamp + 1, STATE_TTL_SECONDS, now, codec.write(state));
+        var cell = Cell.expiring(COLUMN, stateTimestamp + 1, ttlSeconds, now, codec.write(state));
         var write = Mutation.of(LocalStore.PAXOS.id(), Partition.of(partitionId.key(), Row.of(row(), cell)));
         return apply(write, () -> end(response));
     }

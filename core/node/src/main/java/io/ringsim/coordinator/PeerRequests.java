@@ -13,6 +13,7 @@ import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Partitioner;
 import io.ringsim.runtime.Clock;
 import io.ringsim.spi.LocalStore;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -26,6 +27,7 @@ final class PeerRequests {
     private final Coordinator.Setup setup;
     private final Replicas replicas;
     private final PartitionQueue partitionQueue;
+    private final ClientRequests requests;
     private final DiscardLog discards;
     private final PaxosTask.StateCodec paxosStates = new PaxosTask.StateCodec();
     private final Map<Coordinator.BatchlogId, ActorRef<BatchlogEntry.Command>> batches = new TreeMap<>();
@@ -36,8 +38,9 @@ final class PeerRequests {
             Coordinator.Setup setup,
             Replicas replicas,
             PartitionQueue partitionQueue,
-            DiscardLog discards) {
-        this.discards = discards;
+            ClientRequests requests) {
+        this.requests = requests;
+        this.discards = requests.discards();
         this.context = context;
         this.self = context.getSelf();
         this.setup = setup;
@@ -96,14 +99,20 @@ final class PeerRequests {
 
     /** Queues a Paxos request behind the other tasks for its partition. */
     void handlePaxos(PaxosTask.Invocation invocation) {
-        partitionQueue.add(invocation.partitionId(), PaxosTask.create(setup.store(), paxosStates, invocation, self));
+        var gcGrace = requests.plans()
+                .schema()
+                .table(invocation.request().table())
+                .map(table -> table.metadata().gcGrace())
+                .orElse(Duration.ZERO);
+        partitionQueue.add(
+                invocation.partitionId(), PaxosTask.create(setup.store(), paxosStates, invocation, gcGrace, self));
     }
 
     private void answer(NodeId peer, StorageMessage.Response answer) {
         if (peer.equals(setup.self())) {
             self.tell(new Coordinator.FromPeer(peer, answer));
         } else {
-            setup.network().send(setup.self(), peer, StorageMessage.CHANNEL, answer);
+            setup.send(peer, answer);
         }
     }
 

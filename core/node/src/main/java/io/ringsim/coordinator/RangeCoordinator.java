@@ -65,15 +65,24 @@ final class RangeCoordinator {
     }
 
     /**
-     * Splits the remainder of the query's range into subranges that each have a single set of replicas, in token order.
+     * Splits the remainder of the query's range into subranges that each have a single set of replicas in each ring, in token order.
      */
-    static List<TokenRange> subranges(RangeQuery query, TokenRing ring, ReplicationStrategy replication) {
+    static List<TokenRange> subranges(RangeQuery query, List<TokenRing> rings, ReplicationStrategy replication) {
+        var tokens = rings.size() == 1
+                ? rings.get(0).tokens()
+                : rings.stream()
+                        .flatMap(ring -> ring.tokens().stream())
+                        .distinct()
+                        .sorted()
+                        .toList();
         var subranges = new ArrayList<TokenRange>();
         for (var range : query.remainingRanges()) {
-            var nodes = new TreeSet<NodeId>();
+            List<TreeSet<NodeId>> nodes = List.of();
             int first = subranges.size();
-            for (var piece : pieces(range, ring.tokens())) {
-                var theirs = new TreeSet<>(replication.replicas(ring, piece.right()));
+            for (var piece : pieces(range, tokens)) {
+                var theirs = rings.stream()
+                        .map(ring -> new TreeSet<>(replication.replicas(ring, piece.right())))
+                        .toList();
                 int last = subranges.size() - 1;
                 if (last >= first && theirs.equals(nodes)) {
                     subranges.set(last, new TokenRange(subranges.get(last).left(), piece.right()));

@@ -5,6 +5,7 @@ import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.TimerScheduler;
+import io.ringsim.client.NotCoordinated;
 import io.ringsim.client.ReadOutcome;
 import io.ringsim.client.ReadOutcome.ReadFailed;
 import io.ringsim.client.ReadOutcome.ReadTimedOut;
@@ -51,6 +52,7 @@ final class ReadCoordinator {
      *
      * @param firstRound the first round, without any responses
      * @param plan the replica plan; must not be {@linkplain ReadPlan#unavailable unavailable}
+     * @param epoch the epoch of the topology on which the read was planned
      * @param speculation empty if the read never speculates
      * @param client receives the outcome
      * @param ended notified after the client
@@ -59,6 +61,7 @@ final class ReadCoordinator {
             long id,
             ReadRound firstRound,
             ReadPlan plan,
+            long epoch,
             Replicas replicas,
             Duration timeout,
             Optional<Speculation> speculation,
@@ -229,6 +232,10 @@ final class ReadCoordinator {
     private Behavior<Replicas.Event> onAnswered(Answered answered, ReadRound before, Progress progress) {
         if (!accept(answered)) {
             return Behaviors.same();
+        }
+        if (setup.replicas().node().ring().get().epoch() != setup.epoch()) {
+            // The response may come from a former replica, whose rows must be neither returned nor repaired from.
+            return end(new NotCoordinated(new Rejection.ObsoleteRing()));
         }
         if (answered.answer() instanceof Refused rejection) {
             return onRefused(answered.replica(), rejection, before, progress);

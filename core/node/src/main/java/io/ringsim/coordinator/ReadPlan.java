@@ -7,6 +7,7 @@ import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Proximity;
 import io.ringsim.ring.RingView;
 import io.ringsim.ring.Token;
+import io.ringsim.ring.TokenRing;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -17,7 +18,7 @@ import java.util.stream.Stream;
 
 /**
  * The replica plan of a read: the closest live replicas, exactly as many as the consistency level requires. Pending
- * replicas are neither contacted nor counted.
+ * replicas are neither contacted nor counted until they have their data.
  *
  * @param alive the live replicas
  * @param contacts the replicas to contact, closest first; one more than required once the read has speculated
@@ -43,13 +44,29 @@ record ReadPlan(ConsistencyLevel level, List<NodeId> alive, List<NodeId> contact
             NodeId self,
             Proximity proximity,
             Predicate<NodeId> isAlive) {
+        return of(view, List.of(), keyspace, token, level, self, proximity, isAlive);
+    }
+
+    /** Creates a plan that also meets the level in the rings of the topology changes that are about to complete. */
+    static ReadPlan of(
+            RingView view,
+            List<TokenRing> switching,
+            Keyspace keyspace,
+            Token token,
+            ConsistencyLevel level,
+            NodeId self,
+            Proximity proximity,
+            Predicate<NodeId> isAlive) {
         if (level == ConsistencyLevel.ANY) {
             throw new IllegalArgumentException("ANY ConsistencyLevel is only supported for writes");
         }
         var natural = keyspace.replication().replicas(view.ring(), token);
         var datacenter = view.location(self).datacenter();
-        var requirement = ConsistencyRequirement.of(level, view, keyspace, datacenter, natural, List.of());
+        var requirement = ConsistencyRequirement.inAll(level, view, switching, keyspace, token, datacenter, natural);
         var up = new ArrayList<>(natural);
+        if (!switching.isEmpty()) {
+            up.addAll(requirement.futureReplicas(natural));
+        }
         up.removeIf(isAlive.negate());
         var alive = proximity.sorted(self, up, view::location);
         return new ReadPlan(level, alive, nearest(alive, requirement), requirement);
@@ -110,7 +127,7 @@ record ReadPlan(ConsistencyLevel level, List<NodeId> alive, List<NodeId> contact
 
     private static List<NodeId> nearest(List<NodeId> alive, ConsistencyRequirement requirement) {
         var chosen = new ArrayList<NodeId>();
-        requirement.parts().forEach(part -> chosen.addAll(nearestOf(alive, part)));
+        requirement.allParts().forEach(part -> chosen.addAll(nearestOf(alive, part)));
         var contacts = new ArrayList<>(alive);
         contacts.retainAll(chosen);
         return contacts;

@@ -10,6 +10,7 @@ import io.ringsim.data.Rejection;
 import io.ringsim.data.TableId;
 import io.ringsim.data.TableMetadata;
 import io.ringsim.ring.Keyspace;
+import io.ringsim.ring.Location;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Proximity;
 import io.ringsim.ring.Token;
@@ -17,6 +18,7 @@ import io.ringsim.ring.TokenRange;
 import io.ringsim.schema.KeyspaceDefinition;
 import io.ringsim.schema.Schema;
 import io.ringsim.schema.TableDefinition;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -45,7 +47,13 @@ record ReplicaPlanner(NodeId self, Schema schema, AcknowledgementRule acknowledg
                 .orElse(0);
     }
 
-    private Keyspace keyspace(String name) {
+    /** Prefers the snapshot's replication, which belongs to its epoch. */
+    private Keyspace keyspace(String name, Coordinator.RingSnapshot ring) {
+        for (var keyspace : ring.keyspaces()) {
+            if (keyspace.name().equals(name)) {
+                return keyspace;
+            }
+        }
         return schema.keyspace(name).map(KeyspaceDefinition::keyspace).orElseThrow();
     }
 
@@ -99,15 +107,20 @@ record ReplicaPlanner(NodeId self, Schema schema, AcknowledgementRule acknowledg
     }
 
     WritePlan write(Mutation write, ConsistencyLevel level, Coordinator.RingSnapshot ring) {
-        return write(write.keyspace(), write.key().token(), level, ring);
+        return write(write.keyspace(), write.key().token(), level, ring.view().location(self), ring);
     }
 
-    private WritePlan write(String keyspace, Token token, ConsistencyLevel level, Coordinator.RingSnapshot ring) {
-        var here = ring.view().location(self);
-        var plan = WritePlan.of(ring.view(), keyspace(keyspace), token, level, here, alive(ring));
-        return acknowledgements == AcknowledgementRule.STAYING_REPLICAS_SUFFICE
-                ? plan.orStayingReplicas(ring.view(), keyspace(keyspace), here.datacenter())
-                : plan.withRule(acknowledgements);
+    /**
+     * Plans a write.
+     *
+     * @param here the coordinator's location, which the ring lacks if the coordinator has left during the write
+     */
+    WritePlan write(
+            String keyspace, Token token, ConsistencyLevel level, Location here, Coordinator.RingSnapshot ring) {
+        return ring.topology().isPresent()
+                ? WritePlan.inAllRings(ring.view(), keyspace(keyspace, ring), token, level, here, alive(ring))
+                : WritePlan.of(ring.view(), keyspace(keyspace, ring), token, level, here, alive(ring))
+                        .withRule(acknowledgements);
     }
 
     /**
@@ -119,13 +132,8 @@ record ReplicaPlanner(NodeId self, Schema schema, AcknowledgementRule acknowledg
         return members.nodes().stream()
                 .findFirst()
                 .filter(any -> schema.keyspace(write.keyspace()).isPresent())
-                .map(any -> WritePlan.of(
-                        ring.view(),
-                        keyspace(write.keyspace()),
-                        write.key().token(),
-                        ConsistencyLevel.ALL,
-                        members.location(any),
-                        alive(ring)))
+                .map(any ->
+                        write(write.keyspace(), write.key().token(), ConsistencyLevel.ALL, members.location(any), ring))
                 .filter(plan -> !plan.alive().isEmpty())
                 .map(WritePlan::requiringAllLive);
     }
@@ -136,34 +144,36 @@ record ReplicaPlanner(NodeId self, Schema schema, AcknowledgementRule acknowledg
     }
 
     ReadPlan read(TableId table, Token token, ConsistencyLevel level, Coordinator.RingSnapshot ring) {
-        return ReadPlan.of(ring.view(), keyspace(table.keyspace()), token, level, self, snitch, alive(ring));
+        return ReadPlan.of(
+                ring.view(),
+                ring.switchingRings(),
+                keyspace(table.keyspace(), ring),
+                token,
+                level,
+                self,
+                snitch,
+                alive(ring));
     }
 
     /** Splits the query's range into subranges that each have a single set of replicas. */
     List<TokenRange> subranges(RangeQuery query, Coordinator.RingSnapshot ring) {
-        var replication = keyspace(query.table().keyspace()).replication();
-        return RangeCoordinator.subranges(query, ring.view().ring(), replication);
+        var replication = keyspace(query.table().keyspace(), ring).replication();
+        var rings = new ArrayList<>(ring.switchingRings());
+        rings.add(ring.view().ring());
+        return RangeCoordinator.subranges(query, rings, replication);
     }
 
-    PaxosPlan paxos(PartitionQuery query, ConsistencyLevel serial, Coordinator.RingSnapshot ring) {
-        return PaxosPlan.of(
-                ring.view(),
-                keyspace(query.table().keyspace()),
-                query.key().token(),
-                serial,
-                ring.view().location(self),
-                alive(ring));
-    }
-
-    /** Returns the plan for the commit phase of Paxos. */
-    WritePlan commit(PartitionQuery query, ConsistencyLevel level, Coordinator.RingSnapshot ring) {
-        return write(query.table().keyspace(), query.key().token(), level, ring);
+    PaxosPlan paxos(PartitionQuery query, ConsistencyLevel serial, Location here, Coordinator.RingSnapshot ring) {
+        var keyspace = keyspace(query.table().keyspace(), ring);
+        return ring.topology().isPresent()
+                ? PaxosPlan.inAllRings(ring.view(), keyspace, query.key().token(), serial, here, alive(ring))
+                : PaxosPlan.of(ring.view(), keyspace, query.key().token(), serial, here, alive(ring));
     }
 
     /** Returns the leader for a counter update: this node if it is a replica, otherwise the closest live replica. */
     NodeId leader(Mutation increments, Coordinator.RingSnapshot ring) {
         var view = ring.view();
-        var natural = keyspace(increments.keyspace())
+        var natural = keyspace(increments.keyspace(), ring)
                 .replication()
                 .replicas(view.ring(), increments.key().token());
         var candidates = natural.stream().filter(alive(ring)).toList();

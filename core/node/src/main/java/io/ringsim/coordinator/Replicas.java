@@ -11,7 +11,6 @@ import io.ringsim.coordinator.StorageMessage.ReadRange;
 import io.ringsim.coordinator.StorageMessage.Refused;
 import io.ringsim.coordinator.StorageMessage.Request;
 import io.ringsim.coordinator.StorageMessage.Rows;
-import io.ringsim.network.Network;
 import io.ringsim.ring.NodeId;
 import io.ringsim.spi.LocalStore;
 import io.ringsim.spi.Tracing;
@@ -24,7 +23,7 @@ import java.util.Optional;
  *
  * @param trace the request's trace, if the client enabled tracing
  */
-record Replicas(NodeId self, Network network, ActorRef<LocalStore.Command> store, Optional<RequestTrace> trace) {
+record Replicas(Coordinator.Setup node, Optional<RequestTrace> trace) {
     /** A message for the actor that coordinates one request. */
     interface Event {}
 
@@ -36,9 +35,17 @@ record Replicas(NodeId self, Network network, ActorRef<LocalStore.Command> store
         INSTANCE
     }
 
+    NodeId self() {
+        return node.self();
+    }
+
+    ActorRef<LocalStore.Command> store() {
+        return node.store();
+    }
+
     /** Returns a copy that records its work in the given trace. */
     Replicas traced(RequestTrace requestTrace) {
-        return new Replicas(self, network, store, Optional.of(requestTrace));
+        return new Replicas(node, Optional.of(requestTrace));
     }
 
     Tracing tracing() {
@@ -57,10 +64,8 @@ record Replicas(NodeId self, Network network, ActorRef<LocalStore.Command> store
 
     private void send(NodeId peer, Request request) {
         sending(request, peer);
-        network.send(
-                self,
+        node.send(
                 peer,
-                StorageMessage.CHANNEL,
                 trace.isPresent()
                         ? new StorageMessage.Traced(request.id(), trace.get().session(), List.of(), request)
                         : request);
@@ -68,11 +73,7 @@ record Replicas(NodeId self, Network network, ActorRef<LocalStore.Command> store
 
     /** Sends a response to a coordinator, with this replica's trace events if the request is traced. */
     void answer(NodeId coordinator, StorageMessage.Response answer, Tracing.Stage stage) {
-        network.send(
-                self,
-                coordinator,
-                StorageMessage.CHANNEL,
-                trace.isPresent() ? withTrace(trace.get(), coordinator, answer, stage) : answer);
+        node.send(coordinator, trace.isPresent() ? withTrace(trace.get(), coordinator, answer, stage) : answer);
     }
 
     private static StorageMessage withTrace(
@@ -87,23 +88,24 @@ record Replicas(NodeId self, Network network, ActorRef<LocalStore.Command> store
      * node's {@link Coordinator}.
      */
     void sendRequest(ActorContext<Event> context, NodeId replica, Request request) {
+        var self = self();
         if (!replica.equals(self)) {
             send(replica, request);
         } else if (request instanceof Mutate mutate) {
-            store.tell(new LocalStore.Apply(
+            store().tell(new LocalStore.Apply(
                     mutate.mutation(),
                     context.messageAdapter(
                             LocalStore.ApplyOutcome.class,
                             outcome -> new Answered(self, answer(request.id(), outcome))),
                     tracing()));
         } else if (request instanceof Read read) {
-            store.tell(new LocalStore.Read(
+            store().tell(new LocalStore.Read(
                     read.query(),
                     context.messageAdapter(
                             LocalStore.ReadOutcome.class, outcome -> new Answered(self, answer(request.id(), outcome))),
                     tracing()));
         } else if (request instanceof ReadRange read) {
-            store.tell(new LocalStore.ReadRange(
+            store().tell(new LocalStore.ReadRange(
                     read.query(),
                     context.messageAdapter(
                             LocalStore.ReadOutcome.class, outcome -> new Answered(self, answer(request.id(), outcome))),

@@ -33,4 +33,11 @@ public record RequestTargets(List<NodeId> read, List<NodeId> written, List<NodeI
                 ? new RequestTargets(contacts, write.alive(), write.down())
                 : new RequestTargets(contacts, List.of(), List.of());
     }
+
+    /** Returns the nodes that receive a write if the topology comes from the metadata log, and all nodes are up. */
+    public static List<NodeId> inAllRings(RingView view, Keyspace keyspace, Token token) {
+        var anywhere = view.location(view.ring().owner(token));
+        return WritePlan.inAllRings(view, keyspace, token, ConsistencyLevel.ONE, anywhere, any -> true)
+                .alive();
+    }
 }

@@ -10,7 +10,7 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /**
- * The requests that wait for this node's schema to catch up with a peer's. A request waits for at most the write
+ * The requests that wait for this node's schema or topology to catch up with a peer's. A request waits for at most the write
  * timeout. The number and the total size of the waiting requests are limited.
  */
 final class SchemaWaits {
@@ -68,8 +68,12 @@ final class SchemaWaits {
 
     void onSchema(Schema now) {
         schema = now;
+        resumeReady();
+    }
+
+    void resumeReady() {
         new TreeMap<>(waiting).forEach((number, request) -> {
-            if (request.isReady().test(now)) {
+            if (request.isReady().test(schema)) {
                 waiting.remove(number);
                 bytes -= request.bytes();
                 request.resume().run();

@@ -8,6 +8,7 @@ import io.ringsim.client.RequestListener;
 import io.ringsim.data.PartitionQuery;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /** Starts requests that use Paxos: conditional writes and serial reads. */
 final class SerialRequests {
@@ -53,9 +54,14 @@ final class SerialRequests {
             client.accept(rejection.get());
             return;
         }
-        var plan = requests.plans().paxos(query, serial, ring);
-        var committing = requests.plans().commit(query, commit, ring);
-        var unavailable = plan.unavailable().or(committing::unavailable);
+        var planner = requests.plans();
+        var here = ring.view().location(setup.self());
+        Function<Coordinator.RingSnapshot, PaxosCoordinator.Plans> plansFor = snapshot -> new PaxosCoordinator.Plans(
+                snapshot,
+                planner.paxos(query, serial, here, snapshot),
+                planner.write(query.table().keyspace(), query.key().token(), commit, here, snapshot));
+        var plans = plansFor.apply(ring);
+        var unavailable = plans.paxos().unavailable().or(plans.commit()::unavailable);
         if (unavailable.isPresent()) {
             client.accept(unavailable.get());
             return;
@@ -68,11 +74,10 @@ final class SerialRequests {
                         id,
                         query,
                         casRequest,
-                        plan,
-                        committing,
+                        plans,
+                        new Replanner<>(setup, ring, plansFor.andThen(Optional::of)),
                         replicas,
                         setup.settings().writeRequestTimeout(),
-                        ring,
                         client,
                         requests.coordinator())));
     }

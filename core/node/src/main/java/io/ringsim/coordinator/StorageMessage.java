@@ -44,6 +44,32 @@ public sealed interface StorageMessage extends WireMessage {
         return HEADER_BYTES;
     }
 
+    /** Returns a message without its {@link Stamped} envelope, if it has one. */
+    static WireMessage unstamped(WireMessage message) {
+        return message instanceof Stamped stamped ? stamped.message() : message;
+    }
+
+    /**
+     * A message with the epoch of its sender's topology. The receiver catches up before it handles the message. A replica
+     * stamps its response after it has executed the request. Nothing is stamped until the topology first changes.
+     */
+    record Stamped(long epoch, StorageMessage message) implements StorageMessage {
+        @Override
+        public long id() {
+            return message.id();
+        }
+
+        @Override
+        public long wireBytes() {
+            return message.wireBytes() + Long.BYTES;
+        }
+
+        @Override
+        public String kind() {
+            return message.kind();
+        }
+    }
+
     /** A message that can be wrapped in {@link Traced}. */
     sealed interface Traceable extends StorageMessage permits Request, Response {}
 

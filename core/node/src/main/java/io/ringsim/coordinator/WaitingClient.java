@@ -16,7 +16,7 @@ record WaitingClient<O extends RequestListener.Outcome>(
         Clock clock,
         long startNanos,
         OnObsolete onObsolete) {
-    /** The handler of a request that failed because its table was dropped or truncated. */
+    /** The handler of a request that failed because its table was dropped or truncated, or the ring changed. */
     interface OnObsolete {
         /** Reports the failure to the client. */
         OnObsolete FAIL = Runnable::run;

@@ -11,9 +11,9 @@ import io.ringsim.client.WriteOutcome.Written;
 import io.ringsim.client.WriteType;
 import io.ringsim.coordinator.Replicas.Answered;
 import io.ringsim.coordinator.Replicas.TimedOut;
+import io.ringsim.coordinator.StorageMessage.Mutate;
 import io.ringsim.coordinator.StorageMessage.Mutated;
 import io.ringsim.coordinator.StorageMessage.Refused;
-import io.ringsim.coordinator.StorageMessage.Request;
 import io.ringsim.data.Rejection;
 import io.ringsim.ring.NodeId;
 import java.time.Duration;
@@ -31,6 +31,8 @@ import java.util.function.Consumer;
  * pending replicas, and replies to the client once the consistency level is met. Stores a hint for each replica that
  * times out.
  *
+ * <p>If the topology changes meanwhile, the write goes to the new replicas too, and must meet its level among them.
+ *
  * <p>A traced write is applied locally before it is sent to the other replicas, so that its trace events appear in that
  * order.
  */
@@ -45,9 +47,10 @@ final class WriteCoordinator {
      */
     record Setup(
             long id,
-            Request request,
+            Mutate request,
             WriteType type,
             WritePlan plan,
+            Replanner<WritePlan> replanner,
             Replicas replicas,
             Duration timeout,
             WaitingClient<WriteOutcome> client,
@@ -56,6 +59,8 @@ final class WriteCoordinator {
 
     private final ActorContext<Replicas.Event> context;
     private final Setup setup;
+    private WritePlan plan;
+    private Mutate request;
     /** The remote replicas of a traced write, which are contacted after the local replica responds. */
     private List<NodeId> deferred = List.of();
 
@@ -65,6 +70,8 @@ final class WriteCoordinator {
     private WriteCoordinator(ActorContext<Replicas.Event> context, Setup setup) {
         this.context = context;
         this.setup = setup;
+        this.plan = setup.plan();
+        this.request = setup.request();
     }
 
     static Behavior<Replicas.Event> create(Setup setup) {
@@ -75,7 +82,7 @@ final class WriteCoordinator {
     }
 
     private Behavior<Replicas.Event> begin() {
-        var alive = setup.plan().alive();
+        var alive = plan.alive();
         var self = setup.replicas().self();
         if (setup.replicas().trace().isPresent() && alive.contains(self)) {
             deferred = alive.stream().filter(replica -> !replica.equals(self)).toList();
@@ -87,21 +94,41 @@ final class WriteCoordinator {
     }
 
     private void sendTo(NodeId replica) {
-        setup.replicas().sendRequest(context, replica, setup.request());
+        setup.replicas().sendRequest(context, replica, request);
+    }
+
+    /**
+     * Returns whether a response counts. If the ring has changed, the write is sent again under a new id instead: a replica
+     * that has acknowledged it may have lost and regained the range since, and discarded it.
+     */
+    private boolean counts(Answered answered) {
+        setup.replanner().changedPlan().ifPresent(next -> {
+            setup.storeHint()
+                    .ifPresent(next.down().stream()
+                            .filter(node -> !plan.down().contains(node))
+                            .toList()::forEach);
+            plan = next;
+            request = new Mutate(setup.id() + (request.id() + 1) % ClientRequests.IDS_PER_REQUEST, request.mutation());
+            acknowledged.clear();
+            refused.clear();
+            deferred = List.of();
+            plan.alive().forEach(this::sendTo);
+        });
+        return answered.answer().id() == request.id();
     }
 
     private Behavior<Replicas.Event> next() {
-        var requirement = setup.plan().requirement();
+        var requirement = plan.requirement();
         if (requirement.isMetBy(acknowledged)) {
             return end(new Written(List.copyOf(acknowledged)));
         }
-        var remaining = new ArrayList<>(setup.plan().alive());
+        var remaining = new ArrayList<>(plan.alive());
         remaining.removeAll(refused.keySet());
         // Replicas that are behind must not complete a write to an incarnation that another replica has deleted.
-        return requirement.isMetBy(remaining)
+        return (requirement.isMetBy(remaining) || refused.isEmpty())
                         && refused.values().stream().noneMatch(Rejection.ObsoleteTable.class::isInstance)
                 ? waiting()
-                : end(new WriteFailed(setup.plan().level(), received(), requirement.required(), type(), refused));
+                : end(new WriteFailed(plan.level(), received(), requirement.required(), type(), refused));
     }
 
     private Behavior<Replicas.Event> waiting() {
@@ -112,6 +139,9 @@ final class WriteCoordinator {
     }
 
     private Behavior<Replicas.Event> onAnswered(Answered answered) {
+        if (!counts(answered)) {
+            return Behaviors.same();
+        }
         deferred.forEach(this::sendTo);
         deferred = List.of();
         if (answered.answer() instanceof Mutated) {
@@ -126,12 +156,12 @@ final class WriteCoordinator {
     }
 
     private Behavior<Replicas.Event> onTimedOut() {
-        return end(new WriteTimedOut(
-                setup.plan().level(), received(), setup.plan().requirement().required(), type()));
+        return end(
+                new WriteTimedOut(plan.level(), received(), plan.requirement().required(), type()));
     }
 
     private int received() {
-        return setup.plan().requirement().received(acknowledged);
+        return plan.requirement().received(acknowledged);
     }
 
     private WriteType type() {
@@ -150,7 +180,7 @@ final class WriteCoordinator {
         }
         return Behaviors.receive(Replicas.Event.class)
                 .onMessage(Answered.class, answered -> {
-                    if (Incarnations.isObsolete(answered.answer())) {
+                    if (!counts(answered) || Incarnations.isObsolete(answered.answer())) {
                         return Behaviors.same(); // a hint delivers the updates to the mutation's other tables
                     }
                     if (answered.answer() instanceof Refused rejection) {
@@ -165,7 +195,7 @@ final class WriteCoordinator {
     }
 
     private List<NodeId> unresponsive() {
-        return setup.plan().alive().stream()
+        return plan.alive().stream()
                 .filter(replica -> !acknowledged.contains(replica) && !refused.containsKey(replica))
                 .toList();
     }

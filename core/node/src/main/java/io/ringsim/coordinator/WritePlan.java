@@ -8,6 +8,7 @@ import io.ringsim.ring.NodeId;
 import io.ringsim.ring.RingView;
 import io.ringsim.ring.Token;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -16,7 +17,7 @@ import java.util.stream.Stream;
 /**
  * The replica plan of a write: the nodes to contact and the acknowledgements required.
  *
- * <p>Pending replicas also receive the write, and each raises the required number of acknowledgements by one. At LOCAL
+ * <p>Pending replicas also receive the write. In Cassandra, each raises the required number of acknowledgements by one. At LOCAL
  * levels only pending replicas in the coordinator's datacenter count; at EACH_QUORUM each counts in its own datacenter;
  * at ANY none counts. The acknowledgements may come from any of the nodes. The consistency level therefore holds
  * whether the ring change completes or is aborted. [CASSANDRA-833]
@@ -98,19 +99,32 @@ record WritePlan(
         };
     }
 
-    /** Returns this plan, or its fallback under {@link AcknowledgementRule#STAYING_REPLICAS_SUFFICE}. */
-    WritePlan orStayingReplicas(RingView view, Keyspace keyspace, String datacenter) {
-        if (pending.isEmpty()
-                || unavailable().isEmpty()
-                || !(view.joining().isEmpty()
-                        && view.replacing().isEmpty()
-                        && view.moving().isEmpty())) {
-            return this;
+    /**
+     * Creates a plan that meets the level among the current replicas, and among the replicas after each topology change
+     * in progress, as in CEP-21. A pending replica that is down then blocks only the writes that need it.
+     */
+    static WritePlan inAllRings(
+            RingView view,
+            Keyspace keyspace,
+            Token token,
+            ConsistencyLevel level,
+            Location coordinatorLocation,
+            Predicate<NodeId> isAlive) {
+        if (view.futureRings().isEmpty()) {
+            return of(view, keyspace, token, level, coordinatorLocation, isAlive);
         }
-        var staying =
-                natural.stream().filter(node -> !view.leaving().contains(node)).toList();
-        var fallback = ConsistencyRequirement.of(level, view, keyspace, datacenter, staying, List.of());
-        return fallback.isMetBy(alive) ? new WritePlan(level, natural, pending, alive, fallback) : this;
+        var replication = keyspace.replication();
+        var natural = replication.replicas(view.ring(), token);
+        var rings = view.futureRings().values();
+        var targets = new LinkedHashSet<>(natural);
+        rings.forEach(ring -> targets.addAll(replication.replicas(ring, token)));
+        return new WritePlan(
+                level,
+                natural,
+                targets.stream().skip(natural.size()).toList(),
+                targets.stream().filter(isAlive).toList(),
+                ConsistencyRequirement.inAll(
+                        level, view, rings, keyspace, token, coordinatorLocation.datacenter(), natural));
     }
 
     private WritePlan requiring(int count) {

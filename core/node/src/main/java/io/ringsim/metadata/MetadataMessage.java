@@ -4,6 +4,7 @@ import io.ringsim.network.Channel;
 import io.ringsim.network.WireMessage;
 import io.ringsim.paxos.Ballot;
 import io.ringsim.paxos.Proposal;
+import io.ringsim.ring.Endpoint;
 import io.ringsim.ring.NodeId;
 import java.util.List;
 import java.util.Locale;
@@ -16,7 +17,10 @@ public sealed interface MetadataMessage extends WireMessage {
     /** The modelled size of a message without an entry. */
     int HEADER_BYTES = 64;
 
-    /** The modelled size of one definition, voter or departure of an entry. */
+    /**
+     * The modelled size of one definition, voter, placement or departure of an entry. Founders do not count: a real ring
+     * grows from a few, but a simulated one is founded with all its members.
+     */
     int ITEM_BYTES = 128;
 
     @Override
@@ -38,13 +42,18 @@ public sealed interface MetadataMessage extends WireMessage {
         return (long) ITEM_BYTES
                 * (entry.schema().entries().size()
                         + entry.voters().size()
-                        + entry.removed().size());
+                        + entry.topology().placements().size()
+                        + entry.topology().departures().size());
     }
 
     /** A request that a voter answers only if both nodes have the same newest entry. */
     sealed interface ToVoter extends MetadataMessage {
-        /** Returns the epoch of the sender's newest entry. */
-        long epoch();
+        /** Returns the sender's newest entry. */
+        LogHistory.Link base();
+
+        default long epoch() {
+            return base().epoch();
+        }
     }
 
     /** A voter's answer to the request with the same ballot. */
@@ -52,8 +61,8 @@ public sealed interface MetadataMessage extends WireMessage {
         Ballot ballot();
     }
 
-    /** Asks for a promise to reject lower ballots for the entry after {@code epoch}. */
-    record Prepare(long epoch, Ballot ballot) implements ToVoter {}
+    /** Asks for a promise to reject lower ballots for the entry after {@code base}. */
+    record Prepare(LogHistory.Link base, Ballot ballot) implements ToVoter {}
 
     /** Grants a promise, with the proposal that the voter has accepted for this entry, if any. */
     record Promise(Ballot ballot, Optional<Proposal<ClusterMetadata>> accepted) implements FromVoter {
@@ -63,8 +72,8 @@ public sealed interface MetadataMessage extends WireMessage {
         }
     }
 
-    /** Proposes the entry after {@code epoch}. */
-    record Propose(long epoch, Proposal<ClusterMetadata> proposal) implements ToVoter {
+    /** Proposes the entry after {@code base}. */
+    record Propose(LogHistory.Link base, Proposal<ClusterMetadata> proposal) implements ToVoter {
         @Override
         public Optional<ClusterMetadata> carriedEntry() {
             return proposal.value();
@@ -78,14 +87,13 @@ public sealed interface MetadataMessage extends WireMessage {
     record Reject(Ballot ballot, Ballot promised) implements FromVoter {}
 
     /**
-     * Asks whether {@code epoch} is still the newest entry. Nothing is written.
+     * Asks whether {@code base} is still the newest entry. Nothing is written.
      *
      * @param ballot identifies the request
-     * @param view a digest of the sender's view of the ring, if the voter's view must be equal too
      */
-    record Confirm(long epoch, Ballot ballot, Optional<Long> view) implements ToVoter {}
+    record Confirm(LogHistory.Link base, Ballot ballot) implements ToVoter {}
 
-    /** Reports that the voter has the same entry, has accepted no later one, and has the same view if asked. */
+    /** Reports that the voter has the same entry, and has accepted no later one. */
     record Confirmed(Ballot ballot) implements FromVoter {}
 
     /**
@@ -103,6 +111,20 @@ public sealed interface MetadataMessage extends WireMessage {
     /** Reports that the sender serves all entries up to this epoch. */
     record Applied(long epoch) implements MetadataMessage {}
 
+    /**
+     * Asks a replica to confirm an epoch for a progress barrier, after catching up if necessary.
+     *
+     * @param planned a change that is about to start; the replica first discards its old copy of the ranges that it will gain
+     */
+    record Await(long epoch, Optional<Endpoint> planned) implements MetadataMessage {}
+
+    /**
+     * Reports that the sender has fsynced and serves all entries up to this epoch.
+     *
+     * @param isDiscarding whether it still discards its old copy of ranges that it gains, and will report again
+     */
+    record Reached(long epoch, boolean isDiscarding) implements MetadataMessage {}
+
     /** Reports that the nodes have this schema version, so that drivers need not wait for gossip to see agreement. */
     record Agreed(String version, List<NodeId> nodes) implements MetadataMessage {
         public Agreed {
@@ -112,4 +134,25 @@ public sealed interface MetadataMessage extends WireMessage {
 
     /** Asks for the receiver's newest entry, if it is later than this epoch. */
     record Fetch(long epoch) implements MetadataMessage {}
+
+    /** Delivers the sender's newest entry to a node that is behind. */
+    record Fetched(ClusterMetadata entry) implements MetadataMessage {
+        @Override
+        public Optional<ClusterMetadata> carriedEntry() {
+            return Optional.of(entry);
+        }
+    }
+
+    /**
+     * Reports that the sender has another history than the receiver.
+     *
+     * @param entry the sender's newest entry
+     * @param isConfirmed whether a majority of that entry's voters has just confirmed the sender's history
+     */
+    record Diverged(ClusterMetadata entry, boolean isConfirmed) implements MetadataMessage {
+        @Override
+        public Optional<ClusterMetadata> carriedEntry() {
+            return Optional.of(entry);
+        }
+    }
 }

@@ -1,8 +1,12 @@
 package io.ringsim.metadata;
 
 import io.ringsim.paxos.PaxosState;
+import io.ringsim.ring.Endpoint;
+import io.ringsim.ring.KeyspaceRanges;
 import io.ringsim.ring.NodeId;
+import io.ringsim.ring.Token;
 import io.ringsim.schema.Schema;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -12,17 +16,36 @@ import java.util.Optional;
  *     its first entry, or 0 for a founder
  * @param committed the newest entry that the node knows; empty until a new node has fetched one
  * @param vote the node's Paxos state for the entry after {@code committed}
+ * @param discarding the ranges that the node has gained, and whose old copy it may still have
+ * @param retained the old copies that the node keeps if it regains their ranges soon
  */
-public record SavedMetadata(int incarnation, Optional<ClusterMetadata> committed, PaxosState<ClusterMetadata> vote) {
+public record SavedMetadata(
+        int incarnation,
+        Optional<ClusterMetadata> committed,
+        PaxosState<ClusterMetadata> vote,
+        List<KeyspaceRanges> discarding,
+        List<Retained> retained) {
+    /**
+     * Ranges that the node has lost without streaming, so that it may still have their only copy.
+     *
+     * @param sinceSeconds the time at which the node learned of the loss, in seconds since the epoch
+     */
+    public record Retained(KeyspaceRanges ranges, long sinceSeconds) {}
+
     static final int FOUNDER = 0;
 
     /** The state of an empty disk. */
-    public static final SavedMetadata NONE = new SavedMetadata(-1, Optional.empty(), PaxosState.initial());
+    public static final SavedMetadata NONE =
+            new SavedMetadata(-1, Optional.empty(), PaxosState.initial(), List.of(), List.of());
 
     /** Returns the state with which each founder starts. */
-    public static SavedMetadata founding(Founding founding, Schema configured) {
+    public static SavedMetadata founding(Founding founding, Schema configured, List<Endpoint> members) {
         return new SavedMetadata(
-                FOUNDER, Optional.of(ClusterMetadata.first(founding, configured)), PaxosState.initial());
+                FOUNDER,
+                Optional.of(ClusterMetadata.first(founding, configured, members)),
+                PaxosState.initial(),
+                List.of(),
+                List.of());
     }
 
     /** Returns the epoch of the newest entry, or -1 if there is none. */
@@ -45,10 +68,31 @@ public record SavedMetadata(int incarnation, Optional<ClusterMetadata> committed
     /** Returns the state after the node, in the given generation, has learned a newer entry. */
     public SavedMetadata learned(ClusterMetadata entry, int generation) {
         return new SavedMetadata(
-                committed.isEmpty() ? generation : incarnation, Optional.of(entry), PaxosState.initial());
+                committed.isEmpty() ? generation : incarnation,
+                Optional.of(entry),
+                PaxosState.initial(),
+                discarding,
+                retained);
     }
 
     public SavedMetadata with(PaxosState<ClusterMetadata> next) {
-        return new SavedMetadata(incarnation, committed, next);
+        return new SavedMetadata(incarnation, committed, next, discarding, retained);
+    }
+
+    public SavedMetadata withDiscarding(List<KeyspaceRanges> ranges) {
+        return new SavedMetadata(incarnation, committed, vote, List.copyOf(ranges), retained);
+    }
+
+    public SavedMetadata withRetained(List<Retained> copies) {
+        return new SavedMetadata(incarnation, committed, vote, discarding, List.copyOf(copies));
+    }
+
+    /** Returns whether the node that joins with this disk and these tokens has all its data, and serves reads. */
+    public boolean hasStreamed(List<Token> tokens) {
+        return committed.stream()
+                .flatMap(entry -> entry.topology().placements().stream())
+                .anyMatch(each -> each.isSwitching()
+                        && each.incarnation() == incarnation
+                        && each.state().tokens().equals(tokens));
     }
 }

@@ -23,11 +23,14 @@ import java.util.Optional;
  */
 final class LocalNodeState {
     private final NodeId node;
+    private final int startGeneration;
     private final ActorRef<LocalStore.Command> store;
     private final ActorRef<? super Node.Event> watcher;
     private final List<ActorRef<? super Node.State>> watchers = new ArrayList<>();
     private NodeRecord record;
-    private RingKnowledge knowledge;
+    /** Volatile, because the streamer of a host checks the ranges of each session against it. */
+    private volatile RingKnowledge knowledge;
+
     private Mode mode = Mode.STARTING;
     private Schema schema;
 
@@ -41,10 +44,16 @@ final class LocalNodeState {
             ActorRef<? super Node.Event> watcher) {
         this.node = settings.node();
         this.record = record;
+        this.startGeneration = record.generation();
         this.schema = record.metadata().schema().orElseGet(settings::configuredSchema);
         this.schemaVersion = schema.version();
         this.knowledge = RingKnowledge.alone(settings.emptyView().withAll(record.peers()))
                 .withKeyspaces(keyspacesOf(schema));
+        if (settings.operations().isTopologyLogged()) {
+            record.metadata()
+                    .committed()
+                    .ifPresent(entry -> knowledge = knowledge.following(entry, settings.emptyView()));
+        }
         this.store = store;
         this.watcher = watcher;
     }
@@ -55,6 +64,11 @@ final class LocalNodeState {
 
     NodeRecord record() {
         return record;
+    }
+
+    /** Returns the generation that identifies this process in the metadata log. Gossip may continue in a higher one. */
+    int startGeneration() {
+        return startGeneration;
     }
 
     RingKnowledge knowledge() {
@@ -90,7 +104,13 @@ final class LocalNodeState {
     }
 
     void save(Operation.PersistState progress) {
-        record = record.with(progress.stage()).withTokens(progress.tokens()).withDone(progress.done());
+        // Once the metadata log has made the node a member, only the log changes its stage and its tokens.
+        if (knowledge.topology().isEmpty()
+                || record.stage() == NodeRecord.Stage.NEEDS_BOOTSTRAP
+                || record.stage() == NodeRecord.Stage.IN_PROGRESS) {
+            record = record.with(progress.stage()).withTokens(progress.tokens());
+        }
+        record = record.withDone(progress.done());
         store.tell(
                 progress.replyTo().isPresent()
                         ? new Maintenance.SaveRecordAndReply(
@@ -139,16 +159,6 @@ final class LocalNodeState {
     /** Replaces the node's metadata in memory. The next write of the saved state includes it. */
     void set(SavedMetadata metadata) {
         record = record.with(metadata);
-    }
-
-    /** Returns a digest of all that decides which data a node must keep: the members, their tokens, and pending changes. */
-    long viewDigest() {
-        var view = knowledge.view();
-        long digest = (view.leaving() + " " + view.moving() + " " + view.replacing()).hashCode();
-        for (var member : view.ring().members()) {
-            digest = 31 * digest + (member.node() + " " + member.location() + " " + member.tokens()).hashCode();
-        }
-        return digest;
     }
 
     void setKnowledge(RingKnowledge next) {

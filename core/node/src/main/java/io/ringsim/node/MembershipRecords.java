@@ -1,31 +1,25 @@
 package io.ringsim.node;
 
 import io.ringsim.metadata.ClusterMetadata;
-import io.ringsim.metadata.ClusterMetadata.Successor;
 import io.ringsim.metadata.SavedMetadata;
 import io.ringsim.ring.Endpoint;
-import io.ringsim.ring.Location;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Status;
-import io.ringsim.ring.Token;
 import io.ringsim.runtime.Randomness;
 import io.ringsim.spi.Membership;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
-import java.util.function.Function;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps the metadata log and the ring's membership consistent with each other, on the node's actor.
- *
- * <p>From the log to the ring: a removed node leaves the node's view, and its gossip states are ignored from then on. From
- * the ring to the log: a member volunteers when it would improve the group of voters, and voters record the departures and
- * decide the proposals that a crashed node left unfinished.
+ * Proposes the entries that no operation asks for, on the node's actor. A member volunteers when it would improve the group
+ * of voters. A restarted node aborts the topology change that it had begun. Voters abort the join of a node that stays down,
+ * and decide the proposals that a crashed node left unfinished.
  */
 final class MembershipRecords {
     /** How long a voter leaves unfinished work to the node that began it. Each further voter waits a second longer. */
@@ -37,26 +31,28 @@ final class MembershipRecords {
     /** The limit of the doubling delay between failed attempts, in doublings of one second. */
     private static final int BACKOFF_DOUBLINGS_MAX = 6;
 
+    /** How long a joining node may be down before its join is aborted, as Cassandra 4.1 evicts it. */
+    private static final Duration JOINER_TIMEOUT = Duration.ofSeconds(60);
+
     enum Timer implements MetadataLog.Event {
-        PROPOSE,
-        ANNOUNCE_REMOVALS
+        PROPOSE
     }
 
-    private record Candidacy(long epoch, Set<NodeId> leaving, ClusterMetadata result) {}
+    record JoinerTimedOut(NodeId node) implements MetadataLog.Event {}
 
-    /** A departure that gossip shows. The epoch is the last one that the node, or its successor, announced. */
-    private record Gossiped(long epoch, Optional<Successor> successor) {}
+    private record Candidacy(long epoch, Set<NodeId> leaving, ClusterMetadata result) {}
 
     private final MetadataLog.Setup setup;
     private final NodeId self;
     private final LocalNodeState local;
     private final MetadataProposer proposer;
 
-    /** The nodes that gossip shows to have left. */
-    private final SortedMap<NodeId, Gossiped> departed = new TreeMap<>();
+    /** The nodes that gossip shows to have left, if the log does not record departures. */
+    private final SortedSet<NodeId> departed = new TreeSet<>();
 
-    /** The removed nodes that gossip still shows as members, each with its generation. */
-    private final SortedMap<NodeId, Integer> lingering = new TreeMap<>();
+    private final SortedMap<NodeId, NodeId> replacing = new TreeMap<>();
+    /** The joining nodes that are down, and whether they have timed out. */
+    private final SortedMap<NodeId, Boolean> downJoiners = new TreeMap<>();
 
     private @Nullable Candidacy candidacy;
     private boolean isProposing;
@@ -73,95 +69,14 @@ final class MembershipRecords {
         return local.record().metadata();
     }
 
-    /** Returns the event without the states that would undo a removal or replacement. Notes the nodes that have left. */
-    Membership.EndpointsChanged admitted(Membership.EndpointsChanged event) {
-        var ignored = new ArrayList<Endpoint>(0);
-        var entry = state().committed().orElse(null);
-        var replacing = local.knowledge().view().replacing();
-        for (var endpoint : event.endpoints()) {
-            var node = endpoint.node();
-            if (endpoint.status().hasLeft()) {
-                departed.put(node, new Gossiped(endpoint.metadataEpoch(), Optional.empty()));
-            } else if (entry != null && !node.equals(self) && entry.hasRemoved(node, endpoint.metadataEpoch())) {
-                ignored.add(endpoint);
-                linger(node, endpoint.generation());
-                continue;
-            } else if (entry != null
-                    && endpoint.status().isBootstrapping()
-                    && entry.hasSuccessor(node, endpoint.metadataEpoch())) {
-                ignored.add(endpoint);
-            } else if (endpoint.status() == Status.NORMAL && replacing.containsKey(node)) {
-                var successor = new Successor(node, endpoint.location());
-                departed.put(replacing.get(node), new Gossiped(endpoint.metadataEpoch(), Optional.of(successor)));
-            }
-            lingering.remove(node);
-        }
-        return ignored.isEmpty()
-                ? event
-                : new Membership.EndpointsChanged(event.endpoints().stream()
-                        .filter(each -> !ignored.contains(each))
-                        .toList());
-    }
-
-    /**
-     * Returns whether a node stays in the view when gossip evicts it. The eviction of a replaced member can overtake the
-     * state of its successor, so a member keeps its tokens until that state or the log's entry arrives.
-     */
-    boolean outlastsEviction(NodeId node) {
-        return setup.settings().operations().removalByMajority()
-                && local.knowledge().view().ring().isMember(node);
-    }
-
-    /**
-     * Removes the nodes that a new entry lists as removed from the node's view. The entry can arrive before any gossip
-     * about a successor, so the successor takes over the tokens here: they never pass to a node without their data.
-     *
-     * @param epochOf the latest epoch that a node is known to have
-     */
-    void dropDeparted(ClusterMetadata entry, Function<NodeId, Long> epochOf) {
-        for (var departure : entry.removed()) {
-            var node = departure.node();
-            var view = local.knowledge().view();
-            if (departure.epoch() <= epochOf.apply(node) || node.equals(self) || !view.knows(node)) {
-                continue;
-            }
-            var states = new ArrayList<Endpoint>(2);
-            states.add(impliedState(node, view.location(node), Status.REMOVED, List.of()));
-            departure
-                    .successor()
-                    .filter(next -> view.ring().isMember(node) && !view.ring().isMember(next.node()))
-                    .filter(next -> !next.node().equals(self) && departure.epoch() > epochOf.apply(next.node()))
-                    .ifPresent(next -> states.add(impliedState(
-                            next.node(),
-                            next.location(),
-                            Status.NORMAL,
-                            view.ring().tokensOf(node))));
-            setup.owner().onMembership(new Membership.EndpointsChanged(states));
-            if (departure.successor().isPresent()) {
-                setup.owner().evict(node);
-            } else {
-                linger(node, view.generation(node));
-            }
-        }
-    }
-
-    private Endpoint impliedState(NodeId node, Location location, Status status, List<Token> tokens) {
-        int generation = local.knowledge().view().generation(node);
-        return new Endpoint(node, location, generation, 0, status, tokens, List.of(), local.schemaVersion(), 0);
-    }
-
-    private void linger(NodeId node, int generation) {
-        lingering.put(node, generation);
-        if (state().isVoter(self) && !setup.timers().isTimerActive(Timer.ANNOUNCE_REMOVALS)) {
-            setup.timers()
-                    .startSingleTimer(
-                            Timer.ANNOUNCE_REMOVALS,
-                            setup.settings().operations().ringDelay());
-        }
-    }
-
     void onMembership(Membership.Event event) {
+        if (event instanceof Membership.EndpointsChanged changed
+                && !setup.settings().operations().isTopologyLogged()) {
+            changed.endpoints().forEach(this::noteDeparture);
+        }
         boolean matters = event instanceof Membership.PeersUp
+                || event instanceof Membership.PeersDown
+                || event instanceof Membership.DiscoveryCompleted
                 || (event instanceof Membership.EndpointsChanged changed
                         && changed.endpoints().stream()
                                 .anyMatch(each -> each.status() != Status.NORMAL
@@ -172,8 +87,39 @@ final class MembershipRecords {
         }
     }
 
+    private void noteDeparture(Endpoint state) {
+        if (state.status().hasLeft()) {
+            departed.add(state.node());
+        } else if (state.status() == Status.BOOT_REPLACE) {
+            replacing.put(state.node(), state.replaces().get(0));
+        } else if (state.status() == Status.NORMAL && replacing.containsKey(state.node())) {
+            departed.add(replacing.remove(state.node()));
+        }
+    }
+
+    private void watchJoiners() {
+        var knowledge = local.knowledge();
+        var down = knowledge.topology().isPresent() && state().isVoter(self)
+                ? knowledge.view().joining().keySet().stream()
+                        .filter(knowledge.alive(self).negate())
+                        .toList()
+                : List.<NodeId>of();
+        downJoiners.keySet().retainAll(down);
+        for (var node : down) {
+            if (downJoiners.putIfAbsent(node, false) == null) {
+                setup.timers().startSingleTimer(new JoinerTimedOut(node), JOINER_TIMEOUT);
+            }
+        }
+    }
+
+    void on(JoinerTimedOut timedOut) {
+        downJoiners.replace(timedOut.node(), true);
+        review();
+    }
+
     /** Schedules a proposal if this node has one to make. */
     void review() {
+        watchJoiners();
         if (isProposing || setup.timers().isTimerActive(Timer.PROPOSE)) {
             return;
         }
@@ -187,7 +133,7 @@ final class MembershipRecords {
     }
 
     private Duration delay() {
-        if (departed.containsKey(self)) {
+        if (departed.contains(self) || hasInterruptedChange(state().committed().orElseThrow())) {
             return Duration.ZERO;
         }
         int rank = state().committed().orElseThrow().voterNames().indexOf(self);
@@ -204,21 +150,27 @@ final class MembershipRecords {
         if (entry == null || local.mode() == Mode.DRAINED) {
             return false;
         }
-        departed.entrySet()
-                .removeIf(left -> local.knowledge().view().knows(left.getKey())
-                        || isRecorded(entry, left.getKey(), left.getValue().epoch()));
+        departed.removeIf(node ->
+                local.knowledge().view().knows(node) || !entry.voterNames().contains(node));
         return (state().vote().accepted().isPresent() || !corrected(entry).equals(entry))
-                && entry.hasMajority(local.knowledge().alive(self).or(voter -> departed.containsKey(voter)));
+                && entry.hasMajority(local.knowledge().alive(self).or(voter -> departed.contains(voter)));
     }
 
-    private boolean isRecorded(ClusterMetadata entry, NodeId node, long epochOfNode) {
-        return setup.settings().operations().removalByMajority()
-                ? entry.hasRemoved(node, epochOfNode)
-                : !entry.voterNames().contains(node);
+    /** Returns whether an earlier process of this node began a change. The node has lost the progress of its streams. */
+    private boolean hasInterruptedChange(ClusterMetadata entry) {
+        return entry.topology()
+                .placementOf(self)
+                .filter(own -> own.isAbortable() && own.state().generation() != local.startGeneration())
+                .filter(own -> own.incarnation() == state().incarnation()
+                        || own.status().isBootstrapping())
+                .isPresent();
     }
 
-    /** Returns the entry with the departures that it lacks, if this node votes, and otherwise with this node as a voter. */
+    /** Returns the entry with the changes that this node should propose. */
     private ClusterMetadata corrected(ClusterMetadata entry) {
+        if (hasInterruptedChange(entry)) {
+            return entry.with(entry.topology().withAborted(self));
+        }
         if (!state().isVoter(self)) {
             if (local.mode() != Mode.NORMAL) {
                 return entry;
@@ -227,13 +179,12 @@ final class MembershipRecords {
             return joined.hasMajority(local.knowledge().alive(self)) ? joined : entry;
         }
         var next = entry;
-        for (var left : departed.entrySet()) {
-            var node = left.getKey();
-            if (!local.knowledge().view().knows(node)
-                    && !isRecorded(entry, node, left.getValue().epoch())) {
-                next = setup.settings().operations().removalByMajority()
-                        ? next.withDeparture(node, left.getValue().successor())
-                        : next.withoutVoter(node);
+        for (var node : departed) {
+            next = local.knowledge().view().knows(node) ? next : next.withoutVoter(node);
+        }
+        for (var joiner : entry.topology().placements()) {
+            if (joiner.status().isBootstrapping() && downJoiners.getOrDefault(joiner.node(), false)) {
+                next = next.with(next.topology().withAborted(joiner.node()));
             }
         }
         return next;
@@ -250,10 +201,8 @@ final class MembershipRecords {
         return candidacy.result();
     }
 
-    void on(Timer timer) {
-        if (timer == Timer.ANNOUNCE_REMOVALS) {
-            announceRemovals();
-        } else if (hasWork()) {
+    void propose() {
+        if (hasWork()) {
             isProposing = true;
             long epoch = state().epoch();
             proposer.propose(this::corrected, state().vote().accepted().isPresent(), () -> {
@@ -262,15 +211,5 @@ final class MembershipRecords {
                 review();
             });
         }
-    }
-
-    /** Repeats the removals that gossip has forgotten or never received, so that status pages agree with the log. */
-    private void announceRemovals() {
-        lingering.forEach((node, generation) -> {
-            if (!local.knowledge().view().knows(node) && !local.mode().hasLeft()) {
-                setup.owner().announceRemoval(new Membership.AnnounceRemoval(node, generation + 1, Status.REMOVED));
-            }
-        });
-        lingering.clear();
     }
 }

@@ -6,6 +6,7 @@ import akka.actor.typed.ActorRef;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.TimerScheduler;
 import io.ringsim.metadata.ClusterMetadata;
+import io.ringsim.metadata.LogHistory;
 import io.ringsim.metadata.MetadataMessage;
 import io.ringsim.metadata.MetadataMessage.Accept;
 import io.ringsim.metadata.MetadataMessage.Agreed;
@@ -21,6 +22,7 @@ import io.ringsim.metadata.MetadataMessage.Propose;
 import io.ringsim.metadata.MetadataMessage.Reject;
 import io.ringsim.metadata.MetadataMessage.ToVoter;
 import io.ringsim.metadata.MetadataRequest;
+import io.ringsim.metadata.MetadataStep;
 import io.ringsim.metadata.SavedMetadata;
 import io.ringsim.metadata.Voter;
 import io.ringsim.network.Inbox;
@@ -28,12 +30,12 @@ import io.ringsim.network.Network;
 import io.ringsim.paxos.PaxosState;
 import io.ringsim.ring.Endpoint;
 import io.ringsim.ring.NodeId;
+import io.ringsim.ring.RingView;
 import io.ringsim.schema.Schema;
 import io.ringsim.schema.SchemaOutcome;
 import io.ringsim.spi.LocalStore;
 import io.ringsim.spi.Maintenance;
 import io.ringsim.spi.Membership;
-import io.ringsim.spi.NodeRecord;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -77,7 +79,7 @@ final class MetadataLog {
     /** The effects of the log on the rest of the node. */
     interface Owner {
         /** Makes the coordinator and the node's subscribers use the schema, and announces the epoch. */
-        void serve(Schema schema, long epoch);
+        void serve(Schema schema, LogHistory.Link entry);
 
         void onMembership(Membership.Event event);
 
@@ -86,10 +88,22 @@ final class MetadataLog {
         /** Takes the node out of service, because the ring has removed it. */
         void onRemoved();
 
-        void announceRemoval(Membership.AnnounceRemoval removal);
+        void onDecommissioned();
 
-        /** Evicts a replaced node from gossip. */
-        void evict(NodeId node);
+        /** Takes the node out of service until it restarts, because the ring continues another history. */
+        void onDiverged(String reason);
+
+        void onStep(MetadataStep step, SavedMetadata state);
+
+        /** Makes the rest of the node use a new topology, which the node's knowledge already has. */
+        void onTopology(RingView before);
+
+        /** Changes the node's mode, and announces it. */
+        void announce(Membership.Announce own);
+
+        void cancelOperation(String reason);
+
+        void tellMembership(Membership.Command command);
     }
 
     /** The parts of the node that the log uses. */
@@ -117,6 +131,10 @@ final class MetadataLog {
     private final LocalNodeState local;
     private final MetadataProposer proposer;
     private final MembershipRecords records;
+    private final TopologyFollower topology;
+    private final RangeDiscards discards;
+    private final BarrierWait barrier;
+    private final ForkDetector forks;
 
     /** The epoch of each peer that has announced a later one than this node has learned. */
     private final SortedMap<NodeId, Long> ahead = new TreeMap<>();
@@ -127,6 +145,8 @@ final class MetadataLog {
     /** The epoch that each peer waits for this node to serve. */
     private final SortedMap<NodeId, Long> unacknowledged = new TreeMap<>();
 
+    /** The epoch that each peer's progress barrier waits for. */
+    private final SortedMap<NodeId, Long> awaited = new TreeMap<>();
     /** The votes that wait for the next write of the saved state, and those that wait for the running write. */
     private List<Runnable> unsavedVotes = new ArrayList<>();
 
@@ -146,6 +166,11 @@ final class MetadataLog {
         this.servedEpoch = saved.epoch();
         this.proposer = new MetadataProposer(setup, this::learn);
         this.records = new MembershipRecords(setup, proposer);
+        this.topology = new TopologyFollower(setup);
+        this.discards = new RangeDiscards(setup);
+        this.barrier = new BarrierWait(setup, topology);
+        this.forks = new ForkDetector(setup, proposer, this::onMembership);
+        setup.owner().onStep(MetadataStep.LOADED, saved);
         setup.network()
                 .attach(
                         self,
@@ -171,8 +196,19 @@ final class MetadataLog {
             proposer.on(timer);
         } else if (event instanceof MetadataProposer.PushTimedOut push) {
             proposer.on(push);
-        } else if (event instanceof MembershipRecords.Timer timer) {
-            records.on(timer);
+        } else if (event == MembershipRecords.Timer.PROPOSE) {
+            records.propose();
+        } else if (event instanceof MembershipRecords.JoinerTimedOut timedOut) {
+            records.on(timedOut);
+        } else if (event instanceof TopologyFollower.GossipOverdue overdue) {
+            topology.on(overdue);
+        } else if (event instanceof RangeDiscards.Event discard) {
+            discards.on(discard);
+            proceed();
+        } else if (event == BarrierWait.Resend.INSTANCE) {
+            barrier.resend();
+        } else if (event == ForkDetector.Timer.COMPARE) {
+            forks.compare();
         } else if (event == Timer.FETCH) {
             fetch();
         } else if (event == Timer.STORE_RETRY) {
@@ -184,20 +220,25 @@ final class MetadataLog {
     }
 
     private void onRequest(MetadataRequest request) {
-        if (!(request instanceof MetadataRequest.Recover)) {
+        if (request instanceof MetadataRequest.PassBarrier pass) {
+            barrier.begin(pass);
+        } else if (!(request instanceof MetadataRequest.Recover)) {
             proposer.submit(request);
         } else if (state().committed().isEmpty()
                 || ahead.keySet().stream().anyMatch(local.knowledge().alive(self))) {
             request.replyTo()
                     .tell(new SchemaOutcome.Refused(self + " does not have the newest metadata yet; try again"));
         } else {
-            var recovered = state().committed().get().recoveredBy(setup.asVoter());
+            var recovered = state().committed().get().recoveredBy(setup.asVoter(), proposer.newChangeId());
             setup.context().getLog().warn("{} recovers the cluster metadata without a majority: {}", self, recovered);
             proposer.publish(recovered, request.replyTo());
         }
     }
 
     private void onMessage(NodeId peer, MetadataMessage message) {
+        if (!forks.admits(peer, message)) {
+            return;
+        }
         if (message instanceof ToVoter request) {
             onVoteRequest(peer, request);
         } else if (message instanceof FromVoter answer) {
@@ -208,21 +249,41 @@ final class MetadataLog {
                 unacknowledged.merge(peer, commit.entry().epoch(), Math::max);
                 acknowledge();
             }
+        } else if (message instanceof MetadataMessage.Await await) {
+            onAwait(peer, await);
+        } else if (message instanceof MetadataMessage.Reached reached) {
+            if (reached.epoch() > state().epoch()) {
+                fetchFrom(peer);
+            }
+            barrier.onReached(peer, reached);
+            topology.onReached(peer);
         } else if (message instanceof Applied applied) {
             proposer.onApplied(peer, applied.epoch());
         } else if (message instanceof Agreed agreed) {
             if (agreed.version().equals(local.schemaVersion())) {
                 setup.owner().onSchemaAgreement(agreed.nodes());
             }
+        } else if (message instanceof MetadataMessage.Fetched fetched) {
+            learn(fetched.entry());
         } else if (message instanceof Fetch fetch) {
             sendIfLater(peer, fetch.epoch());
         }
     }
 
+    private void onAwait(NodeId peer, MetadataMessage.Await await) {
+        if (awaited.put(peer, await.epoch()) == null) {
+            await.planned().ifPresent(discards::prepareFor);
+        }
+        if (await.epoch() > state().epoch()) {
+            fetchFrom(peer);
+        }
+        acknowledge();
+    }
+
     private void sendIfLater(NodeId peer, long theirEpoch) {
         state().committed()
                 .filter(entry -> entry.epoch() > theirEpoch)
-                .ifPresent(entry -> setup.send(peer, new Commit(entry, false)));
+                .ifPresent(entry -> setup.send(peer, new MetadataMessage.Fetched(entry)));
     }
 
     private void onVoteRequest(NodeId proposer, ToVoter request) {
@@ -238,7 +299,7 @@ final class MetadataLog {
 
     private void vote(NodeId proposer, ToVoter request, PaxosState<ClusterMetadata> vote) {
         if (request instanceof Confirm confirm) {
-            if (vote.accepted().isEmpty() && confirm.view().stream().allMatch(view -> view == local.viewDigest())) {
+            if (vote.accepted().isEmpty()) {
                 setup.send(proposer, new Confirmed(confirm.ballot()));
             }
             return;
@@ -260,36 +321,35 @@ final class MetadataLog {
         save();
     }
 
-    /** Adopts a chosen entry if it is newer. Departures take effect at once, so that they are saved with the entry. */
+    /** Adopts a chosen entry if it is newer. The node's stage and its discards are saved no later than the entry. */
     private void learn(ClusterMetadata entry) {
         var before = state();
-        if (before.committed().filter(own -> !own.ring().equals(entry.ring())).isPresent()) {
-            setup.context().getLog().error("{} ignores the metadata of another ring, {}", self, entry.ring());
-            return;
-        }
+
         if (entry.epoch() <= before.epoch()) {
             return;
         }
-        var stage = local.record().stage();
-        boolean hasData = before.committed().isPresent()
-                && (stage == NodeRecord.Stage.COMPLETED || stage == NodeRecord.Stage.IN_PROGRESS);
-        if (hasData && entry.hasRemoved(self, before.epoch())) {
-            setup.owner().onRemoved();
-        }
-        records.dropDeparted(entry, node -> ahead.getOrDefault(node, before.epoch()));
+        topology.updateStage(entry);
         local.set(before.learned(entry, local.record().generation()));
+        setup.owner().onStep(MetadataStep.LEARNED, state());
+        if (topology.isEnabled()) {
+            before.committed().ifPresent(last -> discards.onLearned(last, entry));
+        }
+        serve();
         ahead.values().removeIf(epoch -> epoch <= entry.epoch());
         save();
         var requests = new TreeMap<>(postponed);
         postponed.clear();
-        requests.forEach(this::onVoteRequest);
+        requests.forEach(this::onMessage);
         proposer.onLearned();
+        forks.onLearned();
         records.review();
     }
 
     /** Writes the saved state, unless a write is running. Changes during a write share the next one. */
     private void save() {
-        if (saving == null && (!unsavedVotes.isEmpty() || saved.epoch() < state().epoch())) {
+        boolean isChanged =
+                saved.epoch() < state().epoch() || !saved.discarding().equals(state().discarding());
+        if (saving == null && (!unsavedVotes.isEmpty() || isChanged)) {
             saving = state();
             savingVotes = unsavedVotes;
             unsavedVotes = new ArrayList<>();
@@ -306,9 +366,19 @@ final class MetadataLog {
             return;
         }
         saved = written;
+        setup.owner().onStep(MetadataStep.SAVED, saved);
         savingVotes.forEach(Runnable::run);
+        proceed();
+    }
+
+    /** Continues after a write or a discard. */
+    private void proceed() {
         save();
+        if (saving == null) {
+            discards.onSaved(saved);
+        }
         serve();
+        acknowledge();
     }
 
     private void retryLater(String action, String reason) {
@@ -318,8 +388,17 @@ final class MetadataLog {
         }
     }
 
-    /** Applies the saved entry to the store. Only a saved entry may create tables, or a restart would lose their rows. */
+    /**
+     * Applies the saved entry to the store. Only a saved entry may create tables, or a restart would lose their rows. A
+     * topology is used before it is saved, so that a node with a full disk can still coordinate requests.
+     */
     private void serve() {
+        if (discards.isPausing()) {
+            return;
+        }
+        state().committed()
+                .filter(newest -> newest.schema().equals(local.schema()))
+                .ifPresent(this::follow);
         if (defining != null || saved.epoch() == servedEpoch) {
             return;
         }
@@ -332,6 +411,12 @@ final class MetadataLog {
         var replyTo = setup.context().messageAdapter(LocalStore.ApplyOutcome.class, TablesDefined::new);
         var dropped = local.schema().droppedIn(entry.schema());
         setup.store().tell(new LocalStore.DefineTables(dropped, entry.schema().metadata(), replyTo));
+    }
+
+    private void follow(ClusterMetadata entry) {
+        topology.follow(entry);
+        barrier.review();
+        records.review();
     }
 
     private void onTablesDefined(LocalStore.ApplyOutcome outcome) {
@@ -347,7 +432,8 @@ final class MetadataLog {
 
     private void onServed(ClusterMetadata entry) {
         servedEpoch = entry.epoch();
-        setup.owner().serve(entry.schema(), servedEpoch);
+        follow(entry);
+        setup.owner().serve(entry.schema(), entry.history().newest());
         acknowledge();
         if (!isBehind()) {
             releaseDiscovery();
@@ -361,20 +447,28 @@ final class MetadataLog {
             }
         });
         unacknowledged.values().removeIf(epoch -> epoch <= servedEpoch);
+        awaited.forEach((peer, epoch) -> {
+            if (epoch <= servedEpoch && !discards.hasFailed()) {
+                setup.send(peer, new MetadataMessage.Reached(servedEpoch, discards.isDiscarding()));
+            }
+        });
+        awaited.values().removeIf(epoch -> epoch <= servedEpoch && !discards.isDiscarding());
     }
 
     /**
-     * Passes a membership event on to the node. The states of removed nodes are left out, and the end of discovery is held
+     * Passes a membership event on to the node. The end of discovery is held
      * back until the node has caught up, so that it neither joins nor resumes its place with old metadata.
      */
-    void onMembership(Membership.Event event) {
+    void onMembership(Membership.Event received) {
+        var event = forks.filter(received);
         if (event instanceof Membership.DiscoveryCompleted && isBehind()) {
             isDiscoveryHeld = true;
             setup.timers().startSingleTimer(Timer.CATCH_UP_TIMED_OUT, CATCH_UP_TIMEOUT);
-        } else if (event instanceof Membership.EndpointsChanged changed) {
-            noteEpochs(changed.endpoints());
-            setup.owner().onMembership(records.admitted(changed));
-        } else if (!(event instanceof Membership.EndpointRemoved evicted && records.outlastsEviction(evicted.node()))) {
+        } else {
+            if (event instanceof Membership.EndpointsChanged changed) {
+                noteEpochs(changed.endpoints());
+            }
+            topology.onMembership(event);
             setup.owner().onMembership(event);
         }
         if (event instanceof Membership.PeersDown down) {
@@ -399,7 +493,7 @@ final class MetadataLog {
     }
 
     private boolean isBehind() {
-        return !ahead.isEmpty() || servedEpoch < state().epoch();
+        return !ahead.isEmpty() || servedEpoch < state().epoch() || forks.hasForeignPeers();
     }
 
     private void releaseDiscovery() {
@@ -408,6 +502,7 @@ final class MetadataLog {
             setup.timers().cancel(Timer.CATCH_UP_TIMED_OUT);
             if (!local.mode().hasLeft()) {
                 setup.owner().onMembership(Membership.DiscoveryCompleted.INSTANCE);
+                records.review();
             }
         }
     }

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import akka.actor.typed.ActorRef;
 import io.ringsim.metadata.ClusterMetadata;
+import io.ringsim.metadata.LogHistory;
 import io.ringsim.metadata.MetadataMessage.Agreed;
 import io.ringsim.metadata.MetadataMessage.Commit;
 import io.ringsim.metadata.MetadataMessage.Confirm;
@@ -69,8 +70,7 @@ final class MetadataProposer {
         CHANGE,
         /** Proposes an entry in any case, to decide a proposal that its proposer has abandoned. */
         DECIDE,
-        CONFIRM,
-        CONFIRM_VIEW
+        CONFIRM
     }
 
     /** The receiver of a task's result. */
@@ -107,7 +107,7 @@ final class MetadataProposer {
     /** Numbers the tasks and pushes. The generation in the upper half makes the numbers unique across restarts. */
     private long number;
 
-    private String changeId = "";
+    private long changeId;
     private int backoffs;
 
     /** The epoch for which the running task has been proposed, and may have been chosen; 0 if there is none. */
@@ -124,30 +124,50 @@ final class MetadataProposer {
 
     void submit(MetadataRequest request) {
         var replyTo = request.replyTo();
-        Callback succeed =
-                (entry, isChanged) -> replyTo.tell(new SchemaOutcome.Changed(entry.schema(), new TreeSet<>()));
+
         if (request instanceof MetadataRequest.ChangeSchema change) {
             changeSchema(change);
-        } else if (request instanceof MetadataRequest.RecordDeparture departure) {
-            var node = departure.node();
-            long since = local.record().metadata().epoch();
+        } else if (request instanceof MetadataRequest.ChangeTopology topology) {
             enqueue(new Task(
                     Kind.CHANGE,
-                    entry -> entry.hasRemoved(node, since) ? entry : withDeparture(entry, departure),
-                    succeed,
+                    entry -> topology.change().apply(entry, setup.asVoter()),
+                    (entry, isChanged) -> replyWhenServed(entry, replyTo),
                     replyTo::tell));
         } else {
-            var kind = ((MetadataRequest.Confirm) request).includingView() ? Kind.CONFIRM_VIEW : Kind.CONFIRM;
-            enqueue(new Task(kind, UnaryOperator.identity(), succeed, replyTo::tell));
+            enqueue(new Task(
+                    Kind.CONFIRM,
+                    UnaryOperator.identity(),
+                    (entry, isChanged) -> replyWhenFollowed(entry, replyTo),
+                    replyTo::tell));
         }
     }
 
-    /** A successor takes a vacant seat in the same entry, so that the voters still survive the next loss. */
-    private ClusterMetadata withDeparture(ClusterMetadata entry, MetadataRequest.RecordDeparture departure) {
-        var next = entry.withDeparture(departure.node(), departure.successor());
-        return departure.successor().isPresent()
-                ? next.withCandidate(setup.asVoter(), local.knowledge().view().leaving())
-                : next;
+    private boolean isFollowed(ClusterMetadata entry) {
+        return !setup.settings().operations().isTopologyLogged()
+                || local.knowledge()
+                        .topology()
+                        .filter(own -> own.epoch() >= entry.topology().epoch())
+                        .isPresent();
+    }
+
+    private void replyWhenFollowed(ClusterMetadata entry, ActorRef<? super SchemaOutcome> replyTo) {
+        if (isFollowed(entry)) {
+            replyTo.tell(new SchemaOutcome.Changed(entry.schema(), new TreeSet<>()));
+        } else {
+            replyWhenServed(entry, replyTo);
+        }
+    }
+
+    /** Waits for the entry to be saved. If that times out, it suffices that the node uses the entry's topology. */
+    private void replyWhenServed(ClusterMetadata entry, ActorRef<? super SchemaOutcome> replyTo) {
+        push(
+                entry,
+                List.of(self),
+                late -> replyTo.tell(
+                        isFollowed(entry)
+                                ? new SchemaOutcome.Changed(entry.schema(), late)
+                                : new SchemaOutcome.TimedOut(
+                                        1, 0, self + " cannot save the cluster metadata; check its disk")));
     }
 
     /** A change without effect is only confirmed, because the schema that makes it redundant may be out of date. */
@@ -185,6 +205,15 @@ final class MetadataProposer {
                 always ? Kind.DECIDE : Kind.CHANGE, change, (entry, isChanged) -> ended.run(), failure -> ended.run()));
     }
 
+    /** Reports whether a majority of the voters has this node's history. */
+    void confirm(Consumer<Boolean> ended) {
+        enqueue(new Task(
+                Kind.CONFIRM,
+                UnaryOperator.identity(),
+                (entry, isChanged) -> ended.accept(true),
+                failure -> ended.accept(false)));
+    }
+
     private void enqueue(Task task) {
         tasks.add(task);
         if (tasks.size() == 1) {
@@ -193,13 +222,23 @@ final class MetadataProposer {
     }
 
     private void begin() {
-        changeId = self + "/" + Long.toHexString(++number);
+        changeId = newChangeId();
         backoffs = 0;
         proposedEpoch = 0;
         boolean seesMajority = newest().stream()
                 .allMatch(entry -> entry.hasMajority(local.knowledge().alive(self)));
         setup.timers().startSingleTimer(Timer.TIMED_OUT, seesMajority ? TIMEOUT : MINORITY_TIMEOUT);
         startRound();
+    }
+
+    /** Returns a random id. The time is part of the stream's name, because a restored copy of a node repeats its numbers. */
+    long newChangeId() {
+        var system = setup.context().getSystem();
+        return Randomness.of(
+                        system,
+                        "change " + self + " " + ++number + " "
+                                + Clock.of(system).instant())
+                .nextLong();
     }
 
     private Optional<ClusterMetadata> newest() {
@@ -214,12 +253,12 @@ final class MetadataProposer {
         if (task == null || base == null) {
             return;
         }
-        if (base.recent().contains(changeId)) {
+        if (base.history().includes(changeId)) {
             end(() -> task.callback().done(base, true));
             return;
         }
         if (proposedEpoch > 0 && proposedEpoch <= base.epoch()) {
-            if (base.epoch() - proposedEpoch >= ClusterMetadata.RECENT_MAX) {
+            if (base.epoch() - proposedEpoch >= LogHistory.LINKS_MAX) {
                 end(() -> task.failed().accept(unknownOutcome(base, 0)));
                 return;
             }
@@ -239,9 +278,8 @@ final class MetadataProposer {
         ask(
                 base,
                 switch (task.kind()) {
-                    case CHANGE, DECIDE -> new Prepare(base.epoch(), ballot);
-                    case CONFIRM -> new Confirm(base.epoch(), ballot, Optional.empty());
-                    case CONFIRM_VIEW -> new Confirm(base.epoch(), ballot, Optional.of(local.viewDigest()));
+                    case CHANGE, DECIDE -> new Prepare(base.history().newest(), ballot);
+                    case CONFIRM -> new Confirm(base.history().newest(), ballot);
                 });
     }
 
@@ -278,15 +316,9 @@ final class MetadataProposer {
             onPromised(open, task);
         } else if (open.request() instanceof Propose propose) {
             onChosen(open.base(), propose.proposal().value().orElseThrow());
-        } else if (isCurrent((Confirm) open.request())) {
-            end(() -> task.callback().done(open.base(), false));
         } else {
-            startRound();
+            end(() -> task.callback().done(open.base(), false));
         }
-    }
-
-    private boolean isCurrent(Confirm request) {
-        return request.view().stream().allMatch(view -> view == local.viewDigest());
     }
 
     private void onPromised(Phase open, Task task) {
@@ -296,15 +328,15 @@ final class MetadataProposer {
         var entry = Proposal.latest(accepted)
                 .flatMap(Proposal::value)
                 .orElseGet(() -> task.change().apply(open.base()).next(changeId));
-        if (entry.recent().contains(changeId)) {
+        if (entry.history().includes(changeId)) {
             proposedEpoch = entry.epoch();
         }
-        ask(open.base(), new Propose(open.base().epoch(), new Proposal<>(ballot, Optional.of(entry))));
+        ask(open.base(), new Propose(open.base().history().newest(), new Proposal<>(ballot, Optional.of(entry))));
     }
 
     private void onChosen(ClusterMetadata base, ClusterMetadata entry) {
         boolean isPublishedLater =
-                entry.recent().contains(changeId) && !entry.schema().equals(base.schema());
+                entry.history().includes(changeId) && !entry.schema().equals(base.schema());
         var nodes =
                 new TreeSet<>(isPublishedLater ? List.of() : local.knowledge().up());
         base.voterNames().stream()
@@ -341,8 +373,7 @@ final class MetadataProposer {
             onTimeout();
         } else if (timer == Timer.BACKOFF_ELAPSED) {
             startRound();
-        } else if (open != null && open.request() instanceof Confirm confirm && !isCurrent(confirm)) {
-            startRound();
+
         } else if (open != null) {
             resend(open);
         }
@@ -353,7 +384,7 @@ final class MetadataProposer {
         var task = tasks.element();
         var answered =
                 phase == null ? List.<NodeId>of() : List.copyOf(phase.answers().keySet());
-        var unavailable = unavailable(answered, task.kind());
+        var unavailable = unavailable(answered);
         var outcome = proposedEpoch > 0 ? unknownOutcome(newest().orElseThrow(), answered.size()) : unavailable;
         var queued = tasks.stream().skip(1).toList();
         queued.forEach(any -> tasks.removeLast());
@@ -361,7 +392,7 @@ final class MetadataProposer {
         queued.forEach(other -> other.failed().accept(unavailable));
     }
 
-    private SchemaOutcome unavailable(List<NodeId> answered, Kind kind) {
+    private SchemaOutcome unavailable(List<NodeId> answered) {
         var entry = newest().orElse(null);
         if (entry == null) {
             return new SchemaOutcome.Unavailable(1, 0, self + " has not received the ring's metadata yet; try again");
@@ -369,14 +400,12 @@ final class MetadataProposer {
         var missing = entry.voterNames().stream()
                 .filter(voter -> !answered.contains(voter))
                 .toList();
-        var problem = kind == Kind.CONFIRM_VIEW
-                ? " did not confirm the view of the ring that " + self + " has"
-                : " did not respond to " + self;
+
         return new SchemaOutcome.Unavailable(
                 entry.majority(),
                 answered.size(),
                 "no majority for the cluster metadata: " + entry.majority() + " of the voters " + entry.voterNames()
-                        + " are required, but " + missing + problem
+                        + " are required, but " + missing + " did not respond to " + self
                         + ". Nothing was changed. Start or reconnect them; if"
                         + " they are lost for good, see 'ringsim admin " + OperationKind.UNSAFE_RECOVER + "'");
     }

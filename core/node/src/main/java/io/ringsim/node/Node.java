@@ -13,10 +13,13 @@ import akka.actor.typed.javadsl.TimerScheduler;
 import io.ringsim.client.RequestListener;
 import io.ringsim.coordinator.Coordinator;
 import io.ringsim.coordinator.CoordinatorSettings;
+import io.ringsim.metadata.LogHistory;
 import io.ringsim.metadata.MetadataRequest;
+import io.ringsim.metadata.MetadataStep;
 import io.ringsim.metadata.SavedMetadata;
 import io.ringsim.network.Network;
 import io.ringsim.operation.BootstrapTokenService;
+import io.ringsim.operation.LoggedChange;
 import io.ringsim.operation.Operation;
 import io.ringsim.operation.OperationContext;
 import io.ringsim.operation.OperationPreconditions;
@@ -26,6 +29,7 @@ import io.ringsim.operation.Request;
 import io.ringsim.operation.RingKnowledge;
 import io.ringsim.ring.Endpoint;
 import io.ringsim.ring.NodeId;
+import io.ringsim.ring.RingView;
 import io.ringsim.ring.Status;
 import io.ringsim.runtime.Clock;
 import io.ringsim.schema.Schema;
@@ -150,6 +154,13 @@ public final class Node extends AbstractBehavior<Node.Command> {
     public record ModeChanged(NodeId node, Mode mode) implements Event {}
 
     /**
+     * A node found that the ring continues another history of the cluster metadata. The node becomes {@link Mode#DRAINED}.
+     *
+     * @param reason the cause and the remedy
+     */
+    public record Diverged(NodeId node, String reason) implements Event {}
+
+    /**
      * An operation reached a new step, made streaming progress, or ended.
      *
      * @param node the node that runs the operation
@@ -180,8 +191,10 @@ public final class Node extends AbstractBehavior<Node.Command> {
 
     private final NodeSettings settings;
     private final AtomicReference<CoordinatorSettings> requestSettings;
+    private final AtomicReference<Coordinator.RingSnapshot> ring;
+    private final Subsystems subsystems;
     private final Network network;
-    private final int generation;
+    private volatile int generation;
     private final ActorRef<? super Event> watcher;
     private final OperationSlot operations;
     private final StartupSteps startup;
@@ -198,6 +211,7 @@ public final class Node extends AbstractBehavior<Node.Command> {
     private final Optional<ActorRef<BootstrapTokenService.Command>> bootstrapTokens;
 
     private @Nullable ActorRef<Removals.Command> removals;
+    private final AtomicReference<LoggedChange.@Nullable Progress> progress = new AtomicReference<>();
     private int plans;
     private @Nullable ActorRef<LoadBroadcast.Command> loadBroadcast;
 
@@ -251,16 +265,20 @@ public final class Node extends AbstractBehavior<Node.Command> {
         this.requestSettings = new AtomicReference<>(settings.requests());
         this.watcher = watcher;
         this.operations = new OperationSlot(context);
-        var kept = subsystems.resumesJoinAfterRestart() ? last : last.withDone(List.of());
+        var kept = settings.operations().isTopologyLogged() || !subsystems.resumesJoinAfterRestart()
+                ? last.withDone(List.of())
+                : last;
         var record =
                 founded(kept, settings).startedAt(Clock.of(context.getSystem()).instant());
         this.startup = startup;
         startup.metadataLoaded(last, record);
         startup.startGcInspector();
+        this.subsystems = subsystems;
         this.network = subsystems.network();
         this.generation = record.generation();
         this.store = store;
         this.localState = new LocalNodeState(settings, record, store, watcher);
+        this.ring = new AtomicReference<>(ringSnapshot());
         this.metadata = new MetadataLog(
                 new MetadataLog.Setup(context, timers, settings, network, store, localState, new MetadataEffects()));
 
@@ -269,7 +287,10 @@ public final class Node extends AbstractBehavior<Node.Command> {
                 node,
                 settings.location(),
                 record,
-                Endpoint.announced(localState.schemaVersion(), record.metadata().epoch()));
+                record.metadata()
+                        .committed()
+                        .map(entry -> announced(entry.history().newest()))
+                        .orElseGet(localState::schemaVersion));
         this.membership = subsystems.membership(context, self);
         this.streamer = subsystems.streamer(
                 context, self, store, context.messageAdapter(RangeStreamer.Event.class, WrappedStreamEvent::new));
@@ -287,17 +308,30 @@ public final class Node extends AbstractBehavior<Node.Command> {
         start(record);
     }
 
+    private String announced(LogHistory.Link entry) {
+        return Endpoint.announced(localState.schemaVersion(), entry.epoch(), entry.hash());
+    }
+
     private static NodeRecord founded(NodeRecord record, NodeSettings settings) {
         return settings.founding()
                 .filter(any -> record.metadata().committed().isEmpty())
-                .map(founding -> record.with(SavedMetadata.founding(founding, settings.configuredSchema())))
+                .map(founding ->
+                        record.with(SavedMetadata.founding(founding, settings.configuredSchema(), record.peers())))
                 .orElse(record);
     }
 
     private ActorRef<Coordinator.Command> spawnCoordinator(RequestListener requests) {
         var self = getContext().messageAdapter(Coordinator.ForNode.class, PeerRequest::new);
         var setup = new Coordinator.Setup(
-                settings.node(), generation, network, store, localState.schema(), self, requestSettings::get, requests);
+                settings.node(),
+                () -> generation,
+                network,
+                store,
+                localState.schema(),
+                self,
+                requestSettings::get,
+                ring::get,
+                requests);
         return getContext().spawn(Coordinator.create(setup), Coordinator.NAME);
     }
 
@@ -314,6 +348,7 @@ public final class Node extends AbstractBehavior<Node.Command> {
             var self = getContext().messageAdapter(Removals.Streamed.class, WrappedRemovalEvent::new);
             var setup = new Removals.Setup(settings.node(), generation, settings.operations(), network, streamer, self);
             removals = getContext().spawn(Removals.create(setup), "removals");
+            getContext().watch(removals);
         }
         return removals;
     }
@@ -324,7 +359,7 @@ public final class Node extends AbstractBehavior<Node.Command> {
     }
 
     private void start(NodeRecord record) {
-        if ((record.stage() == Stage.DECOMMISSIONED && !isDepartureUnrecorded()) || record.stage() == Stage.REMOVED) {
+        if (record.stage() == Stage.DECOMMISSIONED || record.stage() == Stage.REMOVED) {
             logRemoval();
             become(record.stage() == Stage.REMOVED ? Mode.DRAINED : Mode.DECOMMISSIONED);
             return;
@@ -333,30 +368,6 @@ public final class Node extends AbstractBehavior<Node.Command> {
         membership.tell(new Membership.Start(listener, !record.isMember(), record.peers()));
         loadBroadcast = getContext().spawn(LoadBroadcast.create(settings, store, membership), "load-broadcast");
         startup.loadBroadcastStarted();
-    }
-
-    private boolean isDepartureUnrecorded() {
-        return settings.operations().removalByMajority()
-                && localState
-                        .record()
-                        .metadata()
-                        .committed()
-                        .filter(entry -> !entry.hasRemoved(settings.node(), -1))
-                        .isPresent();
-    }
-
-    /**
-     * Ends a decommission that a restart interrupted after all data had been streamed. If the peers restarted too, they have
-     * forgotten the node's LEFT state, and would keep it as a dead member.
-     */
-    private void finishDecommission() {
-        logRemoval();
-        become(Mode.DECOMMISSIONED);
-        membership.tell(
-                isDepartureUnrecorded()
-                        ? new Membership.Announce(
-                                Status.LEFT, localState.record().tokens(), List.of())
-                        : Membership.Stop.INSTANCE);
     }
 
     @Override
@@ -376,6 +387,10 @@ public final class Node extends AbstractBehavior<Node.Command> {
                 .onMessage(PeerRequest.class, target -> onPeerRequest(target.message()))
                 .onMessage(MetadataLog.Event.class, this::onMetadata)
                 .onMessage(WrappedMembershipEvent.class, update -> {
+                    if (update.event() instanceof Membership.GenerationRaised raised) {
+                        generation = raised.generation();
+                        localState.save(localState.record().withGeneration(generation));
+                    }
                     metadata.onMembership(update.event());
                     return this;
                 })
@@ -428,7 +443,7 @@ public final class Node extends AbstractBehavior<Node.Command> {
     /** Applies the decisions of the metadata log, so that all parts of the node follow the same entry. */
     private final class MetadataEffects implements MetadataLog.Owner {
         @Override
-        public void serve(Schema schema, long epoch) {
+        public void serve(Schema schema, LogHistory.Link entry) {
             // A node that missed an entry fetches it from the voters, so a large ring needs no other announcements.
             boolean isLeftToVoters =
                     localState.knowledge().view().ring().nodes().size() > ALL_ANNOUNCE_MEMBERS_MAX
@@ -444,7 +459,7 @@ public final class Node extends AbstractBehavior<Node.Command> {
             if (!isLeftToVoters
                     && !localState.mode().hasLeft()
                     && localState.record().stage() != Stage.DECOMMISSIONED) {
-                membership.tell(new Membership.AnnounceSchema(Endpoint.announced(localState.schemaVersion(), epoch)));
+                membership.tell(new Membership.AnnounceSchema(announced(entry)));
             }
         }
 
@@ -464,19 +479,57 @@ public final class Node extends AbstractBehavior<Node.Command> {
         }
 
         @Override
-        public void announceRemoval(Membership.AnnounceRemoval removal) {
-            membership.tell(removal);
+        public void onDecommissioned() {
+            localState.save(localState.record().with(Stage.DECOMMISSIONED).withDone(List.of()));
+            coordinator.tell(Coordinator.TransferHints.INSTANCE);
+            announce(new Membership.Announce(Status.LEFT, localState.record().tokens(), List.of()));
         }
 
         @Override
-        public void evict(NodeId node) {
-            membership.tell(new Membership.Evict(node));
+        public void onDiverged(String reason) {
+            getContext().getLog().error("{} is out of service: {}", settings.node(), reason);
+            watcher.tell(new Diverged(settings.node(), reason));
+            drain();
+            network.detach(settings.node());
+            operations.tell(new Operation.Cancel(settings.node() + " is out of service: " + reason));
+        }
+
+        @Override
+        public void onStep(MetadataStep step, SavedMetadata state) {
+            subsystems.onMetadata(settings.node(), step, state);
+        }
+
+        @Override
+        public void onTopology(RingView before) {
+            localState.saveMembers(before);
+            publish(localState.knowledge());
+            coordinator.tell(new Coordinator.RingChanged(ringSnapshot()));
+            if (removals != null) {
+                removals.tell(new Removals.RingChanged(localState.knowledge(), List.of()));
+            }
+        }
+
+        @Override
+        public void announce(Membership.Announce own) {
+            membership.tell(own);
+            become(Mode.of(own.status()));
+        }
+
+        @Override
+        public void cancelOperation(String reason) {
+            operations.tell(new Operation.Cancel(reason));
+        }
+
+        @Override
+        public void tellMembership(Membership.Command command) {
+            membership.tell(command);
         }
     }
 
     /** Updates the ring view, and notifies the watchers and the operation, which may be waiting for this change. */
     private void publish(RingKnowledge now) {
         localState.setKnowledge(now);
+        ring.set(ringSnapshot());
         operations.tell(new Operation.RingChanged(now));
         localState.notifyWatchers();
     }
@@ -496,7 +549,7 @@ public final class Node extends AbstractBehavior<Node.Command> {
                 localState.mode() == Mode.JOINING,
                 settings.node() + "-" + generation + "-" + plans,
                 settings.operations(),
-                localState.record(),
+                localState.record().withGeneration(localState.startGeneration()),
                 membership,
                 streamer,
                 store,
@@ -504,8 +557,10 @@ public final class Node extends AbstractBehavior<Node.Command> {
                 bootstrapTokens,
                 this::removals,
                 getContext().messageAdapter(MetadataRequest.class, MetadataLog.Requested::new),
+                progress,
                 owner);
-        operations.begin(request, plans, request.steps(context, localState.knowledge()), command.replyTo());
+        var steps = context.failingOnException(request.steps(context, localState.knowledge()));
+        operations.begin(request, plans, steps, command.replyTo());
         return this;
     }
 
@@ -544,8 +599,8 @@ public final class Node extends AbstractBehavior<Node.Command> {
     }
 
     private Coordinator.RingSnapshot ringSnapshot() {
-        return new Coordinator.RingSnapshot(
-                localState.knowledge().view(), localState.knowledge().up());
+        var now = localState.knowledge();
+        return new Coordinator.RingSnapshot(now.view(), now.up(), now.keyspaces(), now.topology());
     }
 
     private void onMembership(Membership.Event event) {
@@ -569,9 +624,6 @@ public final class Node extends AbstractBehavior<Node.Command> {
                 && localState.record().isMember()) {
             membership.tell(
                     new Membership.Announce(Status.NORMAL, localState.record().tokens(), List.of()));
-        } else if (event instanceof Membership.DiscoveryCompleted
-                && localState.record().stage() == Stage.DECOMMISSIONED) {
-            finishDecommission();
         }
         publish(localState.knowledge());
         if (event instanceof Membership.PeersUp

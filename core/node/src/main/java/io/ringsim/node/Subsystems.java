@@ -3,6 +3,8 @@ package io.ringsim.node;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.javadsl.ActorContext;
 import io.ringsim.client.RequestListener;
+import io.ringsim.metadata.MetadataStep;
+import io.ringsim.metadata.SavedMetadata;
 import io.ringsim.network.Network;
 import io.ringsim.ring.Location;
 import io.ringsim.ring.NodeId;
@@ -40,8 +42,11 @@ public interface Subsystems {
         return Launch.unlogged();
     }
 
-    /** Offers direct access to the state of a node that has loaded it. Only a simulation, with its one thread, may use it. */
+    /** Offers direct access to the state of a node that has loaded it. On other threads, only its knowledge is current. */
     default void expose(NodeId self, Supplier<Node.State> state) {}
+
+    /** Reports a step of a node's metadata log, on the node's actor. */
+    default void onMetadata(NodeId self, MetadataStep step, SavedMetadata state) {}
 
     /** Spawns the store. Called first, because the store holds the node's saved state. */
     ActorRef<LocalStore.Command> store(ActorContext<?> node, NodeId self);

@@ -52,8 +52,11 @@ final class AssassinateSteps {
             return steps.failed(
                     "Endpoint still alive: " + request.node() + " generation changed while trying to assassinate it");
         }
-        return steps.recordDeparture(
-                request.node(), now, any -> false, steps::failed, () -> announce(generation, plan));
+        if (now.topology().isEmpty()) {
+            return announce(generation, plan);
+        }
+        return new LoggedChange(operation, steps, request)
+                .remove(now, later -> assassinate(later, generation), later -> announce(generation, plan));
     }
 
     private Behavior<Command> announce(int generation, MovementPlan plan) {

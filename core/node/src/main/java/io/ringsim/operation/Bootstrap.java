@@ -62,7 +62,7 @@ public record Bootstrap(NodeId node, Location location, List<Token> tokens, Opti
 
     @Override
     public Duration fixedDelay(OperationSettings settings) {
-        return settings.ringDelay();
+        return settings.pendingRangeDelay();
     }
 
     @Override
@@ -74,6 +74,8 @@ public record Bootstrap(NodeId node, Location location, List<Token> tokens, Opti
     @API(status = API.Status.INTERNAL)
     public Behavior<Operation.Command> steps(OperationContext operation, RingKnowledge now) {
         var chosen = operation.record().tokens();
-        return BootstrapSteps.create(operation, chosen.isEmpty() ? this : new Bootstrap(node, location, chosen), now);
+        boolean isLogged = operation.settings().isTopologyLogged();
+        return BootstrapSteps.create(
+                operation, chosen.isEmpty() || isLogged ? this : new Bootstrap(node, location, chosen), now);
     }
 }

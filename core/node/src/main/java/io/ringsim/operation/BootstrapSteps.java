@@ -3,6 +3,7 @@ package io.ringsim.operation;
 import akka.actor.typed.Behavior;
 import io.ringsim.operation.Operation.Command;
 import io.ringsim.ring.NodeId;
+import io.ringsim.ring.RingView;
 import io.ringsim.ring.Status;
 import io.ringsim.ring.Token;
 import io.ringsim.ring.movement.MovementPlan;
@@ -11,6 +12,7 @@ import io.ringsim.spi.Membership.Announce;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * The steps of Cassandra's {@code StorageService.joinTokenRing}.
@@ -27,8 +29,13 @@ import java.util.function.Predicate;
  *
  * <p>If a stream session fails, the node stays JOINING with its tokens announced. Another bootstrap then streams only
  * the missing ranges, if the {@link OperationSettings} allow that.
+ *
+ * <p>If the metadata log holds the topology, a {@link LoggedChange} replaces the last four steps.
  */
 final class BootstrapSteps {
+    private static final String TOKENS_REQUIRED =
+            "bootstrap requires tokens: only Cassandra 0.6 chooses a token by load";
+
     private final OperationContext operation;
     private final Steps steps;
     private final Bootstrap request;
@@ -43,10 +50,83 @@ final class BootstrapSteps {
     static Behavior<Command> create(OperationContext operation, Bootstrap request, RingKnowledge now) {
         return Steps.begin(operation, steps -> {
             var bootstrap = new BootstrapSteps(operation, steps, request);
+            if (operation.settings().isTopologyLogged()) {
+                return bootstrap.logged(now);
+            }
             return operation.isJoining()
                     ? steps.resumeJoin(() -> bootstrap.stream(now))
                     : steps.discoverRing(now, bootstrap::checkForCollision);
         });
+    }
+
+    private Behavior<Command> logged(RingKnowledge now) {
+        var change = new LoggedChange(operation, steps, request);
+        if (change.isStarted(now)) {
+            var resumed = with(now.topology()
+                    .orElseThrow()
+                    .placementOf(request.node())
+                    .orElseThrow()
+                    .state()
+                    .tokens());
+            return new LoggedChange(operation, steps, resumed.request).resume(now, resumed.streams());
+        }
+        return steps.discoverRing(
+                now,
+                discovered -> steps.checkForCollision(
+                        discovered,
+                        free -> steps.awaitRing(
+                                free,
+                                known -> steps.confirmNoCollision(known, current -> start(current, known.view())))));
+    }
+
+    /**
+     * Chooses the tokens and records the start. The tokens of an earlier attempt are kept, unless another node has them now.
+     *
+     * @param found the ring when the operation began; changes that have started since do not reject the bootstrap
+     */
+    private Behavior<Command> start(RingKnowledge now, RingView found) {
+        return steps.checkForCollision(now, free -> {
+            var chosen = with(chooseTokens(now.view()));
+            if (chosen.request.tokens().isEmpty()) {
+                return steps.refused(TOKENS_REQUIRED);
+            }
+            boolean wasChanging = Stream.of(found, now.view())
+                    .allMatch(view ->
+                            view.futureRings().keySet().stream().anyMatch(other -> !other.equals(request.node())));
+            var sources = steps.sources(operation.settings().consistentRangeMovement() && wasChanging, node -> true);
+            var change = new LoggedChange(operation, steps, chosen.request);
+            for (var plan : List.of(
+                    chosen.request.movement(now.view().without(request.node()), now.keyspaces(), sources),
+                    change.plan(now, node -> true))) {
+                if (plan instanceof Refusal refusal) {
+                    return steps.refused(refusal.reason());
+                }
+            }
+            steps.persistJoining(chosen.request.tokens());
+            var state = change.state(request.location(), new Announce(Status.BOOT, chosen.request.tokens(), List.of()));
+            return change.start(
+                    now, state, later -> start(later, found), started -> change.run(started, chosen.streams()));
+        });
+    }
+
+    private List<Token> chooseTokens(RingView view) {
+        var saved = operation.record().tokens();
+        boolean areTaken = saved.stream()
+                .anyMatch(token -> view.futureRings().entrySet().stream()
+                                .anyMatch(other -> !other.getKey().equals(request.node())
+                                        && other.getValue().holder(token) != null)
+                        || view.ring().holder(token) != null);
+        if (!saved.isEmpty() && !areTaken) {
+            return saved;
+        }
+        return request.allocation()
+                .filter(any -> request.tokens().isEmpty())
+                .map(choice -> choice.allocate(view, request.node(), request.location()))
+                .orElse(request.tokens());
+    }
+
+    private LoggedChange.Streams streams() {
+        return steps.joining(request.tokens(), "bootstrap it", "NORMAL: bootstrap completed");
     }
 
     private Behavior<Command> checkForCollision(RingKnowledge now) {
@@ -54,7 +134,7 @@ final class BootstrapSteps {
                 now,
                 free -> steps.awaitRing(
                         free,
-                        known -> steps.confirmNoCollision(
+                        known -> steps.checkForCollision(
                                 known, request.tokens().isEmpty() ? this::chooseTokens : this::announce)));
     }
 
@@ -86,7 +166,7 @@ final class BootstrapSteps {
     private Behavior<Command> awaitLoads(RingKnowledge now) {
         var legacyDelays = operation.settings().legacyDelays();
         if (legacyDelays.isEmpty()) {
-            return steps.refused("bootstrap requires tokens: only Cassandra 0.6 chooses a token by load");
+            return steps.refused(TOKENS_REQUIRED);
         }
         var delay = legacyDelays.get().loads();
         steps.report("JOINING: sleeping " + delay.toMillis() + " ms to wait for load information");

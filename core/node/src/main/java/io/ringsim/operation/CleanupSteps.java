@@ -15,8 +15,8 @@ import java.util.Optional;
 
 /**
  * The steps of a {@link Cleanup}. Cleanup deletes data based on the local view of the ring, so it checks more strictly
- * than Cassandra that this view is current. A majority of the metadata log's voters must have the same view. If only gossip
- * spreads removals, a member that appears down may have left since, so cleanup then waits one ring delay for gossip, and
+ * than Cassandra that this view is current. A majority of the metadata log's voters must confirm its topology. If that comes
+ * from gossip, a member that appears down may have left since, so cleanup then waits one ring delay for gossip, and
  * is rejected if no peer is up by then. Cleanup stops if the node's ranges change.
  */
 final class CleanupSteps {
@@ -35,8 +35,8 @@ final class CleanupSteps {
     }
 
     private Behavior<Command> begin(RingKnowledge now) {
-        if (operation.settings().removalByMajority() && unsafeReason(now).isEmpty()) {
-            return steps.confirm(true, now, this::clean);
+        if (operation.settings().isTopologyLogged() && unsafeReason(now).isEmpty()) {
+            return steps.requireMajority(now, this::clean);
         }
         var down = now.view().ring().nodes().stream()
                 .filter(now.alive(operation.node()).negate())

@@ -4,7 +4,6 @@ import akka.actor.typed.Behavior;
 import io.ringsim.operation.Operation.Command;
 import io.ringsim.operation.Operation.Completed;
 import io.ringsim.operation.Operation.PersistState;
-import io.ringsim.ring.Keyspace;
 import io.ringsim.ring.Status;
 import io.ringsim.ring.Token;
 import io.ringsim.ring.movement.MovementPlan;
@@ -13,7 +12,6 @@ import io.ringsim.ring.movement.Refusal;
 import io.ringsim.spi.Membership.Announce;
 import io.ringsim.spi.NodeRecord.Stage;
 import java.util.List;
-import java.util.Optional;
 
 /**
  * The steps of Cassandra's {@code StorageService.decommission}.
@@ -21,15 +19,20 @@ import java.util.Optional;
  *   <li>Reject the request if too few nodes would remain for the replication factor (since Cassandra 4.0).
  *   <li>Announce LEAVING.
  *   <li>Sleep for the ring delay, so that writes also reach the pending replicas.
- *   <li>In profile {@code ringsim}, return to NORMAL if too few nodes would remain now. In Cassandra, nodes that begin to
- *       leave at the same time all pass the first check.
+ *
  *   <li>Stream every range to the replicas that gain it.
- *   <li>Announce LEFT, record the departure in the metadata log, sleep while that state propagates, and stop.
+ *   <li>Announce LEFT, sleep while that state propagates, and stop.
  * </ol>
  *
  * <p>If a stream session fails, the node stays LEAVING. Another decommission then streams only the missing ranges.
+ *
+ * <p>If the metadata log holds the topology, a {@link LoggedChange} replaces the steps from LEAVING to LEFT.
  */
 final class DecommissionSteps {
+    private static final String NAME = "Unbootstrap";
+    private static final String STREAMING = "LEAVING: streaming data to other nodes";
+    private static final String REMEDY = "The node stays LEAVING; decommission it" + Steps.RESUME_HINT;
+
     private final OperationContext operation;
     private final Steps steps;
     private final Decommission request;
@@ -51,6 +54,9 @@ final class DecommissionSteps {
         if (plan instanceof Refusal refusal) {
             return steps.refused(refusal.reason());
         }
+        if (now.topology().isPresent()) {
+            return logged(now);
+        }
         ((RangeMovement) plan).warnings().forEach(steps::report);
         operation.membership().tell(new Announce(Status.LEAVING, tokens(), List.of()));
         var delay = operation.settings().leavingDelay();
@@ -58,53 +64,57 @@ final class DecommissionSteps {
         return steps.sleep(delay, now, this::stream);
     }
 
+    private Behavior<Command> logged(RingKnowledge now) {
+        var change = new LoggedChange(operation, steps, request);
+        var streams = new LoggedChange.Streams(NAME, Stage.COMPLETED, tokens(), STREAMING, REMEDY, this::stop);
+        if (change.isStarted(now)) {
+            return change.resume(now, streams);
+        }
+        var state =
+                change.state(now.view().location(operation.node()), new Announce(Status.LEAVING, tokens(), List.of()));
+        return change.start(now, state, this::announce, started -> change.run(started, streams));
+    }
+
     private Behavior<Command> stream(RingKnowledge now) {
         var plan = movement(now);
         if (plan instanceof Refusal refusal) {
             return steps.failed(refusal.reason());
         }
-        var endangered = operation.settings().removalByMajority() && !request.force()
-                ? RangeMovement.underReplicatedWithout(now.view(), now.keyspaces(), operation.node())
-                : Optional.<Keyspace>empty();
-        if (endangered.isPresent()) {
-            return steps.joined(
-                    tokens(),
-                    normal -> steps.failed(
-                            "other nodes are leaving too, so too few would remain for the replication factor of keyspace "
-                                    + endangered.get().name() + ". " + operation.node()
-                                    + " is NORMAL again; decommission one node at a time"));
-        }
-        steps.report("LEAVING: streaming data to other nodes");
+
+        steps.report(STREAMING);
         return steps.stream(
-                "Unbootstrap",
+                NAME,
                 new PlannedChange(request, (RangeMovement) plan, now),
                 Stage.COMPLETED,
                 tokens(),
-                "The node stays LEAVING; decommission it" + Steps.RESUME_HINT,
-                outcome -> persistDecommissioned(now, outcome));
+                REMEDY,
+                this::persistDecommissioned);
     }
 
     /**
      * Persists DECOMMISSIONED before announcing LEFT. Otherwise a node that restarted in between would rejoin as a
      * member.
      */
-    private Behavior<Command> persistDecommissioned(RingKnowledge now, Completed outcome) {
+    private Behavior<Command> persistDecommissioned(Completed outcome) {
         return steps.persist(
                 Stage.DECOMMISSIONED,
                 reason -> {
                     steps.persistCompleted();
                     return steps.failed(reason);
                 },
-                () -> leave(now, outcome));
+                () -> leave(outcome));
     }
 
-    private Behavior<Command> leave(RingKnowledge now, Completed outcome) {
+    private Behavior<Command> leave(Completed outcome) {
         operation.owner().tell(new PersistState(Stage.DECOMMISSIONED, tokens(), List.of()));
         operation.membership().tell(new Announce(Status.LEFT, tokens(), List.of()));
+        return stop(outcome);
+    }
+
+    private Behavior<Command> stop(Completed outcome) {
         var delay = operation.settings().leftDelay();
         steps.report("Announcing that I have left the ring for " + delay.toMillis() + " ms");
-        return steps.recordPastDeparture(
-                operation.node(), Optional.empty(), now, () -> steps.completedAfter(delay, outcome, "DECOMMISSIONED"));
+        return steps.completedAfter(delay, outcome, "DECOMMISSIONED");
     }
 
     private MovementPlan movement(RingKnowledge now) {

@@ -6,11 +6,14 @@ import io.ringsim.ring.Keyspace;
 import io.ringsim.ring.Location;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.RingView;
+import io.ringsim.ring.Status;
 import io.ringsim.ring.Token;
 import io.ringsim.ring.TokenRing;
 import io.ringsim.ring.movement.MovementPlan;
 import io.ringsim.ring.movement.RangeMovement;
+import io.ringsim.ring.movement.Refusal;
 import io.ringsim.ring.movement.SourceChoice;
+import io.ringsim.spi.Membership;
 import java.util.List;
 import java.util.Optional;
 import org.apiguardian.api.API;
@@ -68,15 +71,29 @@ public record Join(NodeId node, Location location, List<Token> tokens, Optional<
                 steps -> steps.discoverRing(
                         now,
                         known -> known.view().ring().nodes().isEmpty()
-                                ? joined(steps, known)
-                                : steps.confirmNoCollision(known, free -> joined(steps, free))));
+                                ? joined(operation, steps, known)
+                                : steps.confirmNoCollision(known, free -> joined(operation, steps, free))));
     }
 
-    private Behavior<Operation.Command> joined(Steps steps, RingKnowledge now) {
+    private Behavior<Operation.Command> joined(OperationContext operation, Steps steps, RingKnowledge now) {
         var own = allocation
                 .filter(any -> tokens.isEmpty())
                 .map(choice -> choice.allocate(now.view(), node, location))
                 .orElse(tokens);
-        return steps.joined(own, new Completed(List.of()), "NORMAL: joined without streaming");
+        var done = "NORMAL: joined without streaming";
+        if (now.topology().isEmpty()) {
+            return steps.joined(own, new Completed(List.of()), done);
+        }
+        var request = new Bootstrap(node, location, own);
+        if (request.movement(now.view().without(node), List.of(), steps.sources(false, any -> true))
+                instanceof Refusal refusal) {
+            return steps.refused(refusal.reason());
+        }
+        var change = new LoggedChange(operation, steps, request);
+        return change.join(
+                now,
+                change.state(location, new Membership.Announce(Status.NORMAL, own, List.of())),
+                later -> steps.checkForCollision(later, free -> joined(operation, steps, free)),
+                later -> steps.completed(new Completed(List.of()), done));
     }
 }

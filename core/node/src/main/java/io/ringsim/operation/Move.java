@@ -53,7 +53,7 @@ public record Move(NodeId node, Token token) implements Request {
 
     @Override
     public Duration fixedDelay(OperationSettings settings) {
-        return settings.ringDelay();
+        return settings.pendingRangeDelay();
     }
 
     @Override

@@ -1,16 +1,21 @@
 package io.ringsim.operation;
 
 import akka.actor.typed.ActorRef;
+import akka.actor.typed.Behavior;
 import io.ringsim.metadata.MetadataRequest;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.movement.Transfer;
+import io.ringsim.spi.FailureHook;
 import io.ringsim.spi.LocalStore;
+import io.ringsim.spi.Maintenance;
 import io.ringsim.spi.Membership;
 import io.ringsim.spi.NodeRecord;
 import io.ringsim.spi.RangeStreamer;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The context of an operation: its node, the settings, and the actors that its steps use.
@@ -22,6 +27,7 @@ import java.util.function.Supplier;
  * @param removals supplies the actor that handles node removals; only {@link Request#steps} may call the supplier,
  *     because that method runs on the node's actor
  * @param metadata the node's metadata log
+ * @param progress the progress of the last logged topology change of this process
  * @param owner receives the operation's events and outcome
  */
 public record OperationContext(
@@ -39,18 +45,27 @@ public record OperationContext(
         Optional<ActorRef<BootstrapTokenService.Command>> tokenService,
         Supplier<ActorRef<Removals.Command>> removals,
         ActorRef<MetadataRequest> metadata,
+        AtomicReference<LoggedChange.@Nullable Progress> progress,
         ActorRef<? super Operation.Event> owner) {
-    /**
-     * Returns the transfers that still have to run: all of them, minus those completed earlier if streaming is
-     * resumable.
-     */
-    List<Transfer> missing(List<Transfer> all) {
+    /** Returns whether the operation skips the transfers that earlier attempts completed. */
+    boolean isResumable() {
         boolean isReset = record.stage() == NodeRecord.Stage.IN_PROGRESS
                 && settings.resetBootstrapProgress().orElse(false);
-        return settings.resumable() && !isReset
-                ? all.stream()
-                        .filter(transfer -> !record.done().contains(transfer))
-                        .toList()
-                : all;
+        return settings.resumable() && !isReset;
+    }
+
+    /** Returns the transfers that still have to run. */
+    List<Transfer> missing(List<Transfer> all) {
+        var done = isResumable() ? record.done() : List.<Transfer>of();
+        return all.stream().filter(transfer -> !done.contains(transfer)).toList();
+    }
+
+    /** Returns the steps of this operation, such that an exception stops its streams and its cleanup, and fails it. */
+    public Behavior<Operation.Command> failingOnException(Behavior<Operation.Command> steps) {
+        return FailureHook.around(Operation.Command.class, steps, reason -> {
+            streamer.tell(new RangeStreamer.Cancel(plan, reason));
+            store.tell(Maintenance.StopCleanup.INSTANCE);
+            owner.tell(new Operation.Ended(new Operation.Failed(reason, List.of())));
+        });
     }
 }

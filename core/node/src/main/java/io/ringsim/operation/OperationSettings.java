@@ -15,8 +15,8 @@ import org.apiguardian.api.API;
 /**
  * The delays and rules of topology operations. Immutable.
  *
- * @param ringDelay how long a node waits for its state change to propagate through gossip
- *     ({@code cassandra.ring_delay_ms}, default 30 s)
+ * @param ringDelay how long a node waits for its state change to propagate through gossip, and a removal
+ *     to verify that the node is dead ({@code cassandra.ring_delay_ms}, default 30 s)
  * @param replaceDelay how long a replacing node waits to verify that the replaced node is dead (default 60 s)
  * @param batchlogTimeout how long a leaving node allows pending batches to finish before it streams (twice the write
  *     timeout, default 4 s)
@@ -28,9 +28,9 @@ import org.apiguardian.api.API;
  * @param resetBootstrapProgress whether a join discards the progress of earlier attempts
  *     ({@code cassandra.reset_bootstrap_progress}); empty if the property is not set (the default)
  * @param legacyDelays the delays specific to Cassandra 0.6; empty for later versions (the default)
- * @param removalByMajority whether joins, removals, replacements, decommissions and cleanups require a majority of the metadata
- *     log's voters, and departures are recorded in that log; otherwise only gossip spreads them, as in Cassandra 5.0 and
- *     older (default true)
+ * @param isTopologyLogged whether the metadata log holds the topology, so that each change needs a majority of its voters,
+ *     and waits for confirmations instead of the ring delay; otherwise gossip spreads it, as in Cassandra 5.0 and older
+ *     (default true)
  * @param quorumSources whether a replacement or removal streams each range from enough replicas to receive every write
  *     that a quorum acknowledged; otherwise from one replica, as in Cassandra (default true)
  * @param rules the checks and system keyspaces of a Cassandra version (default {@link TopologyRules#RINGSIM})
@@ -45,7 +45,7 @@ public record OperationSettings(
         boolean resumable,
         Optional<Boolean> resetBootstrapProgress,
         Optional<LegacyDelays> legacyDelays,
-        boolean removalByMajority,
+        boolean isTopologyLogged,
         boolean quorumSources,
         TopologyRules rules) {
     /**
@@ -99,7 +99,15 @@ public record OperationSettings(
      * Returns how long a leaving node waits before it streams: the longer of the ring delay and the batchlog timeout.
      */
     Duration leavingDelay() {
+        if (isTopologyLogged) {
+            return Duration.ZERO;
+        }
         return ringDelay.compareTo(batchlogTimeout) > 0 ? ringDelay : batchlogTimeout;
+    }
+
+    /** Returns how long a node sleeps for its pending ranges to become known. The metadata log uses confirmations instead. */
+    Duration pendingRangeDelay() {
+        return isTopologyLogged ? Duration.ZERO : ringDelay;
     }
 
     /** {@return a copy with the given ring delay} */
@@ -117,9 +125,11 @@ public record OperationSettings(
         return changed(copy -> copy.consistentRangeMovement = consistent);
     }
 
-    /** Returns how long a decommissioned node gossips LEFT before it stops. */
+    /** Returns how long a decommissioned node gossips LEFT before it stops. It hands over its hints and batches meanwhile. */
     Duration leftDelay() {
-        return legacyDelays.map(LegacyDelays::left).orElse(ringDelay);
+        return isTopologyLogged
+                ? batchlogTimeout
+                : legacyDelays.map(LegacyDelays::left).orElse(ringDelay);
     }
 
     /**
@@ -127,7 +137,7 @@ public record OperationSettings(
      * member, and streaming is not resumable.
      */
     public OperationSettings with(LegacyDelays delays) {
-        return withoutResumption().changed(copy -> copy.legacyDelays = Optional.of(delays));
+        return withoutResumption().withTopologyByGossip().changed(copy -> copy.legacyDelays = Optional.of(delays));
     }
 
     /** {@return a copy in which the retry of a failed operation streams all ranges again} */
@@ -145,9 +155,9 @@ public record OperationSettings(
         return rules == TopologyRules.V5_0 && resetBootstrapProgress.isEmpty();
     }
 
-    /** {@return a copy in which only gossip spreads the departure of a node, and no operation requires a majority} */
-    public OperationSettings withRemovalByGossip() {
-        return changed(copy -> copy.removalByMajority = false);
+    /** {@return a copy in which the topology comes from gossip, and no operation requires a majority} */
+    public OperationSettings withTopologyByGossip() {
+        return changed(copy -> copy.isTopologyLogged = false);
     }
 
     /** {@return a copy in which a replacement or removal streams each range from one replica, and needs a repair afterwards} */
@@ -187,7 +197,7 @@ public record OperationSettings(
                 copy.resumable,
                 copy.resetBootstrapProgress,
                 copy.legacyDelays,
-                copy.removalByMajority,
+                copy.isTopologyLogged,
                 copy.quorumSources,
                 copy.rules);
     }
@@ -202,7 +212,7 @@ public record OperationSettings(
         boolean resumable = resumable();
         Optional<Boolean> resetBootstrapProgress = resetBootstrapProgress();
         Optional<LegacyDelays> legacyDelays = legacyDelays();
-        boolean removalByMajority = removalByMajority();
+        boolean isTopologyLogged = isTopologyLogged();
         boolean quorumSources = quorumSources();
         TopologyRules rules = rules();
     }

@@ -23,7 +23,10 @@ final class RebuildSteps {
     static Behavior<Command> create(OperationContext operation, Rebuild request, RingKnowledge now) {
         return Steps.begin(
                 operation,
-                steps -> steps.awaitSchema(now, agreed -> new RebuildSteps(operation, steps).stream(request, agreed)));
+                steps -> steps.awaitSchema(
+                        now,
+                        agreed -> steps.awaitReplicas(
+                                agreed, confirmed -> new RebuildSteps(operation, steps).stream(request, confirmed))));
     }
 
     private Behavior<Command> stream(Rebuild request, RingKnowledge now) {

@@ -46,6 +46,19 @@ sealed interface RemovalMessage extends WireMessage {
         }
     }
 
+    /** Reports that an exception has ended the sender's share of the removal. */
+    record ReplicationFailed(NodeId dead, int generation, String reason) implements RemovalMessage {
+        @Override
+        public long wireBytes() {
+            return HEADER_BYTES + bytes(dead) + reason.length();
+        }
+
+        @Override
+        public String kind() {
+            return "REPLICATION_DONE";
+        }
+    }
+
     /** Acknowledges {@link ReplicationDone}, so that it is not sent again. */
     @WireName("ReplicationNoted")
     record ReplicationAck(NodeId dead, int generation) implements RemovalMessage {

@@ -11,7 +11,9 @@ import io.ringsim.network.Network;
 import io.ringsim.ring.Endpoint;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Status;
+import io.ringsim.spi.FailureHook;
 import io.ringsim.spi.RangeStreamer;
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -24,6 +26,11 @@ import java.util.TreeMap;
  * confirmations that other replicas send to this node.
  */
 public final class Removals extends AbstractBehavior<Removals.Command> {
+    /** How often the failure of a restore is reported, because the coordinator may be unreachable for a while. */
+    private static final int FAILURE_REPORTS = 60;
+
+    private static final Duration FAILURE_REPORT_INTERVAL = Duration.ofSeconds(10);
+
     /**
      * The dependencies of the removal actor.
      *
@@ -60,6 +67,9 @@ public final class Removals extends AbstractBehavior<Removals.Command> {
 
     private record Restored(Removal removal) implements Command {}
 
+    /** Signals that an exception has stopped the actor that restores replicas, or that its report is due again. */
+    private record RestoreFailed(Removal removal, String reason, int attempt) implements Command {}
+
     /**
      * Identifies a removal. Nodes that remove the same node at the same time announce it as REMOVING in the same
      * generation, so the coordinator is part of the identity.
@@ -72,6 +82,9 @@ public final class Removals extends AbstractBehavior<Removals.Command> {
 
     private final Setup setup;
     private final SortedMap<Removal, ActorRef<RestoreReplicas.Command>> restoring = new TreeMap<>(Removal.ORDER);
+    /** The gossiped removals that have overtaken their entry of the metadata log. */
+    private final SortedMap<NodeId, Endpoint> early = new TreeMap<>();
+
     private Optional<Await> awaited = Optional.empty();
     private int plans;
 
@@ -97,6 +110,7 @@ public final class Removals extends AbstractBehavior<Removals.Command> {
                 .onMessage(Await.class, this::onAwait)
                 .onMessage(FromPeer.class, this::onFromPeer)
                 .onMessage(Restored.class, this::onRestored)
+                .onMessage(RestoreFailed.class, this::onRestoreFailed)
                 .onMessage(ConnectionLost.class, lost -> this) // unacknowledged confirmations are resent
                 .build();
     }
@@ -108,7 +122,15 @@ public final class Removals extends AbstractBehavior<Removals.Command> {
                     && !endpoint.node().equals(setup.node())
                     && change.now().view().ring().isMember(endpoint.node());
             if (concernsUs) {
-                restore(endpoint, change);
+                early.put(endpoint.node(), endpoint);
+            }
+        }
+        var view = change.now().view();
+        early.keySet().removeIf(dead -> !view.ring().isMember(dead));
+        for (var dead : List.copyOf(early.values())) {
+            if (view.leaving().contains(dead.node()) || change.now().topology().isEmpty()) {
+                early.remove(dead.node());
+                restore(dead, change);
             }
         }
         return this;
@@ -122,19 +144,25 @@ public final class Removals extends AbstractBehavior<Removals.Command> {
         }
         if (!restoring.containsKey(removal)) {
             plans++;
+            var plan = setup.node() + "-" + setup.generation() + "-restore-" + plans;
+            var self = getContext().getSelf();
+            var steps = RestoreReplicas.create(
+                    new RestoreReplicas.Setup(
+                            setup.node(),
+                            plan,
+                            dead.node(),
+                            dead.generation(),
+                            removal.coordinator(),
+                            setup.settings(),
+                            setup.network(),
+                            setup.streamer(),
+                            setup.subscriber()),
+                    change.now());
             var restore = getContext()
-                    .spawnAnonymous(RestoreReplicas.create(
-                            new RestoreReplicas.Setup(
-                                    setup.node(),
-                                    setup.node() + "-" + setup.generation() + "-restore-" + plans,
-                                    dead.node(),
-                                    dead.generation(),
-                                    removal.coordinator(),
-                                    setup.settings(),
-                                    setup.network(),
-                                    setup.streamer(),
-                                    setup.subscriber()),
-                            change.now()));
+                    .spawnAnonymous(FailureHook.around(RestoreReplicas.Command.class, steps, reason -> {
+                        setup.streamer().tell(new RangeStreamer.Cancel(plan, reason));
+                        self.tell(new RestoreFailed(removal, reason, 1));
+                    }));
             restoring.put(removal, restore);
             getContext().watchWith(restore, new Restored(removal));
         }
@@ -142,6 +170,17 @@ public final class Removals extends AbstractBehavior<Removals.Command> {
 
     private Behavior<Command> onRestored(Restored restored) {
         restoring.remove(restored.removal());
+        return this;
+    }
+
+    private Behavior<Command> onRestoreFailed(RestoreFailed failed) {
+        var removal = failed.removal();
+        var report = new RemovalMessage.ReplicationFailed(removal.dead(), removal.generation(), failed.reason());
+        setup.network().send(setup.node(), removal.coordinator(), RemovalMessage.CHANNEL, report);
+        if (failed.attempt() < FAILURE_REPORTS) {
+            var again = new RestoreFailed(removal, failed.reason(), failed.attempt() + 1);
+            getContext().scheduleOnce(FAILURE_REPORT_INTERVAL, getContext().getSelf(), again);
+        }
         return this;
     }
 
@@ -168,6 +207,9 @@ public final class Removals extends AbstractBehavior<Removals.Command> {
                             new RemovalMessage.ReplicationAck(done.dead(), done.generation()));
             operationFor(done.dead(), done.generation())
                     .ifPresent(operation -> operation.tell(new Operation.Confirmed(from.peer(), done.missing())));
+        } else if (message instanceof RemovalMessage.ReplicationFailed failed) {
+            var cancel = new Operation.Cancel(from.peer() + " could not restore replicas: " + failed.reason());
+            operationFor(failed.dead(), failed.generation()).ifPresent(operation -> operation.tell(cancel));
         } else {
             var restore = restoring.get(new Removal(message.dead(), message.generation(), from.peer()));
             if (restore != null) {

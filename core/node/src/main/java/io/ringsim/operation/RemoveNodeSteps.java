@@ -15,10 +15,14 @@ import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Status;
 import io.ringsim.ring.movement.RangeMovement;
 import io.ringsim.ring.movement.Refusal;
+import io.ringsim.ring.movement.Transfer;
+import io.ringsim.spi.Membership.Announce;
 import io.ringsim.spi.Membership.AnnounceRemoval;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * The steps of Cassandra's {@code StorageService.removeNode}.
@@ -28,8 +32,10 @@ import java.util.Optional;
  *   <li>Gossip the node as REMOVING with a higher generation. The nodes that gain its ranges become pending replicas,
  *       fetch the ranges from live replicas, and confirm ({@link RestoreReplicas}).
  *   <li>Wait for confirmations from all gaining nodes that were alive at the start.
- *   <li>Record the removal in the metadata log, unless only gossip spreads removals, and gossip the node as REMOVED.
+ *   <li>Gossip the node as REMOVED.
  * </ol>
+ *
+ * <p>If the metadata log holds the topology, a {@link LoggedChange} starts before the third step and finishes before the last.
  *
  * <p>If a gaining node dies, the removal waits until it is forced. If the coordinator stops, the dead node stays
  * REMOVING and any member can remove it again. Data that could not be fetched does not block the removal, and is listed
@@ -47,6 +53,7 @@ final class RemoveNodeSteps {
     private final ActorRef<Removals.Command> removals;
     private final RemoveNode request;
     private final NodeId dead;
+    private final LoggedChange logged;
 
     private RemoveNodeSteps(
             OperationContext operation, Steps steps, ActorRef<Removals.Command> removals, RemoveNode request) {
@@ -55,6 +62,7 @@ final class RemoveNodeSteps {
         this.removals = removals;
         this.request = request;
         this.dead = request.node();
+        this.logged = new LoggedChange(operation, steps, request);
     }
 
     /**
@@ -86,8 +94,13 @@ final class RemoveNodeSteps {
         var delay = operation.settings().ringDelay();
         steps.report("Sleeping for " + delay.toMillis() + " ms to ensure " + dead + " does not change");
         steps.wakeAfter(delay);
-        return verifyingDead(
-                now, now.view().generation(dead), RemovalProgress.of(new PlannedChange(request, movement, now)));
+        var restoring = RemovalProgress.of(new PlannedChange(request, movement, now));
+        forceWith(now.view().generation(dead), restoring);
+        return verifyingDead(now, now.view().generation(dead), restoring);
+    }
+
+    private void forceWith(int generation, RemovalProgress restoring) {
+        steps.onForce(now -> removed(now, generation, restoring));
     }
 
     /** Waits for the ring delay to see whether the dead node comes back. */
@@ -104,10 +117,63 @@ final class RemoveNodeSteps {
     }
 
     private Behavior<Command> remove(RingKnowledge now, int generation, RemovalProgress restoring) {
+        if (now.topology().isPresent() && !now.view().knows(dead)) {
+            return removedByAnother();
+        }
         if (now.view().generation(dead) != generation || now.up().contains(dead)) {
             return steps.failed("Endpoint " + dead + " generation changed while trying to remove it");
         }
-        int next = generation + 1;
+        if (now.topology().isEmpty()) {
+            return advertise(now, restoring);
+        }
+        if (logged.isStarted(now)) {
+            return restore(now, restoring, List.of());
+        }
+        var state = logged.state(
+                now.view().location(dead),
+                new Announce(Status.NORMAL, now.view().ring().tokensOf(dead), List.of()));
+        return logged.start(
+                now,
+                state.removedBy(generation, Status.REMOVING, operation.node()),
+                later -> remove(later, generation, restoring),
+                started -> restore(started, restoring, List.of()));
+    }
+
+    /**
+     * Plans the removal for the newest ring, and has the replicas restored unless that plan needs no further transfer.
+     *
+     * @param done the transfers that the replicas have confirmed for an earlier plan
+     */
+    private Behavior<Command> restore(RingKnowledge now, RemovalProgress earlier, List<Transfer> done) {
+        if (!now.view().knows(dead)) {
+            return removedByAnother();
+        }
+        if (!logged.isStarted(now)) {
+            return steps.failed(dead + " is being replaced by a node of the same name");
+        }
+        var plan = logged.plan(now, now.alive(operation.node()));
+        if (plan instanceof Refusal refusal) {
+            return steps.failed(refusal.reason());
+        }
+        var change = new PlannedChange(request, (RangeMovement) plan, now);
+        if (!done.isEmpty()
+                && logged.remaining(change.movement().transfers(), done).isEmpty()) {
+            var missing = Stream.concat(earlier.missing().stream(), change.movement().missing().stream())
+                    .distinct()
+                    .toList();
+            return restored(now, now.view().generation(dead), new RemovalProgress(change, new TreeMap<>(), missing));
+        }
+        return logged.awaitBarrier(
+                now,
+                now,
+                List.of(),
+                later -> restore(later, earlier, List.of()),
+                later -> advertise(later, RemovalProgress.of(change)));
+    }
+
+    private Behavior<Command> advertise(RingKnowledge now, RemovalProgress restoring) {
+        int next = now.view().generation(dead) + 1;
+
         removals.tell(new Removals.Await(dead, next, steps.self()));
         operation.membership().tell(new AnnounceRemoval(dead, next, Status.REMOVING));
         steps.report("Advertising removal for " + dead);
@@ -116,7 +182,7 @@ final class RemoveNodeSteps {
 
     private Behavior<Command> waiting(RingKnowledge now, int generation, RemovalProgress restoring) {
         if (restoring.unconfirmed().isEmpty()) {
-            return removed(now, generation, restoring);
+            return restored(now, generation, restoring);
         }
         steps.report("Removing node " + dead + ". Waiting for replication confirmation from "
                 + restoring.unconfirmed().keySet() + ".");
@@ -134,7 +200,11 @@ final class RemoveNodeSteps {
                 .onMessage(
                         RingChanged.class,
                         change -> outcomeAfter(change.now(), generation)
-                                .orElseGet(() -> awaitingConfirmations(change.now(), generation, restoring)))
+                                .orElseGet(() -> change.now().topology().isPresent()
+                                                && !restoring.unconfirmed().keySet().stream()
+                                                        .allMatch(change.now().view()::knows)
+                                        ? restore(change.now(), restoring, List.of())
+                                        : awaitingConfirmations(change.now(), generation, restoring)))
                 .onMessage(Superseded.class, lost -> follow(now, generation, restoring, lost.coordinator()))
                 .onMessageEquals(Force.INSTANCE, () -> removed(now, generation, restoring))
                 .onMessage(Cancel.class, cancel -> steps.failed(cancel.reason()))
@@ -169,10 +239,7 @@ final class RemoveNodeSteps {
     /** Ends the operation if the dead node is gone or has a newer generation. Returns empty if the removal continues. */
     private Optional<Behavior<Command>> outcomeAfter(RingKnowledge now, int generation) {
         if (!now.view().ring().isMember(dead)) {
-            return Optional.of(steps.completedAfter(
-                    TWO_ROUNDS,
-                    new Completed(List.of(), List.of()),
-                    "Node " + dead + " was removed by another node, which reports any data that was not restored"));
+            return Optional.of(removedByAnother());
         }
         if (now.view().generation(dead) > generation) {
             return Optional.of(steps.failed(dead + " came back up, or another node is removing it"));
@@ -180,13 +247,36 @@ final class RemoveNodeSteps {
         return Optional.empty();
     }
 
-    private Behavior<Command> removed(RingKnowledge now, int generation, RemovalProgress restoring) {
-        return steps.recordDeparture(
-                dead,
+    private Behavior<Command> removedByAnother() {
+        return steps.completedAfter(
+                TWO_ROUNDS,
+                new Completed(List.of(), List.of()),
+                "Node " + dead + " was removed by another node, which reports any data that was not restored");
+    }
+
+    /** Completes the removal after all confirmations. */
+    private Behavior<Command> restored(RingKnowledge now, int generation, RemovalProgress restoring) {
+        if (now.topology().isEmpty()) {
+            return announceRemoved(now, generation, restoring);
+        }
+        forceWith(generation, restoring);
+        var planned = restoring.change().plannedFrom();
+        var transfers = restoring.change().movement().transfers();
+        return logged.finish(
                 now,
-                later -> !later.up().contains(dead) && later.view().generation(dead) <= generation,
-                reason -> steps.failed("the removal of " + dead + " is not complete; run it again. Cause: " + reason),
-                () -> announceRemoved(now, generation, restoring));
+                planned,
+                later -> restore(later, restoring, logged.stillValid(transfers, planned, later)),
+                later -> announceRemoved(later, generation, restoring));
+    }
+
+    /** Completes a forced removal. */
+    private Behavior<Command> removed(RingKnowledge now, int generation, RemovalProgress restoring) {
+        return now.topology().isEmpty()
+                ? announceRemoved(now, generation, restoring)
+                : logged.remove(
+                        now,
+                        later -> removed(later, generation, restoring),
+                        later -> announceRemoved(later, generation, restoring));
     }
 
     /** Gossips the node as REMOVED, with a generation higher than any gossiped for it so far. */

@@ -47,7 +47,8 @@ final class RepairSteps {
     }
 
     static Behavior<Command> create(OperationContext operation, Repair request, RingKnowledge now) {
-        return Steps.begin(operation, steps -> new RepairSteps(operation, steps, request).begin(now));
+        return Steps.begin(
+                operation, steps -> steps.awaitReplicas(now, new RepairSteps(operation, steps, request)::begin));
     }
 
     private Behavior<Command> begin(RingKnowledge now) {

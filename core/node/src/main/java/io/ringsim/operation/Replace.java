@@ -61,7 +61,7 @@ public record Replace(NodeId node, NodeId replaced, Location location) implement
 
     @Override
     public Duration fixedDelay(OperationSettings settings) {
-        return settings.ringDelay().plus(settings.replaceDelay());
+        return settings.pendingRangeDelay().plus(settings.replaceDelay());
     }
 
     @Override

@@ -1,7 +1,6 @@
 package io.ringsim.operation;
 
 import akka.actor.typed.Behavior;
-import io.ringsim.metadata.MetadataRequest;
 import io.ringsim.operation.Operation.Command;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Status;
@@ -9,7 +8,6 @@ import io.ringsim.ring.Token;
 import io.ringsim.ring.movement.MovementPlan;
 import io.ringsim.ring.movement.QuorumSources;
 import io.ringsim.ring.movement.Refusal;
-import io.ringsim.schema.SchemaOutcome;
 import io.ringsim.spi.Membership.Announce;
 import java.util.List;
 import java.util.Optional;
@@ -33,25 +31,32 @@ import java.util.function.Predicate;
  *
  * <p>If a stream session fails, the node stays JOINING. Another replace then streams only the missing ranges, if
  * the {@link OperationSettings} allow that.
+ *
+ * <p>If the metadata log holds the topology, a {@link LoggedChange} replaces the last three steps.
  */
 final class ReplaceSteps {
     private final OperationContext operation;
     private final Steps steps;
     private final Replace request;
     private final NodeId dead;
+    private final LoggedChange change;
 
     private ReplaceSteps(OperationContext operation, Steps steps, Replace request) {
         this.operation = operation;
         this.steps = steps;
         this.request = request;
         this.dead = request.replaced();
+        this.change = new LoggedChange(operation, steps, request);
     }
 
     /** Starts at the first step, or at the streaming step if the node is already JOINING. */
     static Behavior<Command> create(OperationContext operation, Replace request, RingKnowledge now) {
         return Steps.begin(operation, steps -> {
             var replace = new ReplaceSteps(operation, steps, request);
-            if (operation.isJoining()) {
+            if (replace.change.isStarted(now)) {
+                return replace.change.resume(now, replace.streams(now));
+            }
+            if (operation.isJoining() && !operation.settings().isTopologyLogged()) {
                 return steps.resumeJoin(() -> replace.resume(now));
             }
             return steps.discoverRing(now, replace.isSameName() ? replace::hibernate : replace::checkForCollision);
@@ -76,13 +81,24 @@ final class ReplaceSteps {
      * node, which has no data yet.
      */
     private Behavior<Command> hibernate(RingKnowledge now) {
+        if (steps.hasJoined(now)) {
+            return steps.checkForCollision(now, this::hibernate);
+        }
         if (!now.view().ring().isMember(dead)) {
             return steps.refused(notAMemberMessage());
         }
         var tokens = tokens(now);
         steps.persistJoining(tokens);
         operation.membership().tell(new Announce(Status.HIBERNATE, tokens, List.of()));
-        return steps.awaitRing(now, this::sleepBeforeStreaming);
+        return steps.awaitRing(
+                now,
+                operation.settings().isTopologyLogged()
+                        ? known -> steps.requireMajority(known, this::announce)
+                        : this::sleepBeforeStreaming);
+    }
+
+    private LoggedChange.Streams streams(RingKnowledge now) {
+        return steps.joining(tokens(now), "replace " + dead, "NORMAL: replacement of " + dead + " completed");
     }
 
     private Behavior<Command> sleepBeforeStreaming(RingKnowledge now) {
@@ -106,7 +122,7 @@ final class ReplaceSteps {
         }
         var delay = operation.settings().replaceDelay();
         steps.report("JOINING: sleeping " + delay.toMillis() + " ms to ensure that " + dead + " is not alive");
-        return steps.sleep(delay, now, later -> steps.requireAgreedView(later, this::announce));
+        return steps.sleep(delay, now, later -> steps.requireMajority(later, this::announce));
     }
 
     private Behavior<Command> announce(RingKnowledge now) {
@@ -117,6 +133,15 @@ final class ReplaceSteps {
         var tokens = tokens(now);
         steps.report(replacing(tokens));
         steps.persistJoining(tokens);
+        if (now.topology().isPresent()) {
+            var own =
+                    isSameName() ? new Announce(Status.HIBERNATE, tokens, List.of()) : Announce.replacing(dead, tokens);
+            return change.start(
+                    now,
+                    change.state(request.location(), own),
+                    this::announce,
+                    started -> change.run(started, streams(now)));
+        }
         operation.membership().tell(Announce.replacing(dead, tokens));
         return steps.awaitPendingRanges(now, this::stream);
     }
@@ -126,6 +151,9 @@ final class ReplaceSteps {
      * is down.
      */
     private Optional<String> refusal(RingKnowledge now) {
+        if (isSameName()) {
+            return now.view().ring().isMember(dead) ? Optional.empty() : Optional.of(notAMemberMessage());
+        }
         var others = now.view().replacing().entrySet().stream()
                 .filter(other ->
                         other.getValue().equals(dead) && !other.getKey().equals(operation.node()))
@@ -138,17 +166,8 @@ final class ReplaceSteps {
         return plan instanceof Refusal refusal ? Optional.of(refusal.reason()) : Optional.empty();
     }
 
-    /** A node of the same name learns the ring only after it has announced hibernate, so it confirms its view now. */
     private Behavior<Command> stream(RingKnowledge now) {
-        if (!isSameName() || !operation.settings().removalByMajority()) {
-            return steps.awaitSchema(now, this::fetch);
-        }
-        return steps.askMetadata(
-                replyTo -> new MetadataRequest.Confirm(true, replyTo),
-                now,
-                (later, outcome) -> outcome instanceof SchemaOutcome.Failure failure
-                        ? steps.failed(failure.reason())
-                        : steps.awaitSchema(later, this::fetch));
+        return steps.awaitSchema(now, this::fetch);
     }
 
     private Behavior<Command> fetch(RingKnowledge now) {

@@ -7,6 +7,7 @@ import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.TimerScheduler;
 import io.ringsim.network.Network;
 import io.ringsim.ring.NodeId;
+import io.ringsim.ring.RingView;
 import io.ringsim.ring.movement.MissingData;
 import io.ringsim.ring.movement.QuorumSources;
 import io.ringsim.ring.movement.RangeMovement;
@@ -118,7 +119,11 @@ final class RestoreReplicas {
         // the REMOVING state may arrive before this node has marked the dead node down
         var alive = now.alive(setup.node()).and(node -> !node.equals(setup.dead()));
         var sources = setup.settings().sourceChoice(false, alive);
-        var plan = RangeMovement.remove(now.view(), now.keyspaces(), setup.dead(), sources);
+        var plan = RangeMovement.remove(
+                now.topology().isPresent() ? RingView.of(now.view().ring()) : now.view(),
+                now.keyspaces(),
+                setup.dead(),
+                sources);
         if (setup.settings().quorumSources()) {
             plan = new QuorumSources(now.view().ring(), now.keyspaces(), setup.dead(), alive).addTo(plan);
         }

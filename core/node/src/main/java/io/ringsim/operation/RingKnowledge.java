@@ -1,5 +1,7 @@
 package io.ringsim.operation;
 
+import io.ringsim.metadata.ClusterMetadata;
+import io.ringsim.metadata.RingTopology;
 import io.ringsim.ring.Endpoint;
 import io.ringsim.ring.Keyspace;
 import io.ringsim.ring.NodeId;
@@ -9,6 +11,7 @@ import io.ringsim.spi.Membership;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -26,6 +29,7 @@ import org.apiguardian.api.API;
  * @param ringDiscovered whether the node has finished discovering the ring at startup, like Cassandra's shadow round
  * @param keyspaces the keyspaces of the node's schema, whose data operations move
  * @param loads the load that each node reported, in bytes; tracked only by a node that chooses its token by load
+ * @param topology the part of the metadata log from which the view is derived; empty if the view comes from gossip
  */
 @API(status = API.Status.EXPERIMENTAL)
 public record RingKnowledge(
@@ -34,11 +38,18 @@ public record RingKnowledge(
         SortedMap<NodeId, String> otherSchema,
         boolean ringDiscovered,
         List<Keyspace> keyspaces,
-        SortedMap<NodeId, Long> loads) {
+        SortedMap<NodeId, Long> loads,
+        @API(status = API.Status.INTERNAL) Optional<RingTopology> topology) {
     /** {@return the initial state of a node, with no live peers and no keyspaces, before ring discovery} */
     public static RingKnowledge alone(RingView view) {
         return new RingKnowledge(
-                view, NodeSet.EMPTY, Collections.emptySortedMap(), false, List.of(), Collections.emptySortedMap());
+                view,
+                NodeSet.EMPTY,
+                Collections.emptySortedMap(),
+                false,
+                List.of(),
+                Collections.emptySortedMap(),
+                Optional.empty());
     }
 
     /** {@return a predicate that is true for the local node and for peers that are marked up} */
@@ -66,7 +77,10 @@ public record RingKnowledge(
 
         @Override
         public RingKnowledge onEndpointsChanged(Membership.EndpointsChanged updates) {
-            var next = withView(view.withAll(updates.endpoints()));
+            var next = withView(
+                    topology.isPresent()
+                            ? view.withGenerations(updates.endpoints())
+                            : view.withAll(updates.endpoints()));
             for (var endpoint : updates.endpoints()) {
                 next = next.withSchema(endpoint.node(), endpoint.schemaVersion(), schema);
             }
@@ -75,7 +89,8 @@ public record RingKnowledge(
 
         @Override
         public RingKnowledge onEndpointRemoved(Membership.EndpointRemoved removed) {
-            return withView(view.without(removed.node())).withSchema(removed.node(), schema, schema);
+            return withView(topology.isPresent() ? view : view.without(removed.node()))
+                    .withSchema(removed.node(), schema, schema);
         }
 
         @Override
@@ -89,19 +104,36 @@ public record RingKnowledge(
         }
 
         @Override
+        public RingKnowledge onGenerationRaised(Membership.GenerationRaised raised) {
+            return RingKnowledge.this;
+        }
+
+        @Override
         public RingKnowledge onDiscoveryCompleted() {
-            return new RingKnowledge(view, up, otherSchema, true, keyspaces, loads);
+            return new RingKnowledge(view, up, otherSchema, true, keyspaces, loads, topology);
         }
     }
 
     /** {@return a copy with the given view of the ring} */
     public RingKnowledge withView(RingView next) {
-        return new RingKnowledge(next, up, otherSchema, ringDiscovered, keyspaces, loads);
+        return new RingKnowledge(next, up, otherSchema, ringDiscovered, keyspaces, loads, topology);
+    }
+
+    /**
+     * {@return a copy whose view and keyspaces are those of an entry of the metadata log}
+     *
+     * @param empty the view without nodes, which shares derived values among the nodes of a process
+     */
+    @API(status = API.Status.INTERNAL)
+    public RingKnowledge following(ClusterMetadata entry, RingView empty) {
+        var next = entry.topology().view(empty).withGenerationsOf(view);
+        return new RingKnowledge(
+                next, up, otherSchema, ringDiscovered, entry.keyspaces(), loads, Optional.of(entry.topology()));
     }
 
     /** {@return a copy with the given keyspaces} */
     public RingKnowledge withKeyspaces(List<Keyspace> served) {
-        return new RingKnowledge(view, up, otherSchema, ringDiscovered, List.copyOf(served), loads);
+        return new RingKnowledge(view, up, otherSchema, ringDiscovered, List.copyOf(served), loads, topology);
     }
 
     /**
@@ -113,17 +145,19 @@ public record RingKnowledge(
         var next = new TreeMap<>(loads);
         updates.forEach(endpoint -> next.put(endpoint.node(), endpoint.load()));
         return new RingKnowledge(
-                view, up, otherSchema, ringDiscovered, keyspaces, Collections.unmodifiableSortedMap(next));
+                view, up, otherSchema, ringDiscovered, keyspaces, Collections.unmodifiableSortedMap(next), topology);
     }
 
     /** {@return a copy in which the given peers are marked up} */
     public RingKnowledge withUp(Collection<NodeId> peers) {
-        return new RingKnowledge(view, NodeSet.of(up).with(peers), otherSchema, ringDiscovered, keyspaces, loads);
+        return new RingKnowledge(
+                view, NodeSet.of(up).with(peers), otherSchema, ringDiscovered, keyspaces, loads, topology);
     }
 
     /** {@return a copy in which the given peers are marked down} */
     public RingKnowledge withDown(Collection<NodeId> peers) {
-        return new RingKnowledge(view, NodeSet.of(up).without(peers), otherSchema, ringDiscovered, keyspaces, loads);
+        return new RingKnowledge(
+                view, NodeSet.of(up).without(peers), otherSchema, ringDiscovered, keyspaces, loads, topology);
     }
 
     private RingKnowledge withSchema(NodeId peer, String theirs, String own) {
@@ -141,7 +175,8 @@ public record RingKnowledge(
     }
 
     private RingKnowledge withOthers(SortedMap<NodeId, String> others) {
-        return new RingKnowledge(view, up, Collections.unmodifiableSortedMap(others), ringDiscovered, keyspaces, loads);
+        return new RingKnowledge(
+                view, up, Collections.unmodifiableSortedMap(others), ringDiscovered, keyspaces, loads, topology);
     }
 
     /** {@return a copy in which the given nodes have the same schema as the local node} */

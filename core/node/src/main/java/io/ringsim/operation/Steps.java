@@ -5,9 +5,7 @@ import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.TimerScheduler;
-import io.ringsim.metadata.ClusterMetadata.Successor;
 import io.ringsim.metadata.MetadataRequest;
-import io.ringsim.metadata.MetadataRequest.RecordDeparture;
 import io.ringsim.operation.Operation.BootstrapTokenChosen;
 import io.ringsim.operation.Operation.Cancel;
 import io.ringsim.operation.Operation.Command;
@@ -29,6 +27,7 @@ import io.ringsim.ring.Token;
 import io.ringsim.ring.TopologyRules;
 import io.ringsim.ring.movement.MovementPlan;
 import io.ringsim.ring.movement.MovementWarning;
+import io.ringsim.ring.movement.ProgressBarrier;
 import io.ringsim.ring.movement.RangeMovement;
 import io.ringsim.ring.movement.Refusal;
 import io.ringsim.ring.movement.SourceChoice;
@@ -58,7 +57,6 @@ final class Steps {
     private static final Duration MIN_DISCOVERY_TIMEOUT = Duration.ofSeconds(10);
 
     private static final Duration WRITE_RETRY_DELAY = Duration.ofSeconds(5);
-    private static final int DEPARTURE_ATTEMPTS = 12;
 
     /** The common ending of the messages that explain how to resume a failed operation. */
     static final String RESUME_HINT = " again to stream what is missing.";
@@ -69,6 +67,7 @@ final class Steps {
     private final ActorContext<Command> context;
     private final TimerScheduler<Command> timers;
     private final OperationContext operation;
+    private Function<RingKnowledge, Behavior<Command>> forced = now -> Behaviors.same();
 
     private Steps(ActorContext<Command> context, TimerScheduler<Command> timers, OperationContext operation) {
         this.context = context;
@@ -82,6 +81,11 @@ final class Steps {
                 context -> Behaviors.withTimers(timers -> first.apply(new Steps(context, timers, operation))));
     }
 
+    /** Sets the step that follows if the operation is forced while it sleeps or waits for the metadata log. */
+    void onForce(Function<RingKnowledge, Behavior<Command>> next) {
+        forced = next;
+    }
+
     /** Reports the current step to the operator. */
     void report(String text) {
         operation.owner().tell(new Step(text));
@@ -89,6 +93,10 @@ final class Steps {
 
     void report(MovementWarning warning) {
         report(warning.toString());
+    }
+
+    ActorContext<Command> context() {
+        return context;
     }
 
     ActorRef<Command> self() {
@@ -110,6 +118,9 @@ final class Steps {
      * of this node.
      */
     Behavior<Command> checkForCollision(RingKnowledge now, Function<RingKnowledge, Behavior<Command>> next) {
+        if (hasJoined(now)) {
+            return completed(new Completed(List.of()), "NORMAL: the interrupted join had completed");
+        }
         return now.view().ring().isMember(operation.node())
                 ? ended(new Refused(
                         Operation.Cause.NAME_TAKEN,
@@ -119,13 +130,23 @@ final class Steps {
                 : next.apply(now);
     }
 
-    /** Like {@link #checkForCollision}, on a view that is {@linkplain #requireAgreedView agreed}. */
+    /** Returns whether the metadata log has made this node a member with its current disk. */
+    boolean hasJoined(RingKnowledge now) {
+        return now.topology()
+                .flatMap(topology -> topology.placementOf(operation.node()))
+                .filter(own -> own.status() == Status.NORMAL
+                        && own.incarnation() == operation.record().metadata().incarnation())
+                .isPresent();
+    }
+
+    /** Like {@link #checkForCollision}, on a view that {@linkplain #requireMajority a majority has confirmed}. */
     Behavior<Command> confirmNoCollision(RingKnowledge now, Function<RingKnowledge, Behavior<Command>> next) {
-        if (!operation.settings().removalByMajority()) {
+        if (!operation.settings().isTopologyLogged()) {
             return checkForCollision(now, next);
         }
+        // A collision is the better reason: the lost node of this name may be the voter that is missing.
         return askMetadata(
-                replyTo -> new MetadataRequest.Confirm(true, replyTo),
+                MetadataRequest.Confirm::new,
                 now,
                 (later, outcome) -> checkForCollision(
                         later,
@@ -153,24 +174,37 @@ final class Steps {
             Duration timeout,
             RingKnowledge now,
             Function<RingKnowledge, Behavior<Command>> next) {
+        return await(isKnown, timeout, now, next, known -> failed(discoveryFailure(known)));
+    }
+
+    /** Continues with {@code next} as soon as the condition holds, or with {@code timedOut} after the timeout. */
+    Behavior<Command> await(
+            Predicate<RingKnowledge> isKnown,
+            Duration timeout,
+            RingKnowledge now,
+            Function<RingKnowledge, Behavior<Command>> next,
+            Function<RingKnowledge, Behavior<Command>> timedOut) {
         if (isKnown.test(now)) {
             return next.apply(now);
         }
         wakeAfter(timeout);
-        return awaiting(isKnown, now, next);
+        return awaiting(isKnown, now, next, timedOut);
     }
 
     private Behavior<Command> awaiting(
-            Predicate<RingKnowledge> isKnown, RingKnowledge known, Function<RingKnowledge, Behavior<Command>> next) {
+            Predicate<RingKnowledge> isKnown,
+            RingKnowledge known,
+            Function<RingKnowledge, Behavior<Command>> next,
+            Function<RingKnowledge, Behavior<Command>> timedOut) {
         return Behaviors.receive(Command.class)
                 .onMessage(RingChanged.class, change -> {
                     if (!isKnown.test(change.now())) {
-                        return awaiting(isKnown, change.now(), next);
+                        return awaiting(isKnown, change.now(), next, timedOut);
                     }
                     timers.cancel(DelayElapsed.INSTANCE);
                     return next.apply(change.now());
                 })
-                .onMessageEquals(DelayElapsed.INSTANCE, () -> failed(discoveryFailure(known)))
+                .onMessageEquals(DelayElapsed.INSTANCE, () -> timedOut.apply(known))
                 .onMessage(Cancel.class, cancel -> failed(cancel.reason()))
                 .onAnyMessage(unexpected -> Behaviors.unhandled())
                 .build();
@@ -206,6 +240,7 @@ final class Steps {
         return Behaviors.receive(Command.class)
                 .onMessage(RingChanged.class, change -> sleeping(change.now(), next))
                 .onMessageEquals(DelayElapsed.INSTANCE, () -> next.apply(now))
+                .onMessageEquals(Operation.Force.INSTANCE, () -> forced.apply(now))
                 .onMessage(Cancel.class, cancel -> failed(cancel.reason()))
                 .onAnyMessage(unexpected -> Behaviors.unhandled())
                 .build();
@@ -266,36 +301,22 @@ final class Steps {
         return Behaviors.receive(Command.class)
                 .onMessage(MetadataReplied.class, reply -> next.apply(now, reply.outcome()))
                 .onMessage(RingChanged.class, change -> awaitingMetadata(change.now(), next))
+                .onMessageEquals(Operation.Force.INSTANCE, () -> forced.apply(now))
                 .onMessage(Cancel.class, cancel -> failed(cancel.reason()))
                 .onAnyMessage(ignored -> Behaviors.same())
                 .build();
     }
 
     /**
-     * Rejects the operation unless a majority of the voters responds, so that the smaller side of a partition cannot evict
-     * the larger one. Continues at once if only gossip spreads removals.
+     * Rejects the operation unless a majority of the voters responds, and continues with the newest topology. Continues at
+     * once if the topology comes from gossip.
      */
     Behavior<Command> requireMajority(RingKnowledge now, Function<RingKnowledge, Behavior<Command>> next) {
-        return operation.settings().removalByMajority() ? confirm(false, now, next) : next.apply(now);
-    }
-
-    /**
-     * Like {@link #requireMajority}, but that majority must also have the node's view of the ring. A new node that knows
-     * only a part of the ring could otherwise announce the name or the tokens of a member, and so evict it.
-     */
-    Behavior<Command> requireAgreedView(RingKnowledge now, Function<RingKnowledge, Behavior<Command>> next) {
-        return operation.settings().removalByMajority() ? confirm(true, now, next) : next.apply(now);
-    }
-
-    /**
-     * Rejects the operation unless a majority of the voters confirms the node's metadata.
-     *
-     * @param includingView whether they must also confirm its view of the ring
-     */
-    Behavior<Command> confirm(
-            boolean includingView, RingKnowledge now, Function<RingKnowledge, Behavior<Command>> next) {
+        if (!operation.settings().isTopologyLogged()) {
+            return next.apply(now);
+        }
         return askMetadata(
-                replyTo -> new MetadataRequest.Confirm(includingView, replyTo),
+                MetadataRequest.Confirm::new,
                 now,
                 (later, outcome) -> outcome instanceof SchemaOutcome.Failure failure
                         ? refused(failure.reason())
@@ -303,65 +324,21 @@ final class Steps {
     }
 
     /**
-     * Records in the metadata log that a node has left, with retries. Continues at once if only gossip spreads removals.
-     *
-     * @param retries whether another attempt is still wanted in the given ring state
-     * @param gaveUp continues with the reason if the departure is not known to be recorded
+     * Waits until this node and the live replicas of its ranges have the same topology. Writes that were planned before a change
+     * of replication then cannot miss both the new replicas and the data that is streamed to them next.
      */
-    Behavior<Command> recordDeparture(
-            NodeId node,
-            RingKnowledge now,
-            Predicate<RingKnowledge> retries,
-            Function<String, Behavior<Command>> gaveUp,
-            Supplier<Behavior<Command>> next) {
-        return recordingDeparture(node, Optional.empty(), now, retries, gaveUp, next, 1);
-    }
-
-    private Behavior<Command> recordingDeparture(
-            NodeId node,
-            Optional<Successor> successor,
-            RingKnowledge now,
-            Predicate<RingKnowledge> retries,
-            Function<String, Behavior<Command>> gaveUp,
-            Supplier<Behavior<Command>> next,
-            int attempt) {
-        if (!operation.settings().removalByMajority()) {
-            return next.get();
+    Behavior<Command> awaitReplicas(RingKnowledge now, Function<RingKnowledge, Behavior<Command>> next) {
+        if (now.topology().isEmpty()) {
+            return next.apply(now);
         }
-        return askMetadata(replyTo -> new RecordDeparture(node, successor, replyTo), now, (later, outcome) -> {
-            if (!(outcome instanceof SchemaOutcome.Failure failure)) {
-                return next.get();
-            }
-            report("Waiting for a majority to record that " + node + " has left");
-            return sleep(
-                    WRITE_RETRY_DELAY,
-                    later,
-                    known -> attempt < DEPARTURE_ATTEMPTS && retries.test(known)
-                            ? recordingDeparture(node, successor, known, retries, gaveUp, next, attempt + 1)
-                            : gaveUp.apply(failure.reason()));
-        });
-    }
-
-    /** Records a departure that gossip has already made effective. If that fails, the voters record it later. */
-    Behavior<Command> recordPastDeparture(
-            NodeId node, Optional<Successor> successor, RingKnowledge now, Supplier<Behavior<Command>> next) {
-        return recordingDeparture(
-                node,
-                successor,
+        var barrier = ProgressBarrier.ofLiveReplicas(
+                List.of(operation.node()), List.of(now.view().ring()), now.keyspaces());
+        return askMetadata(
+                replyTo -> new MetadataRequest.PassBarrier(barrier, Optional.empty(), replyTo),
                 now,
-                any -> true,
-                reason -> {
-                    report("The departure of " + node + " will be recorded when a majority is reachable");
-                    return next.get();
-                },
-                next,
-                1);
-    }
-
-    /** Records that the local node, which is now a member, has replaced a dead node. */
-    private Behavior<Command> recordReplacement(NodeId dead, RingKnowledge now, Supplier<Behavior<Command>> next) {
-        var self = new Successor(operation.node(), now.view().location(operation.node()));
-        return recordPastDeparture(dead, Optional.of(self), now, next);
+                (later, outcome) -> outcome instanceof SchemaOutcome.Failure failure
+                        ? failed(failure.reason())
+                        : next.apply(later));
     }
 
     /** Schedules a {@link DelayElapsed} message after the delay. */
@@ -377,6 +354,17 @@ final class Steps {
                 ? ended(new Refused(
                         Operation.Cause.RESUME_DISABLED, "'nodetool bootstrap resume' is disabled. " + RESET_REMEDY))
                 : next.get();
+    }
+
+    /** Describes the streams of a node that joins by a {@link LoggedChange}. The parameters are those of {@link #fetch}. */
+    LoggedChange.Streams joining(List<Token> tokens, String resumeAction, String done) {
+        return new LoggedChange.Streams(
+                "Bootstrap",
+                Stage.IN_PROGRESS,
+                tokens,
+                "JOINING: Starting to bootstrap...",
+                "The node stays JOINING; " + resumeAction + RESUME_HINT,
+                outcome -> completed(outcome, done));
     }
 
     /**
@@ -423,12 +411,7 @@ final class Steps {
                 operation.settings().isResumeDisabled()
                         ? "The node stays JOINING. " + RESET_REMEDY
                         : "The node stays JOINING; " + resumeAction + RESUME_HINT,
-                outcome -> joined(
-                        tokens,
-                        later -> request.dead()
-                                .filter(dead -> !dead.equals(operation.node()))
-                                .map(dead -> recordReplacement(dead, later, () -> completed(outcome, done)))
-                                .orElseGet(() -> completed(outcome, done))));
+                outcome -> joined(tokens, outcome, done));
     }
 
     /**
@@ -451,7 +434,16 @@ final class Steps {
             return next.apply(new Completed(List.of(), movement.missing()));
         }
         return StreamingStep.begin(
-                context, operation, change.plannedFrom(), name, missing, stage, tokens, (finished, later) -> {
+                context,
+                operation,
+                change.plannedFrom(),
+                operation.plan(),
+                name,
+                missing,
+                operation.record().done(),
+                stage,
+                tokens,
+                (finished, later) -> {
                     if (finished.succeeded()) {
                         return next.apply(
                                 new Completed(finished.sessions(), change.withUnplanned(movement.missing(), later)));
@@ -508,10 +500,7 @@ final class Steps {
      * the disk write fails. Cannot be cancelled.
      */
     Behavior<Command> joined(List<Token> tokens, Completed outcome, String done) {
-        return joined(tokens, now -> completed(outcome, done));
-    }
 
-    Behavior<Command> joined(List<Token> tokens, Function<RingKnowledge, Behavior<Command>> next) {
         var replyTo = context.messageAdapter(Maintenance.Result.class, StoreReplied::new);
         operation.owner().tell(new PersistState(Stage.COMPLETED, tokens, List.of(), Optional.of(replyTo)));
         return Behaviors.receive(Command.class)
@@ -522,9 +511,9 @@ final class Steps {
                         return Behaviors.same();
                     }
                     operation.membership().tell(new Announce(Status.NORMAL, tokens, List.of()));
-                    return becomingNormal(next);
+                    return becomingNormal(now -> completed(outcome, done));
                 })
-                .onMessageEquals(DelayElapsed.INSTANCE, () -> joined(tokens, next))
+                .onMessageEquals(DelayElapsed.INSTANCE, () -> joined(tokens, outcome, done))
                 .onAnyMessage(ignored -> Behaviors.same())
                 .build();
     }
@@ -571,7 +560,7 @@ final class Steps {
         return ended(new Failed(reason, List.of()));
     }
 
-    private Behavior<Command> ended(Outcome outcome) {
+    Behavior<Command> ended(Outcome outcome) {
         operation.owner().tell(new Ended(outcome));
         return Behaviors.stopped();
     }

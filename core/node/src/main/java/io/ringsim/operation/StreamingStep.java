@@ -24,16 +24,19 @@ import java.util.function.BiFunction;
  */
 final class StreamingStep {
     private final OperationContext operation;
+    private final String plan;
     private final Stage stage;
     private final List<Token> tokens;
     private final BiFunction<Finished, RingKnowledge, Behavior<Command>> next;
 
     private StreamingStep(
             OperationContext operation,
+            String plan,
             Stage stage,
             List<Token> tokens,
             BiFunction<Finished, RingKnowledge, Behavior<Command>> next) {
         this.operation = operation;
+        this.plan = plan;
         this.stage = stage;
         this.tokens = tokens;
         this.next = next;
@@ -49,15 +52,16 @@ final class StreamingStep {
             ActorContext<Command> context,
             OperationContext operation,
             RingKnowledge now,
+            String plan,
             String name,
             List<Transfer> transfers,
+            List<Transfer> done,
             Stage stage,
             List<Token> tokens,
             BiFunction<Finished, RingKnowledge, Behavior<Command>> next) {
         var events = context.messageAdapter(RangeStreamer.Event.class, Streamed::new);
-        operation.streamer().tell(new RangeStreamer.Stream(operation.plan(), name, transfers, events));
-        return new StreamingStep(operation, stage, tokens, next)
-                .streaming(operation.record().done(), now);
+        operation.streamer().tell(new RangeStreamer.Stream(plan, name, transfers, events));
+        return new StreamingStep(operation, plan, stage, tokens, next).streaming(done, now);
     }
 
     /** Waits for the stream plan to finish, tracking the completed transfers. */
@@ -85,7 +89,7 @@ final class StreamingStep {
     }
 
     private Behavior<Command> onCancel(Cancel cancel) {
-        operation.streamer().tell(new RangeStreamer.Cancel(operation.plan(), cancel.reason()));
+        operation.streamer().tell(new RangeStreamer.Cancel(plan, cancel.reason()));
         return Behaviors.same();
     }
 }

@@ -57,21 +57,17 @@ public record UnsafeRecover(NodeId node, boolean force) implements Request {
     public Behavior<Operation.Command> steps(OperationContext operation, RingKnowledge now) {
         return Steps.begin(
                 operation,
-                steps -> steps.askMetadata(
-                        replyTo -> new MetadataRequest.Confirm(false, replyTo), now, (later, outcome) -> {
-                            if (outcome instanceof SchemaOutcome.Changed) {
-                                return steps.refused(
-                                        "a majority of the voters responds, so there is nothing to recover");
-                            }
-                            return force
-                                    ? steps.askMetadata(
-                                            MetadataRequest.Recover::new,
-                                            later,
-                                            (any, result) -> recovered(steps, result))
-                                    : steps.refused("a recovery discards the schema changes and removals that " + node
-                                            + " does not know. Make sure that the missing voters are lost for good and not just"
-                                            + " partitioned, start all other nodes, and then use --force");
-                        }));
+                steps -> steps.askMetadata(MetadataRequest.Confirm::new, now, (later, outcome) -> {
+                    if (outcome instanceof SchemaOutcome.Changed) {
+                        return steps.refused("a majority of the voters responds, so there is nothing to recover");
+                    }
+                    return force
+                            ? steps.askMetadata(
+                                    MetadataRequest.Recover::new, later, (any, result) -> recovered(steps, result))
+                            : steps.refused("a recovery discards the schema changes and removals that " + node
+                                    + " does not know. Make sure that the missing voters are lost for good and not just"
+                                    + " partitioned, start all other nodes, and then use --force");
+                }));
     }
 
     private Behavior<Operation.Command> recovered(Steps steps, SchemaOutcome outcome) {

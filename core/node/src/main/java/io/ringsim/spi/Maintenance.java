@@ -19,6 +19,8 @@ public interface Maintenance {
                     Compact,
                     Cleanup,
                     StopCleanup,
+                    Discard,
+                    ServeDiscarded,
                     SetCompactionThroughput,
                     Validate,
                     GetSplitToken,
@@ -45,6 +47,24 @@ public interface Maintenance {
 
     /** Stops the running cleanup from picking up further SSTables, so that data written or received later is kept. */
     enum StopCleanup implements Command {
+        INSTANCE
+    }
+
+    /**
+     * Removes all data in the ranges, and replies once that is durable. Until {@link ServeDiscarded}, the store rejects
+     * reads, writes, validations and streams of these ranges. If the store has no data in them, it writes nothing.
+     *
+     * <p>Discards may overlap with each other and with a {@link Cleanup}. {@link StopCleanup} does not stop them. The
+     * ranges of a failed discard are rejected until another discard of them succeeds. A restart forgets all discards.
+     */
+    record Discard(List<KeyspaceRanges> ranges, ActorRef<? super Result> replyTo) implements Command {
+        public Discard {
+            ranges = List.copyOf(ranges);
+        }
+    }
+
+    /** Resumes serving the ranges of every {@link Discard} that has succeeded. */
+    enum ServeDiscarded implements Command {
         INSTANCE
     }
 

@@ -183,7 +183,8 @@ public interface Membership {
      * An event for the listener. A peer counts as down until it appears in {@link PeersUp}. The local node is never
      * reported as up or down.
      */
-    sealed interface Event permits EndpointsChanged, EndpointRemoved, PeersUp, PeersDown, DiscoveryCompleted {
+    sealed interface Event
+            permits EndpointsChanged, EndpointRemoved, PeersUp, PeersDown, DiscoveryCompleted, GenerationRaised {
         <R> R accept(Listener<R> listener);
     }
 
@@ -198,6 +199,8 @@ public interface Membership {
         R onPeersDown(PeersDown event);
 
         R onDiscoveryCompleted();
+
+        R onGenerationRaised(GenerationRaised raised);
     }
 
     /**
@@ -221,6 +224,18 @@ public interface Membership {
         @Override
         public <R> R accept(Listener<R> listener) {
             return listener.onEndpointRemoved(this);
+        }
+    }
+
+    /**
+     * The node continues in a higher generation, because peers remember its name in its generation or a later one. That
+     * happens if a clock was wrong and the saved state is lost or old. Sent before any state in the remembered generation.
+     * Cassandra's gossip never sends it.
+     */
+    record GenerationRaised(int generation) implements Event {
+        @Override
+        public <R> R accept(Listener<R> listener) {
+            return listener.onGenerationRaised(this);
         }
     }
 

@@ -27,6 +27,9 @@ public record NodeRecord(
         List<Transfer> done,
         List<Endpoint> peers,
         SavedMetadata metadata) {
+    /** The highest generation that a clock can give, reached in July 2037. The rest is left for restarts and removals. */
+    private static final int CLOCK_GENERATION_MAX = Integer.MAX_VALUE - (1 << 24);
+
     /** The state of a node that has never started. */
     public static final NodeRecord NEW = new NodeRecord(0, List.of(), Stage.NEEDS_BOOTSTRAP, List.of(), List.of());
 
@@ -56,7 +59,7 @@ public record NodeRecord(
      * member discards its completed transfers, because their receivers have missed writes since the node stopped.
      */
     public NodeRecord startedAt(Instant now) {
-        int next = (int) Math.max(generation + 1L, now.getEpochSecond());
+        int next = (int) Math.max(generation + 1L, Math.min(now.getEpochSecond(), CLOCK_GENERATION_MAX));
         return new NodeRecord(next, tokens, stage, isMember() ? List.of() : done, peers, metadata);
     }
 
@@ -71,9 +74,13 @@ public record NodeRecord(
      */
     public Optional<String> readRejectionReason() {
         boolean hasNotJoined = stage == Stage.NEEDS_BOOTSTRAP || stage == Stage.IN_PROGRESS;
-        return generation > 0 && hasNotJoined
+        return generation > 0 && hasNotJoined && !metadata.hasStreamed(tokens)
                 ? Optional.of("the node has not joined the ring yet, and does not have its data")
                 : Optional.empty();
+    }
+
+    public NodeRecord withGeneration(int higher) {
+        return new NodeRecord(higher, tokens, stage, done, peers, metadata);
     }
 
     public NodeRecord with(Stage next) {

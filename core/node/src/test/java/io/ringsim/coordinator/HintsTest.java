@@ -85,7 +85,7 @@ class HintsTest {
 
     @Test
     void aLeavingNodeTransfersItsHints() {
-        try (var ring = new SmallRing(1, 3)) {
+        try (var ring = new SmallRing(1, 3).withTopologyByGossip()) {
             ring.members(4);
             ring.crash("n3");
             ring.runFor(MINUTE);

@@ -280,23 +280,36 @@ class WritePlanTest {
     }
 
     @Test
-    void theReplicasThatStayAreAQuorumBeforeAndAfterTheDeparture() {
+    void aWriteOnALoggedTopologyNeedsAQuorumOfTheOldAndOfTheNewReplicasAndNoMore() {
         int rescued = 0;
-        for (int seed = 0; seed < 3_000; seed++) {
+        for (int seed = 0; seed < SEEDS; seed++) {
             var ring = RandomRing.of(Randomness.of(seed));
+            var view = ring.view();
+            var replication = ring.keyspace().replication();
             var strict = ring.write(ConsistencyLevel.QUORUM);
-            var plan = strict.orStayingReplicas(ring.view(), ring.keyspace(), ring.datacenter());
-            if (!plan.equals(strict)) {
-                rescued++;
-                var replication = ring.keyspace().replication();
-                assertThat(strict.unavailable()).isPresent();
-                assertThat(plan.unavailable()).isEmpty();
-                assertThat(plan.requirement().required())
-                        .isEqualTo(ConsistencyLevel.QUORUM.required(replication, ring.after(), ""));
-                assertThat(plan.requirement().parts().get(0).among())
-                        .isSubsetOf(ring.natural())
-                        .isSubsetOf(replication.replicas(ring.after(), ring.token()));
+            var plan = WritePlan.inAllRings(
+                    view,
+                    ring.keyspace(),
+                    ring.token(),
+                    ConsistencyLevel.QUORUM,
+                    view.location(view.ring().nodes().get(0)),
+                    strict.alive()::contains);
+            int quorum = replication.replicationFactor() / 2 + 1;
+            boolean isEnough = in(
+                            ring,
+                            "",
+                            ring.natural().stream()
+                                    .filter(plan.alive()::contains)
+                                    .toList())
+                    >= quorum;
+            for (var future : view.futureRings().values()) {
+                var replicas = replication.replicas(future, ring.token());
+                isEnough &= ring.natural().containsAll(replicas)
+                        || replicas.stream().filter(plan.alive()::contains).count() >= quorum;
             }
+
+            assertThat(plan.unavailable().isEmpty()).as("seed " + seed).isEqualTo(isEnough);
+            rescued += isEnough && strict.unavailable().isPresent() ? 1 : 0;
         }
         assertThat(rescued).isPositive();
     }

@@ -3,12 +3,14 @@ package io.ringsim.metadata;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringsim.network.wire.SampleValues;
+import io.ringsim.ring.Endpoint;
 import io.ringsim.ring.Location;
 import io.ringsim.ring.NodeId;
+import io.ringsim.ring.Status;
+import io.ringsim.ring.Token;
 import io.ringsim.schema.Definitions;
 import io.ringsim.schema.Schema;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -21,7 +23,8 @@ class ClusterMetadataTest {
         var founders = Stream.of(nodes)
                 .map(name -> new Founding.Founder(new NodeId(name), locations.apply(name), hostOf(name)))
                 .toList();
-        return ClusterMetadata.first(new Founding("ring", founders), Schema.configured("", List.of(), List.of()));
+        return ClusterMetadata.first(
+                new Founding("ring", founders), Schema.configured("", List.of(), List.of()), List.of());
     }
 
     private static String hostOf(String node) {
@@ -41,10 +44,24 @@ class ClusterMetadataTest {
         var entry = founded(any -> RACK, "a-1", "b-1");
         var changed = entry.with(
                         entry.schema().with(Definitions.keyspace("shop", 3)).with(Definitions.table("shop", "t", "")))
-                .withDeparture(new NodeId("b-1"), Optional.of(new ClusterMetadata.Successor(new NodeId("c-1"), RACK)))
-                .next("change");
+                .withDeparture(new NodeId("b-1"), RingTopology.Departure.Reason.REPLACED)
+                .next(7);
 
-        new SampleValues(3).with(ClusterMetadata.class, () -> changed).assertKindsRoundTrip(MetadataMessage.class);
+        new SampleValues(3)
+                .with(ClusterMetadata.class, () -> changed)
+                .with(
+                        Endpoint.class,
+                        () -> new Endpoint(
+                                new NodeId("c-1"),
+                                RACK,
+                                1,
+                                0,
+                                Status.BOOT,
+                                List.of(new Token.LongToken(1)),
+                                List.of(),
+                                "",
+                                0))
+                .assertKindsRoundTrip(MetadataMessage.class);
     }
 
     @Test

@@ -11,7 +11,6 @@ import io.ringsim.operation.Request;
 import io.ringsim.operation.UnsafeRecover;
 import io.ringsim.ring.Endpoint;
 import io.ringsim.ring.NodeId;
-import io.ringsim.ring.Status;
 import io.ringsim.ring.TokenRing;
 import io.ringsim.runtime.Randomness;
 import io.ringsim.runtime.junit.Seeds;
@@ -109,7 +108,7 @@ class MetadataLogTest {
             var outcome = ring.replace("n3", "n3");
             ring.runFor(LONG);
 
-            assertThat(outcome).singleElement().isInstanceOf(Operation.Failed.class);
+            assertThat(outcome).singleElement().isInstanceOf(Operation.Refused.class);
             assertThat(ring.streams.asked()).isEmpty();
         }
     }
@@ -165,15 +164,9 @@ class MetadataLogTest {
         ring.crash("n4");
         ring.start("n6");
         var outcome = ring.replace("n6", "n4");
-        var joining = ring.membership.endpoint(id("n6"));
-        while (joining.isEmpty()) {
-            ring.runFor(Duration.ofSeconds(1));
-            joining = ring.membership.endpoint(id("n6"));
-        }
         ring.runFor(LONG);
         assertThat(outcome).singleElement().isInstanceOf(Operation.Completed.class);
-        assertThat(joining.get().status()).isEqualTo(Status.BOOT_REPLACE);
-        return joining.get();
+        return ring.membership.endpoint(id("n6")).orElseThrow().replacing(1, id("n4"), SmallRing.tokens(300));
     }
 
     private static TokenRing tokenRing(SmallRing ring, String node) {

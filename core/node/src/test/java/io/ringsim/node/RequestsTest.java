@@ -247,9 +247,10 @@ class RequestsTest {
     }
 
     @Test
-    void aJoiningNodeTakesWritesThatNeedOneMoreAcknowledgementButServesNoClient() {
+    void aJoiningNodeTakesWritesThatNeedAQuorumOfTheNewReplicasButServesNoClient() {
         try (var ring = five(1)) {
             ring.start("n6");
+            ring.streams.stuck().add(new NodeId("n6"));
             ring.bootstrap("n6", 60);
 
             assertThat(ring.write("n1", write(1), ConsistencyLevel.ALL))
@@ -261,7 +262,7 @@ class RequestsTest {
             var quorum = ring.write("n1", write(2), ConsistencyLevel.QUORUM);
             ring.runFor(WRITE_TIMEOUT);
 
-            assertThat(quorum).containsExactly(new WriteTimedOut(ConsistencyLevel.QUORUM, 2, 3, WriteType.SIMPLE));
+            assertThat(quorum).containsExactly(new WriteTimedOut(ConsistencyLevel.QUORUM, 1, 2, WriteType.SIMPLE));
             assertThat(ring.write("n6", write(3), ConsistencyLevel.ONE))
                     .containsExactly(new NotCoordinated("n6 is not a member of the ring"));
             assertThat(ring.read("n6", QUERY, ConsistencyLevel.ONE))

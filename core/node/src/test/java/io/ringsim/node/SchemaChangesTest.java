@@ -117,7 +117,7 @@ class SchemaChangesTest {
             ring.network.partition(List.of());
             ring.runFor(Duration.ofSeconds(5));
 
-            assertThat(ring.received).contains("n4 JOINING: sleeping 30000 ms for pending range setup");
+            assertThat(ring.received).contains("n4 NORMAL: bootstrap completed");
         }
     }
 
@@ -161,7 +161,8 @@ class SchemaChangesTest {
 
     @Test
     void aJoiningNodeWaitsForAKeyspaceThatArrivesLate() {
-        try (var ring = three()) {
+        try (var ring = new SmallRing(1, 3).withTopologyByGossip()) {
+            ring.members(3);
             ring.start("n4");
             var outcomes = ring.bootstrap("n4", 150);
             ring.runFor(OperationSettings.defaults().ringDelay().minusSeconds(1));

@@ -29,12 +29,14 @@ import io.ringsim.operation.OperationSettings;
 import io.ringsim.operation.RemoveNode;
 import io.ringsim.operation.Replace;
 import io.ringsim.operation.Request;
+import io.ringsim.ring.Endpoint;
 import io.ringsim.ring.Keyspace;
 import io.ringsim.ring.Location;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Partitioner;
 import io.ringsim.ring.ReplicationStrategy;
 import io.ringsim.ring.RingView;
+import io.ringsim.ring.Status;
 import io.ringsim.ring.Token;
 import io.ringsim.runtime.Simulation;
 import io.ringsim.schema.Schema;
@@ -99,9 +101,9 @@ public final class SmallRing implements AutoCloseable {
         return ring;
     }
 
-    /** Makes the nodes that start later remove others without a majority, as Cassandra 5.0 and older do. */
-    public SmallRing removingByGossip() {
-        operations = operations.withRemovalByGossip();
+    /** Makes the nodes that start later take the topology from gossip, as Cassandra 5.0 and older do. */
+    public SmallRing withTopologyByGossip() {
+        operations = operations.withTopologyByGossip();
         return this;
     }
 
@@ -163,8 +165,16 @@ public final class SmallRing implements AutoCloseable {
                 .mapToObj(i -> new Founding.Founder(new NodeId("n" + i), RACK, "n" + i))
                 .toList();
         founding = Optional.of(new Founding("small", founders));
+        var members = IntStream.range(0, count)
+                .mapToObj(i -> new Endpoint(
+                        founders.get(i).node(), RACK, 0, 0, Status.NORMAL, tokens(i * 100L), List.of(), "", 0))
+                .toList();
         for (int i = 1; i <= count; i++) {
-            disk("n" + i).record(NodeRecord.NEW.with(NodeRecord.Stage.COMPLETED).withTokens(tokens((i - 1) * 100L)));
+            disk("n" + i)
+                    .record(NodeRecord.NEW
+                            .with(NodeRecord.Stage.COMPLETED)
+                            .withTokens(tokens((i - 1) * 100L))
+                            .withPeers(members));
             start("n" + i);
         }
         founding = Optional.empty();
@@ -283,6 +293,10 @@ public final class SmallRing implements AutoCloseable {
                         .build())))));
         settle();
         return states.get(0);
+    }
+
+    Simulation simulation() {
+        return simulation;
     }
 
     public void runFor(Duration duration) {

@@ -22,7 +22,7 @@ class BootstrapTest {
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5})
     void bootstrapsStepByStep(long seed) {
-        try (var ring = new SmallRing(seed, 2)) {
+        try (var ring = new SmallRing(seed, 2).withTopologyByGossip()) {
             ring.members(3);
             ring.start("n4");
 
@@ -43,7 +43,7 @@ class BootstrapTest {
 
     @Test
     void reportsItsStepsLikeCassandrasLog() {
-        try (var ring = new SmallRing(1, 2)) {
+        try (var ring = new SmallRing(1, 2).withTopologyByGossip()) {
             ring.members(3);
             ring.start("n4");
             ring.received.clear();
@@ -103,7 +103,7 @@ class BootstrapTest {
 
     @Test
     void resumesAfterItsOwnCrashWithTheSameTokens() {
-        try (var ring = new SmallRing(1, 2)) {
+        try (var ring = new SmallRing(1, 2).withTopologyByGossip()) {
             ring.members(3);
             ring.start("n4");
             ring.streams.failing().add(new NodeId("n1"));
@@ -127,8 +127,10 @@ class BootstrapTest {
         try (var ring = new SmallRing(1, 2)) {
             ring.members(3);
             ring.start("n4");
+            ring.streams.stuck().add(new NodeId("n4"));
             ring.start("n5");
             ring.bootstrap("n4", 150);
+            ring.runFor(Duration.ofSeconds(2));
 
             var outcomes = ring.bootstrap("n5", 250);
 

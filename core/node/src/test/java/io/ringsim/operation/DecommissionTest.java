@@ -13,7 +13,7 @@ class DecommissionTest {
 
     @Test
     void decommissionsAndStaysOut() {
-        try (var ring = new SmallRing(1, 2)) {
+        try (var ring = new SmallRing(1, 2).withTopologyByGossip()) {
             ring.members(4);
 
             var outcomes = ring.decommission("n2", false);

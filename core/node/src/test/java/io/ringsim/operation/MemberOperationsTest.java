@@ -59,6 +59,7 @@ class MemberOperationsTest {
                     .isInstanceOf(Operation.Completed.class);
             assertThat(ring.disk("n2").cleanups()).containsExactly("shop [(300, 0], (0, 100]]");
 
+            ring.streams.stuck().add(new NodeId("n3"));
             ring.decommission("n3", false);
             assertThat(ring.operate("n4", new Cleanup(new NodeId("n4"))))
                     .containsExactly(new Operation.Refused(
@@ -68,7 +69,7 @@ class MemberOperationsTest {
 
     @Test
     void cleanupWaitsARingDelayForGossipAboutADownMember() {
-        try (var ring = new SmallRing(1, 2).removingByGossip()) {
+        try (var ring = new SmallRing(1, 2).withTopologyByGossip()) {
             ring.members(4);
             ring.crash("n3");
             var outcomes = ring.operate("n2", new Cleanup(new NodeId("n2")));
@@ -82,7 +83,7 @@ class MemberOperationsTest {
 
     @Test
     void cleanupIsRefusedWhenNoPeerIsUp() {
-        try (var ring = new SmallRing(1, 2).removingByGossip()) {
+        try (var ring = new SmallRing(1, 2).withTopologyByGossip()) {
             ring.members(4);
             List.of("n1", "n3", "n4").forEach(ring::crash);
             var outcomes = ring.operate("n2", new Cleanup(new NodeId("n2")));

@@ -30,7 +30,7 @@ class MoveTest {
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5})
     void streamsOutLostRangesAndFetchesGainedRanges(long seed) {
-        try (var ring = new SmallRing(seed, 2)) {
+        try (var ring = new SmallRing(seed, 2).withTopologyByGossip()) {
             ring.members(4);
             var outcomes = move(ring, 250);
             assertThat(ring.state("n2").mode()).isEqualTo(Mode.MOVING);
@@ -64,7 +64,7 @@ class MoveTest {
 
     @Test
     void staysMovingWhenASessionFailsAndRevertsOnRestart() {
-        try (var ring = new SmallRing(1, 2)) {
+        try (var ring = new SmallRing(1, 2).withTopologyByGossip()) {
             ring.members(4);
             ring.streams.failing().add(new NodeId("n3"));
             var failed = move(ring, 250);

@@ -53,6 +53,8 @@ class RemoveNodeTest {
             assertThat(ring.received)
                     .containsExactly(
                             "n1 Sleeping for 30000 ms to ensure n3 does not change",
+                            "n1 Waiting for the new replicas to discard old copies of their ranges",
+                            "n1 Waiting for the replicas to confirm epoch 1",
                             "n1 Advertising removal for n3",
                             "n1 Removing node n3. Waiting for replication confirmation from [n1, n4].",
                             "n1 Removing node n3. Waiting for replication confirmation from [n4].");
@@ -73,7 +75,7 @@ class RemoveNodeTest {
 
     @Test
     void aReplicaThatDiesLaterIsWaitedForUntilItIsForced() {
-        try (var ring = withoutN3(new SmallRing(1, 2).removingByGossip())) {
+        try (var ring = withoutN3(new SmallRing(1, 2).withTopologyByGossip())) {
             ring.streams.stuck().add(new NodeId("n4"));
             var outcomes = ring.remove("n1", "n3");
             ring.runFor(RING_DELAY);
@@ -105,7 +107,7 @@ class RemoveNodeTest {
 
     @Test
     void doesNotWaitForReplicasThatWereDeadFromTheStart() {
-        try (var ring = withoutN3(new SmallRing(1, 2).removingByGossip())) {
+        try (var ring = withoutN3(new SmallRing(1, 2).withTopologyByGossip())) {
             ring.crash("n4");
             var outcomes = ring.remove("n1", "n3");
             ring.runFor(RING_DELAY.plus(TWO_ROUNDS));
@@ -135,7 +137,7 @@ class RemoveNodeTest {
 
     @Test
     void anotherNodeCanFinishWhatADeadCoordinatorBegan() {
-        try (var ring = withoutN3(new SmallRing(1, 2).removingByGossip())) {
+        try (var ring = withoutN3(new SmallRing(1, 2).withTopologyByGossip())) {
             ring.streams.stuck().add(new NodeId("n4"));
             ring.remove("n2", "n3");
             ring.runFor(RING_DELAY);

@@ -66,7 +66,7 @@ class ReplaceTest {
 
     @Test
     void reportsItsStepsLikeCassandrasLog() {
-        try (var ring = ringWithADeadMember(1)) {
+        try (var ring = withADeadMember(new SmallRing(1, 2).withTopologyByGossip())) {
             ring.received.clear();
 
             ring.replace("n5", "n3");
@@ -87,7 +87,7 @@ class ReplaceTest {
 
     @Test
     void aReplacementWithADifferentNameReceivesWritesWhileStreaming() {
-        try (var ring = ringWithADeadMember(1)) {
+        try (var ring = withADeadMember(new SmallRing(1, 2).withTopologyByGossip())) {
             ring.replace("n5", "n3");
             ring.runFor(REPLACE_DELAY.plusSeconds(1));
 
@@ -101,7 +101,7 @@ class ReplaceTest {
 
     @Test
     void aReplacementWithTheSameNameReceivesNoWritesWhileStreaming() {
-        try (var ring = ringWithADeadMember(1)) {
+        try (var ring = withADeadMember(new SmallRing(1, 2).withTopologyByGossip())) {
             ring.loseDisk("n3");
             ring.start("n3");
             ring.received.clear();
@@ -226,6 +226,7 @@ class ReplaceTest {
     @Test
     void aDeadNodeIsReplacedOnce() {
         try (var ring = ringWithADeadMember(1)) {
+            ring.streams.stuck().add(new NodeId("n5"));
             ring.start("n6");
             ring.replace("n5", "n3");
             ring.runFor(Duration.ofSeconds(1));
@@ -238,7 +239,7 @@ class ReplaceTest {
 
     @Test
     void oneDeadNodeIsReplacedAtATime() {
-        try (var ring = withADeadMember(new SmallRing(1, 2).removingByGossip())) {
+        try (var ring = withADeadMember(new SmallRing(1, 2).withTopologyByGossip())) {
             ring.crash("n2");
             ring.start("n6");
             ring.replace("n5", "n3");
@@ -278,7 +279,7 @@ class ReplaceTest {
     @ParameterizedTest
     @ValueSource(strings = {"n3", "n5"})
     void resumesAfterItsOwnCrash(String name) {
-        try (var ring = ringWithADeadMember(1)) {
+        try (var ring = withADeadMember(new SmallRing(1, 2).withTopologyByGossip())) {
             startAnew(ring, name);
             ring.streams.failing().add(new NodeId("n4"));
             ring.replace(name, "n3");

@@ -102,7 +102,7 @@ class RequestTest {
 
     @Test
     void fixedDelaysFollowTheSettings() {
-        var settings = OperationSettings.defaults().withRingDelay(Duration.ofSeconds(1));
+        var settings = OperationSettings.defaults().withTopologyByGossip().withRingDelay(Duration.ofSeconds(1));
 
         assertThat(all().map(request ->
                         request.name() + " " + request.fixedDelay(settings).toSeconds()))

@@ -200,6 +200,11 @@ public final class FakeStore {
                     }
                     return Behaviors.same();
                 })
+                .onMessage(Maintenance.Discard.class, discard -> {
+                    discard.replyTo().tell(new Maintenance.Done(0));
+                    return Behaviors.same();
+                })
+                .onMessage(Maintenance.ServeDiscarded.class, serve -> Behaviors.same())
                 .onMessage(Maintenance.StopCleanup.class, stop -> {
                     disk.cleanups.add("stopped");
                     return Behaviors.same();

@@ -61,6 +61,12 @@ public final class Members {
         return start(name, false);
     }
 
+    /** Starts a node as a newcomer in a generation that is lower than that of its last start by {@link #startMuchLater}. */
+    public ObservedView startMuchEarlier(String name) {
+        generations.merge(name, -MUCH_LATER / 2, Integer::sum);
+        return start(name, true);
+    }
+
     /**
      * Starts a node as a newcomer without saved membership, in a generation higher than any that peers may have used.
      */

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
  */
 public abstract class MembershipContract {
     private final Simulation simulation = Simulation.seeded(3);
-    private Members members;
+    protected Members members;
 
     /** Returns the membership implementation under test for the given simulation. */
     protected abstract Members.Layer layer(Simulation simulation);
@@ -355,7 +355,7 @@ public abstract class MembershipContract {
         }
     }
 
-    private void die(String name) {
+    protected void die(String name) {
         crash(new NodeId(name));
         members.kill(name);
         settle();
@@ -368,7 +368,7 @@ public abstract class MembershipContract {
         settle();
     }
 
-    private void settle() {
+    protected void settle() {
         simulation.runFor(Duration.ofSeconds(20));
     }
 }

@@ -18,6 +18,15 @@ public sealed interface Rejection {
         }
     }
 
+    /** The ring changed while a coordinator ran a request. The coordinator starts it again, so no client receives this. */
+    @API(status = API.Status.INTERNAL)
+    record ObsoleteRing() implements Rejection {
+        @Override
+        public String toString() {
+            return "the ring changed during the request";
+        }
+    }
+
     /**
      * A reason that no node handles specially, such as a disk error.
      *

@@ -17,16 +17,28 @@ public record TableId(String keyspace, String table, Incarnation incarnation) im
      *
      * @param created the version of the schema entry that created the table; 0 for a configured table
      * @param truncations the number of times that the table has been truncated
+     * @param tag a positive number from the hash of the metadata entry that began the incarnation, so that two histories
+     *     of a ring never share an id; 0 until that entry is proposed, and for {@link #INITIAL}
      */
-    public record Incarnation(int created, int truncations) implements Comparable<Incarnation> {
+    public record Incarnation(int created, int truncations, int tag) implements Comparable<Incarnation> {
         /** The incarnation of a configured table that was never truncated, and of an id that is only a name. */
         public static final Incarnation INITIAL = new Incarnation(0, 0);
 
+        /**
+         * Creates an incarnation without a tag.
+         *
+         * @param created the version of the schema entry that created the table
+         * @param truncations the number of times that the table has been truncated
+         */
+        public Incarnation(int created, int truncations) {
+            this(created, truncations, 0);
+        }
+
         @Override
         public int compareTo(Incarnation other) {
-            return created != other.created
-                    ? Integer.compare(created, other.created)
-                    : Integer.compare(truncations, other.truncations);
+            int order = Integer.compare(created, other.created);
+            order = order != 0 ? order : Integer.compare(truncations, other.truncations);
+            return order != 0 ? order : Integer.compare(tag, other.tag);
         }
     }
 
@@ -72,9 +84,12 @@ public record TableId(String keyspace, String table, Incarnation incarnation) im
                 && keyspace.equals(other.keyspace);
     }
 
-    /** {@return a name that is unique within the keyspace: {@code orders} if initial, otherwise like {@code orders@3.0}} */
+    /** {@return a name that is unique within the keyspace: {@code orders} if initial, otherwise like {@code orders@3.0-5e1f09c3}} */
     public String uniqueName() {
-        return isInitial() ? table : table + "@" + incarnation.created + "." + incarnation.truncations;
+        return isInitial()
+                ? table
+                : table + "@" + incarnation.created + "." + incarnation.truncations
+                        + (incarnation.tag == 0 ? "" : "-" + Integer.toHexString(incarnation.tag));
     }
 
     @Override

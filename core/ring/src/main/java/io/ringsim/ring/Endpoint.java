@@ -11,7 +11,7 @@ import java.util.List;
  * @param movingTo the target token of a {@link Status#MOVING} node; otherwise empty
  * @param replaces the dead member that a {@link Status#BOOT_REPLACE} node replaces; otherwise empty
  * @param remover the node that is removing a {@link Status#REMOVING} node; otherwise empty
- * @param schema the schema version of the node, followed by {@code @} and its metadata epoch unless that is 0
+ * @param schema the schema version of the node, followed by {@code @epoch/hash} unless its metadata epoch is 0
  * @param load the size of the live data that the node reports, in bytes
  */
 public record Endpoint(
@@ -33,6 +33,7 @@ public record Endpoint(
     private static final int MIN_REMOVAL_VERSION = 1 << 30;
 
     private static final char EPOCH_MARK = '@';
+    private static final char HASH_MARK = '/';
 
     /**
      * Validates the state and copies the lists.
@@ -67,7 +68,7 @@ public record Endpoint(
      * @param tokens the tokens of the node; for a {@link Status#MOVING} node, its current tokens
      * @param movingTo the target token of a {@link Status#MOVING} node; otherwise empty
      * @param replaces the dead member that a {@link Status#BOOT_REPLACE} node replaces; otherwise empty
-     * @param schema the schema version of the node, followed by {@code @} and its metadata epoch unless that is 0
+     * @param schema the schema version of the node, followed by {@code @epoch/hash} unless its metadata epoch is 0
      * @param load the size of the live data that the node reports, in bytes
      */
     public Endpoint(
@@ -91,7 +92,7 @@ public record Endpoint(
      * @param version a number that increases with each change within a generation
      * @param tokens the tokens of the node; for a {@link Status#MOVING} node, its current tokens
      * @param movingTo the target token of a {@link Status#MOVING} node; otherwise empty
-     * @param schema the schema version of the node, followed by {@code @} and its metadata epoch unless that is 0
+     * @param schema the schema version of the node, followed by {@code @epoch/hash} unless its metadata epoch is 0
      * @param load the size of the live data that the node reports, in bytes
      */
     public Endpoint(
@@ -158,6 +159,11 @@ public record Endpoint(
                 node, location, generation, laterVersion, status, tokens, movingTo, replaces, remover, newSchema, load);
     }
 
+    /** {@return a copy in a higher generation} */
+    public Endpoint withGeneration(int higher) {
+        return new Endpoint(node, location, higher, version, status, tokens, movingTo, replaces, remover, schema, load);
+    }
+
     /**
      * {@return the state that a peer announces when it removes this dead node}
      *
@@ -194,9 +200,12 @@ public record Endpoint(
      * {@return the value of {@link #schema()} that a node announces}
      *
      * @param metadataEpoch the newest entry of the metadata log that the node serves
+     * @param metadataHash the hash of that entry
      */
-    public static String announced(String schemaVersion, long metadataEpoch) {
-        return metadataEpoch > 0 ? schemaVersion + EPOCH_MARK + metadataEpoch : schemaVersion;
+    public static String announced(String schemaVersion, long metadataEpoch, long metadataHash) {
+        return metadataEpoch > 0
+                ? schemaVersion + EPOCH_MARK + metadataEpoch + HASH_MARK + Long.toHexString(metadataHash)
+                : schemaVersion;
     }
 
     /** {@return the version of the node's schema} */
@@ -208,6 +217,13 @@ public record Endpoint(
     /** {@return the newest entry of the metadata log that the node serves; 0 until the first change} */
     public long metadataEpoch() {
         int mark = schema.indexOf(EPOCH_MARK);
-        return mark < 0 ? 0 : Long.parseLong(schema, mark + 1, schema.length(), 10);
+        return mark < 0 ? 0 : Long.parseLong(schema, mark + 1, schema.lastIndexOf(HASH_MARK), 10);
+    }
+
+    /** {@return the hash of the entry at {@link #metadataEpoch()}; 0 until the first change} */
+    public long metadataHash() {
+        return schema.indexOf(EPOCH_MARK) < 0
+                ? 0
+                : Long.parseUnsignedLong(schema, schema.lastIndexOf(HASH_MARK) + 1, schema.length(), 16);
     }
 }

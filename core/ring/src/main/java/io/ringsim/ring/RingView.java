@@ -1,6 +1,7 @@
 package io.ringsim.ring;
 
 import java.lang.ref.WeakReference;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -8,9 +9,11 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.SortedSet;
+import java.util.TreeMap;
 import java.util.WeakHashMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,7 +45,12 @@ public final class RingView {
     /** The views and rings in use that derive from the same first view. */
     private final Map<Object, WeakReference<Object>> interned;
 
+    private final ConcurrentHashMap<ReplicationStrategy, Map<NodeId, List<TokenRange>>> gains =
+            new ConcurrentHashMap<>();
+
     private volatile @Nullable Transition last;
+    private volatile @Nullable Transition lastGenerations;
+    private volatile @Nullable SortedMap<NodeId, TokenRing> futureRings;
     private volatile @Nullable List<Endpoint> members;
     private volatile @Nullable TokenRing remaining;
     private int hash;
@@ -134,6 +142,42 @@ public final class RingView {
     /** {@return a view without any state of the given node} */
     public RingView without(NodeId node) {
         return changed(node, builder -> builder.forget(node));
+    }
+
+    /** Returns a view that forgets some nodes, and then applies the given states in order. */
+    @API(status = API.Status.INTERNAL)
+    public RingView withReplaced(List<NodeId> forgotten, List<Endpoint> states) {
+        var changes = states.stream().map(RingChange::of).toList();
+        return changed(List.of(forgotten, changes), builder -> {
+            forgotten.forEach(builder::forget);
+            builder.applyAll(changes);
+        });
+    }
+
+    /** Returns a view that takes only the generations of its nodes from the states, unless they are lower. */
+    @API(status = API.Status.INTERNAL)
+    @SuppressWarnings("ReferenceEquality")
+    public RingView withGenerations(List<Endpoint> endpoints) {
+        var transition = lastGenerations;
+        if (transition != null && transition.updates() == endpoints) {
+            return transition.to();
+        }
+        var raised = new TreeMap<NodeId, Integer>();
+        for (var endpoint : endpoints) {
+            if (endpoint.generation() > generation(endpoint.node()) && knows(endpoint.node())) {
+                raised.merge(endpoint.node(), endpoint.generation(), Math::max);
+            }
+        }
+        var next = raised.isEmpty() ? this : changed(raised, builder -> builder.generations.putAll(raised));
+        lastGenerations = new Transition(endpoints, next);
+        return next;
+    }
+
+    /** Returns a view that takes the generations of its nodes from another view, unless they are lower. */
+    @API(status = API.Status.INTERNAL)
+    public RingView withGenerationsOf(RingView other) {
+        return changed(
+                other, builder -> builder.generations.replaceAll((node, own) -> Math.max(own, other.generation(node))));
     }
 
     /** Returns the result of a change, which is cached under the key. */
@@ -252,6 +296,39 @@ public final class RingView {
         var targets = new LinkedHashSet<>(natural);
         targets.addAll(gaining);
         return List.copyOf(targets);
+    }
+
+    /** Returns, for each node that joins, leaves or moves, the ring that results if only its change completes. */
+    @API(status = API.Status.INTERNAL)
+    public SortedMap<NodeId, TokenRing> futureRings() {
+        var known = futureRings;
+        if (known == null) {
+            var rings = new TreeMap<NodeId, TokenRing>();
+            joining.forEach((node, tokens) -> rings.put(node, ring.takenOverBy(node, location(node), tokens)));
+            moving.forEach((node, token) -> rings.put(node, ring.takenOverBy(node, location(node), List.of(token))));
+            leaving.forEach(node -> rings.put(node, ring.without(node)));
+            known = Collections.unmodifiableSortedMap(rings);
+            futureRings = known;
+        }
+        return known;
+    }
+
+    /** Returns the ranges that a node replicates in one of the {@link #futureRings}, but not in the current ring. */
+    @API(status = API.Status.INTERNAL)
+    public List<TokenRange> futureRangesOf(NodeId node, ReplicationStrategy strategy) {
+        return gains.computeIfAbsent(strategy, this::computeGains).getOrDefault(node, List.of());
+    }
+
+    private Map<NodeId, List<TokenRange>> computeGains(ReplicationStrategy strategy) {
+        var byNode = new TreeMap<NodeId, List<TokenRange>>();
+        for (var future : futureRings().values()) {
+            for (var change : ReplicaChange.between(ring, future, strategy)) {
+                change.gaining()
+                        .forEach(node -> byNode.computeIfAbsent(node, any -> new ArrayList<>())
+                                .add(change.range()));
+            }
+        }
+        return byNode;
     }
 
     /** {@return the ring without the leaving members} */

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
+import org.apiguardian.api.API;
 
 /**
  * A snapshot of all keyspaces, tables and other schema objects of a cluster. Immutable.
@@ -119,6 +120,23 @@ public record Schema(String configured, List<Entry> entries) {
         var table = table(id).orElseThrow();
         int version = entry(table.name()).orElseThrow().version() + 1;
         return with(List.of(new Entry(table.name(), version, Optional.of(table.truncated()))));
+    }
+
+    /**
+     * {@return a schema in which the tables that were just created or truncated have their final ids} The metadata log
+     * calls this for each entry.
+     *
+     * @param hash the hash of the entry
+     */
+    @API(status = API.Status.INTERNAL)
+    public Schema tagged(long hash) {
+        int tag = 1 + Math.floorMod(hash, Integer.MAX_VALUE);
+        var tagged = entries.stream()
+                .map(entry -> entry.definition().orElse(null) instanceof TableDefinition table
+                        ? new Entry(entry.name(), entry.version(), Optional.of(table.tagged(tag)))
+                        : entry)
+                .toList();
+        return tagged.equals(entries) ? this : new Schema(configured, tagged);
     }
 
     /** {@return whether an incarnation of a table has been dropped or truncated} */

@@ -71,6 +71,17 @@ public record TableDefinition(
         return identifiedBy(id, new TableId.Incarnation(last.created(), last.truncations() + 1));
     }
 
+    /** Returns a copy whose ids include the tag, if the incarnation is new. A truncated table keeps its CQL id. */
+    TableDefinition tagged(int tag) {
+        var own = incarnation();
+        if (own.tag() != 0 || metadata.id().isInitial()) {
+            return this;
+        }
+        var uuid =
+                own.truncations() > 0 ? id : UUID.nameUUIDFromBytes((id + " " + tag).getBytes(StandardCharsets.UTF_8));
+        return identifiedBy(uuid, new TableId.Incarnation(own.created(), own.truncations(), tag));
+    }
+
     TableId.Incarnation incarnation() {
         return metadata.id().incarnation();
     }

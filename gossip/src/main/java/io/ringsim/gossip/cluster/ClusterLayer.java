@@ -57,7 +57,7 @@ public final class ClusterLayer implements MembershipLayer {
     }
 
     /**
-     * Returns the recommended Akka settings: a failure detector timeout and a split brain resolver. Put them ahead of
+     * Returns the recommended Akka settings: a failure detector timeout, and no downing provider. Put them ahead of
      * your other fallbacks. They do not set {@code akka.actor.provider} or any address.
      */
     public static Config recommended() {

@@ -53,8 +53,8 @@ final class DistributedDataReplication implements Replication {
         localHost = Incarnation.of(cluster.selfMember().uniqueAddress());
         var members = registry.messageAdapter(ClusterEvent.MemberEvent.class, HostRegistry.HostEvent::new);
         cluster.subscriptions().tell(Subscribe.create(members, ClusterEvent.MemberEvent.class));
-        var reachability = registry.messageAdapter(ClusterEvent.ReachabilityEvent.class, HostRegistry.HostEvent::new);
-        cluster.subscriptions().tell(Subscribe.create(reachability, ClusterEvent.ReachabilityEvent.class));
+        var reachability = registry.messageAdapter(ClusterEvent.ReachabilityChanged.class, HostRegistry.HostEvent::new);
+        cluster.subscriptions().tell(Subscribe.create(reachability, ClusterEvent.ReachabilityChanged.class));
         sender = Adapter.toClassic(registry.getSelf());
         guardian = GUARDIANS.apply(registry.getSystem()).of(settings);
         guardian.tell(new ReplicatorGuardian.Attach(settings), sender);

@@ -52,7 +52,12 @@ final class HostRegistry extends AbstractBehavior<HostRegistry.Command> {
                     Signal {}
 
     /** A local node has started a new generation, and has not announced its state yet. */
-    record Register(NodeId node, int generation, List<Endpoint> savedPeers, ActorRef<HostedMember.Message> member)
+    record Register(
+            NodeId node,
+            int generation,
+            boolean isNewcomer,
+            List<Endpoint> savedPeers,
+            ActorRef<HostedMember.Message> member)
             implements Command {}
 
     /** A local node announces its endpoint. */
@@ -104,7 +109,8 @@ final class HostRegistry extends AbstractBehavior<HostRegistry.Command> {
         BATCH_DUE
     }
 
-    private record Local(int generation, ActorRef<HostedMember.Message> member) {}
+    private record Local(
+            int generation, boolean isNewcomer, boolean hasAnnounced, ActorRef<HostedMember.Message> member) {}
 
     private final TimerScheduler<Command> timers;
     private final Clock clock;
@@ -173,7 +179,8 @@ final class HostRegistry extends AbstractBehavior<HostRegistry.Command> {
         if (entries.get(node) instanceof Present earlier && earlier.host().equals(replication.localHost())) {
             stop(earlier);
         }
-        locals.put(node, new Local(register.generation(), register.member()));
+        locals.put(node, new Local(register.generation(), register.isNewcomer(), false, register.member()));
+        raiseIfSuperseded(node);
         updateIndex(node);
         getContext().watchWith(register.member(), new Stopped(node, register.member()));
         register.member().tell(builder.current());
@@ -185,6 +192,34 @@ final class HostRegistry extends AbstractBehavior<HostRegistry.Command> {
             register.member().tell(HostedMember.DiscoveryCompleted.INSTANCE);
         }
         return this;
+    }
+
+    /** Moves a local node to a generation above that of an earlier process of its name, which would otherwise win. */
+    private void raiseIfSuperseded(NodeId node) {
+        var local = locals.get(node);
+        var known = entries.get(node);
+        if (local != null && known != null && mustSupersede(local, known)) {
+            int generation = known.generation() + 1;
+            locals.put(node, new Local(generation, local.isNewcomer(), local.hasAnnounced(), local.member()));
+            updateIndex(node);
+            local.member().tell(new HostedMember.RaiseGeneration(generation));
+        }
+    }
+
+    /**
+     * A former member never supersedes its removal. A node that has announced itself supersedes only a process that has
+     * stopped, or two processes of one name would take turns.
+     */
+    private boolean mustSupersede(Local local, Entry known) {
+        if (!local.hasAnnounced()) {
+            boolean isRemoved = known instanceof Removed || isRemovedByPeer(known);
+            return known.generation() >= local.generation() && (local.isNewcomer() || !isRemoved);
+        }
+        return known.generation() > local.generation()
+                && known instanceof Present other
+                && !isRemovedByPeer(other)
+                && !other.endpoint().status().hasLeft()
+                && !other.isRunning();
     }
 
     private Behavior<Command> onEvict(Evict lost) {
@@ -205,9 +240,10 @@ final class HostRegistry extends AbstractBehavior<HostRegistry.Command> {
     private Behavior<Command> onAnnounce(Announce announce) {
         var endpoint = announce.endpoint();
         var local = locals.get(endpoint.node());
-        if (local == null || !local.member().equals(announce.member())) {
+        if (local == null || !local.member().equals(announce.member()) || endpoint.generation() < local.generation()) {
             return this;
         }
+        locals.put(endpoint.node(), new Local(local.generation(), local.isNewcomer(), true, local.member()));
         var entry = new Present(endpoint, replication.localHost(), true, expiry(endpoint));
         var known = entries.get(endpoint.node());
         if (known == null || entry.isNewerThan(known)) {
@@ -337,7 +373,10 @@ final class HostRegistry extends AbstractBehavior<HostRegistry.Command> {
 
     private void mergeRemote(Entry entry) {
         var local = locals.get(entry.node());
-        if (local != null && entry.generation() >= local.generation() && !isRemovedByPeer(entry)) {
+        if (local != null
+                && entry.generation() >= local.generation()
+                && !isRemovedByPeer(entry)
+                && !mustSupersede(local, entry)) {
             onConflict(local, entry);
             if (entry.generation() == local.generation()) {
                 return;
@@ -374,6 +413,7 @@ final class HostRegistry extends AbstractBehavior<HostRegistry.Command> {
 
     private Behavior<Command> onHostEvent(HostEvent event) {
         hosts.onEvent(event.event());
+
         scheduleSnapshot();
         return this;
     }
@@ -406,6 +446,7 @@ final class HostRegistry extends AbstractBehavior<HostRegistry.Command> {
     private void put(Entry entry) {
         entries.put(entry.node(), entry);
         builder.put(entry);
+        raiseIfSuperseded(entry.node());
         updateIndex(entry.node());
         scheduleExpiry(entry);
         scheduleSnapshot();
@@ -413,8 +454,12 @@ final class HostRegistry extends AbstractBehavior<HostRegistry.Command> {
 
     private void scheduleExpiry(Entry entry) {
         if (entry instanceof Present present && present.expires() != Entry.NEVER) {
-            long millis = present.expires() - clock.instant().toEpochMilli();
-            timers.startSingleTimer(new Expired(entry.node()), Duration.ofMillis(Math.max(0, millis)));
+            // Either host's clock may be wrong. Nodes need time to see the state, and timers have a maximum delay.
+            long longest = settings.leftExpiry().toMillis();
+            long millis = Math.max(
+                    settings.failedBootstrapTimeout().toMillis(),
+                    present.expires() - clock.instant().toEpochMilli());
+            timers.startSingleTimer(new Expired(entry.node()), Duration.ofMillis(Math.min(longest, millis)));
         } else {
             timers.cancel(new Expired(entry.node()));
         }

@@ -23,13 +23,17 @@ import org.jspecify.annotations.Nullable;
  */
 final class HostedMember extends AbstractBehavior<HostedMember.Message>
         implements Membership.CommandHandler<Behavior<HostedMember.Message>> {
-    sealed interface Message permits LocalCommand, MembershipSnapshot, Reannounce, DiscoveryCompleted, Signal {}
+    sealed interface Message
+            permits LocalCommand, MembershipSnapshot, Reannounce, RaiseGeneration, DiscoveryCompleted, Signal {}
 
     /** A command from the local node. */
     record LocalCommand(Membership.Command command) implements Message {}
 
     /** Another host has evicted this node at the given version. The node must announce a higher version to return. */
     record Reannounce(int version) implements Message {}
+
+    /** The cluster remembers an earlier process of this node, which only the given generation supersedes. */
+    record RaiseGeneration(int generation) implements Message {}
 
     /** The host has completed its initial read of the cluster's state. */
     enum DiscoveryCompleted implements Message {
@@ -73,6 +77,7 @@ final class HostedMember extends AbstractBehavior<HostedMember.Message>
                 .onMessage(LocalCommand.class, local -> local.command().accept(this))
                 .onMessage(MembershipSnapshot.class, this::onSnapshot)
                 .onMessage(Reannounce.class, this::onReannounce)
+                .onMessage(RaiseGeneration.class, this::onRaiseGeneration)
                 .onMessageEquals(DiscoveryCompleted.INSTANCE, this::onDiscoveryCompleted)
                 .onMessageEquals(Signal.REGISTRY_GONE, Behaviors::stopped)
                 .build();
@@ -102,6 +107,7 @@ final class HostedMember extends AbstractBehavior<HostedMember.Message>
         registry.tell(new HostRegistry.Register(
                 self.node(),
                 self.generation(),
+                start.isNewcomer(),
                 start.savedPeers(self),
                 getContext().getSelf()));
         if (announced) {
@@ -132,6 +138,14 @@ final class HostedMember extends AbstractBehavior<HostedMember.Message>
     public Behavior<Message> onAnnounceSchema(Membership.AnnounceSchema known) {
         if (!known.schema().equals(self.schema())) {
             updateEndpoint(self.withSchema(self.version() + 1, known.schema()));
+        }
+        return this;
+    }
+
+    private Behavior<Message> onRaiseGeneration(RaiseGeneration raise) {
+        if (listener != null && !self.status().isRemoval()) {
+            listener.publishGeneration(raise.generation());
+            updateEndpoint(self.withGeneration(raise.generation()));
         }
         return this;
     }

@@ -11,7 +11,7 @@ import akka.actor.Terminated;
 import akka.cluster.Cluster;
 import akka.cluster.ClusterEvent;
 import akka.cluster.ClusterEvent.MemberEvent;
-import akka.cluster.ClusterEvent.ReachabilityEvent;
+import akka.cluster.ClusterEvent.ReachabilityChanged;
 import akka.cluster.Member;
 import akka.cluster.ddata.Key;
 import akka.cluster.ddata.Replicator;
@@ -127,7 +127,7 @@ final class ReplicatorGuardian extends AbstractActorWithTimers {
                 .actorOf(
                         Replicator.props(settings).withMailbox("ringsim.cluster-layer.replicator-mailbox"),
                         "replicator");
-        cluster.subscribe(getSelf(), MemberEvent.class, ReachabilityEvent.class);
+        cluster.subscribe(getSelf(), MemberEvent.class, ReachabilityChanged.class);
         getTimers().startTimerWithFixedDelay(Signal.PROBE_DUE, Signal.PROBE_DUE, PROBE_INTERVAL);
     }
 
@@ -140,7 +140,7 @@ final class ReplicatorGuardian extends AbstractActorWithTimers {
                 .match(Terminated.class, terminated -> onRegistryStopped(terminated.actor()))
                 .match(ClusterEvent.CurrentClusterState.class, this::onClusterState)
                 .match(MemberEvent.class, this::onMemberEvent)
-                .match(ReachabilityEvent.class, this::onReachabilityEvent)
+                .match(ReachabilityChanged.class, this::onReachabilityChanged)
                 .match(ActorIdentity.class, this::onProbeReply)
                 .match(Long.class, this::onIntroduction)
                 .match(Status.Success.class, reply -> onAccepted((Long) reply.status()))
@@ -232,10 +232,10 @@ final class ReplicatorGuardian extends AbstractActorWithTimers {
     }
 
     private void onClusterState(ClusterEvent.CurrentClusterState state) {
-        for (var member : state.getMembers()) {
-            peers.setReachable(member, !state.getUnreachable().contains(member));
-            update(member);
-        }
+        peers.setUnreachable(state.getUnreachable().stream()
+                .map(member -> Incarnation.of(member.uniqueAddress()))
+                .toList());
+        state.getMembers().forEach(this::update);
         readWhenReady();
     }
 
@@ -248,9 +248,10 @@ final class ReplicatorGuardian extends AbstractActorWithTimers {
         readWhenReady();
     }
 
-    private void onReachabilityEvent(ReachabilityEvent event) {
-        peers.setReachable(event.member(), event instanceof ClusterEvent.ReachableMember);
-        probeIfCandidate(event.member());
+    private void onReachabilityChanged(ReachabilityChanged change) {
+        var before = peers.candidates();
+        peers.setUnreachable(HostReachability.unreachableFrom(Incarnation.of(cluster.selfUniqueAddress()), change));
+        peers.candidates().stream().filter(member -> !before.contains(member)).forEach(this::probe);
         readWhenReady();
     }
 

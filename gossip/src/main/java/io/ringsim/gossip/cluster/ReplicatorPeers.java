@@ -2,6 +2,7 @@ package io.ringsim.gossip.cluster;
 
 import akka.cluster.Member;
 import akka.cluster.MemberStatus;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -47,12 +48,9 @@ final class ReplicatorPeers {
         }
     }
 
-    void setReachable(Member member, boolean isReachable) {
-        if (isReachable) {
-            unreachable.remove(uid(member));
-        } else {
-            unreachable.add(uid(member));
-        }
+    void setUnreachable(Collection<Incarnation> hosts) {
+        unreachable.clear();
+        hosts.forEach(host -> unreachable.add(host.uid()));
     }
 
     /** Records that a member had no replicator when it was probed. */

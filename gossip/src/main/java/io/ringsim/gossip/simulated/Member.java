@@ -69,6 +69,7 @@ final class Member extends AbstractBehavior<Member.Message>
     private ListenerState listener;
     private AnnouncedState self;
     private boolean announced;
+    private boolean isNewcomer;
     private boolean isDiscoveryComplete;
     private List<Endpoint> savedPeers = List.of();
     /** On a contact point, the states of the peers that it knows only from its disk. */
@@ -136,6 +137,7 @@ final class Member extends AbstractBehavior<Member.Message>
     @Override
     public Behavior<Message> onStart(Membership.Start start) {
         listener = new ListenerState(start.listener(), layer::node);
+        isNewcomer = start.isNewcomer();
         var actor = getContext().getSelf();
         layer.network()
                 .attach(
@@ -357,6 +359,28 @@ final class Member extends AbstractBehavior<Member.Message>
         var last = self.endpoint();
         if (announced && forgotten.generation() == last.generation() && forgotten.version() == last.version()) {
             updateEndpoint(last.with(self.version() + 1, last.load()));
+        } else if (isNewcomer && forgotten.generation() > last.generation()) {
+            raiseGenerationAbove(forgotten.generation());
+        }
+    }
+
+    /** Returns whether a state is from an earlier process of this node, and yet would win over the node's announcements. */
+    private boolean mustSupersede(AnnouncedState state) {
+        if (state.number() != row.number || state.generation() < self.generation()) {
+            return false;
+        }
+        return state.endpoint().status().isRemoval()
+                ? isNewcomer && !announced
+                : !announced || state.generation() > self.generation();
+    }
+
+    private void raiseGenerationAbove(int remembered) {
+        if (!self.endpoint().status().isRemoval()) {
+            row.generation = remembered + 1;
+            listener.publishGeneration(row.generation);
+            updateEndpoint(self.endpoint()
+                    .withGeneration(row.generation)
+                    .with(self.version(), self.endpoint().load()));
         }
     }
 
@@ -364,6 +388,9 @@ final class Member extends AbstractBehavior<Member.Message>
         var updates = new ArrayList<AnnouncedState>();
         boolean changesMembers = false;
         for (var state : states) {
+            if (mustSupersede(state)) {
+                raiseGenerationAbove(state.generation());
+            }
             if (isUpdate(state)) {
                 changesMembers |= state.changesMembers(row.table.state(state.number()));
                 onStateAccepted(state);

@@ -22,7 +22,7 @@ final class MemberState {
     final NodeId node;
 
     /** The generation of this run of the node. States with a lower generation belong to an earlier process. */
-    final int generation;
+    int generation;
 
     final ActorRef<Member.Message> actor;
 

@@ -58,6 +58,7 @@ final class ClusterHost implements AutoCloseable {
                 allow-weakly-up-members = 2s
                 shutdown-after-unsuccessful-join-seed-nodes = off
                 failure-detector { heartbeat-interval = 300ms, acceptable-heartbeat-pause = 4s }
+                downing-provider-class = "akka.cluster.sbr.SplitBrainResolverProvider"
                 split-brain-resolver.stable-after = 5s
               }
             }

@@ -126,6 +126,32 @@ class HostRegistryTest {
     }
 
     @Test
+    void aNodeContinuesAboveTheGenerationOfAnEarlierProcess() {
+        var observer = new RecordedMembershipEvents(new NodeId("n3"));
+        watch(observer, "n3");
+        hear(new Entry.Removed(N1, 1_000, 9));
+
+        start();
+        assertThat(observer.up()).containsExactly("n1");
+        hear(present("n1", 2_000, 2, false));
+
+        assertThat(observer.picture()).containsExactly("n1 NORMAL [1]");
+        assertThat(observer.up()).containsExactly("n1");
+    }
+
+    @Test
+    void aStateFromAHostWithAWrongClockExpiresAsUsual() {
+        start();
+        hear(leaving(present("n2", 1, 7, true), simulation.clock().instant().plus(Duration.ofDays(3_650))));
+        hear(leaving(present("n3", 1, 7, true), simulation.clock().instant().minus(Duration.ofDays(3_650))));
+        assertThat(ears.picture()).hasSize(3);
+
+        simulation.runFor(ClusterLayerSettings.defaults().leftExpiry());
+
+        assertThat(ears.picture()).containsExactly("n1 NORMAL [1]");
+    }
+
+    @Test
     void aSavedMemberSupersedesAnEarlierGenerationThatAnotherHostRestored() {
         hear(present("n2", 1, 7, false));
         var saved = present("n2", 9, 8, false).endpoint();

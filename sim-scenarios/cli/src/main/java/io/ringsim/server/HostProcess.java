@@ -48,7 +48,7 @@ public final class HostProcess implements AutoCloseable {
         /** The actor system terminated by itself, for example because the host actor or Akka's transport failed. */
         FAILED,
         /**
-         * The other hosts downed this host, for example from the other side of a network partition. The host should be
+         * The other hosts downed this host, because it was unreachable and the ring had no node on it. The host should be
          * restarted.
          */
         DOWNED,

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 /**
  * Tests a ring of real processes with real files under continuous QUORUM writes, while hosts join, leave, are killed
  * and are partitioned. {@code -Dringsim.rounds=N} repeats the kill and partition phase N times. From the second round
- * on, a host is also frozen, and a host is partitioned until both sides have downed it.
+ * on, a host is also frozen.
  */
 @Tag("processes")
 @ExtendWith(HostLogs.class)
@@ -76,7 +76,6 @@ class DeployedRingTest {
             cutOffAndHeal(hosts.get(1 - round % 2));
             if (round > 0) {
                 freeze(hosts.get(2));
-                cutOffForGood(hosts.get(round % 3));
             }
         }
 
@@ -141,7 +140,6 @@ class DeployedRingTest {
         host.startWriting();
     }
 
-    /** Partitions a host briefly, so that it is reconnected before any host is downed. */
     private void cutOffAndHeal(TestHost host) throws Exception {
         if (lan.disconnectUnsupportedReason().isPresent()) {
             freeze(host);
@@ -151,21 +149,6 @@ class DeployedRingTest {
         awaitUp(others(host), 2 * NODES);
         lan.plug(host.name());
         awaitUp(hosts, 3 * NODES);
-    }
-
-    /**
-     * Partitions a host until the majority continues without it. The host terminates itself and rejoins with a new
-     * generation.
-     */
-    private void cutOffForGood(TestHost host) throws Exception {
-        if (lan.disconnectUnsupportedReason().isPresent()) {
-            return;
-        }
-        lan.cut(host.name());
-        assertThat(host.awaitEnd()).isEqualTo(new TestHost.End("downed", 3));
-        awaitUp(others(host), 2 * NODES);
-        lan.plug(host.name());
-        startAgain(host);
     }
 
     /** Freezes a host: its network is connected, but the process does not respond. */

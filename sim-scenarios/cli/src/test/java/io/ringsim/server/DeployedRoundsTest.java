@@ -29,8 +29,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Runs three {@code ringsim node} processes under DDL and QUORUM writes through all of them. Each round cuts a host off
- * from its peers, but not from its clients, and kills hosts. Later rounds also keep the partition until the host is
- * downed, and stop or freeze hosts. After each round, the hosts must have one ring and one schema, and what each host
+ * from its peers, but not from its clients, and kills hosts. Later rounds also keep the partition for
+ * longer, and stop or freeze hosts. After each round, the hosts must have one ring and one schema, and what each host
  * returns must agree with the {@link ClientHistory}. The build skips this test. Run it with:
  *
  * <pre>mvn verify -pl sim-scenarios/cli -am -Dtest=DeployedRoundsTest -Dringsim.rounds=10</pre>

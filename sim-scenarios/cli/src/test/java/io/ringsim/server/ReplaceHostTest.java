@@ -16,7 +16,6 @@ import io.ringsim.data.PartitionQuery;
 import io.ringsim.data.Row;
 import io.ringsim.data.TableId;
 import io.ringsim.host.RingHost;
-import io.ringsim.metadata.ClusterMetadata;
 import io.ringsim.node.ClientCommand;
 import io.ringsim.node.Mode;
 import io.ringsim.node.Node;
@@ -119,16 +118,8 @@ class ReplaceHostTest {
         hosts.put(name, TestHosts.start(file));
     }
 
-    /**
-     * First waits until exactly the running hosts vote. With only two voters, or while a replaced node still votes, the
-     * loss of a directory would leave no majority.
-     */
+    /** A member votes from the entry that admits it, so its directory can be lost at once. */
     private void loseDirectory(String name) throws IOException {
-        for (var host : hosts.keySet()) {
-            Wait.untilAsserted(
-                    "exactly the running hosts vote",
-                    () -> assertThat(voters(host)).containsExactlyInAnyOrderElementsOf(nodes()));
-        }
         stop(name);
         try (var files = Files.walk(folder.resolve(name))) {
             for (var file : files.sorted(Comparator.reverseOrder()).toList()) {
@@ -191,14 +182,6 @@ class ReplaceHostTest {
 
     private SortedSet<Token> tokens(String host, String node) {
         return new TreeSet<>(endpoint(host, node).get(0).tokens());
-    }
-
-    private List<NodeId> voters(String host) {
-        var entry = this.<Node.State>ask(host, Node.GetState::new)
-                .record()
-                .metadata()
-                .committed();
-        return entry.map(ClusterMetadata::voterNames).orElse(List.of());
     }
 
     private <T> T ask(String host, Function<ActorRef<T>, Node.Command> question) {

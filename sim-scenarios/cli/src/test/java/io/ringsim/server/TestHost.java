@@ -24,14 +24,6 @@ import org.jspecify.annotations.Nullable;
 final class TestHost {
     static final String TOKEN = "0123456789abcdef";
 
-    /**
-     * Only the longer runs expect the cluster to down a host. The others give a busy machine more time, in which two
-     * consecutive faults must not count as an unstable cluster.
-     */
-    private static final String RESOLVER = System.getProperty("ringsim.rounds") == null
-            ? "{ stable-after = 60s, down-all-when-unstable = off }"
-            : "{}";
-
     private final HttpClient http = HttpClient.newHttpClient();
     private final Path folder;
     private final String name;
@@ -78,7 +70,6 @@ final class TestHost {
               write-request-timeout = 2s
               read-request-timeout = 5s
             }
-            akka.cluster.split-brain-resolver %s
             """.formatted(
                         name,
                         place.address(),
@@ -89,8 +80,7 @@ final class TestHost {
                         nodes,
                         place.address(),
                         place.admin(),
-                        folder.resolve("token"),
-                        RESOLVER));
+                        folder.resolve("token")));
         return host;
     }
 

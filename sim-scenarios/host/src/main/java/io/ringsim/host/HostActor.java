@@ -215,6 +215,7 @@ final class HostActor extends AbstractBehavior<Command> {
                     getContext().getSystem(),
                     disks.ofHost(),
                     founders.formation(supervisor.isPresent()),
+                    layer.hosts(),
                     getContext().messageAdapter(ClusterFormation.Progress.class, FormationProgressed::new),
                     watcher -> self.tell(new Watch(watcher))));
         } catch (InvalidActorNameException previousHostIsStopping) {
@@ -272,7 +273,7 @@ final class HostActor extends AbstractBehavior<Command> {
     }
 
     private Behavior<Command> onNodeState(Node.State state) {
-        wiring.observe(state);
+
         nodes.observe(state);
         if (state.mode() == Mode.NORMAL) {
             schemaFile.ifPresent(updater -> nodes.actor(state.node())
@@ -378,9 +379,10 @@ final class HostActor extends AbstractBehavior<Command> {
         return this;
     }
 
-    /** Notifies the supervisor, and replies to the callers whose nodes have started or cannot start. */
+    /** Notifies the supervisor and the formation, and replies to the callers whose nodes have started or cannot start. */
     private void publishNodeChanges() {
         supervisor.ifPresent(parent -> parent.tell(nodes.view(phase)));
+        formation.ifPresent(actor -> actor.tell(new ClusterFormation.RingSeen(nodes.ringView())));
         awaitingStart.removeIf(waiter -> {
             var outcome = startOutcome(waiter.node());
             outcome.ifPresent(waiter.replyTo()::tell);

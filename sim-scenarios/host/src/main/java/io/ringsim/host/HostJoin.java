@@ -34,6 +34,9 @@ final class HostJoin {
 
     private record Ended(Operation.Outcome outcome) implements Command {}
 
+    /** The node's state before a retry. The metadata log can complete a join after its operation has given up. */
+    private record Inspected(Node.State state) implements Command {}
+
     /** The actor of the node that is currently joining has terminated. No other node is watched. */
     private record NodeTerminated(NodeId node) implements Command {}
 
@@ -92,7 +95,15 @@ final class HostJoin {
     private Behavior<Command> joining(Candidate candidate, List<Candidate> rest, String logged) {
         return Behaviors.receive(Command.class)
                 .onMessage(Ended.class, ended -> onEnded(ended.outcome(), candidate, rest, logged))
-                .onMessageEquals(Retry.INSTANCE, () -> tell(candidate, rest, logged))
+                .onMessageEquals(Retry.INSTANCE, () -> {
+                    candidate.actor().tell(new Node.GetState(context.messageAdapter(Node.State.class, Inspected::new)));
+                    return Behaviors.same();
+                })
+                .onMessage(
+                        Inspected.class,
+                        inspected -> inspected.state().record().isMember()
+                                ? onEnded(new Operation.Completed(List.of()), candidate, rest, logged)
+                                : tell(candidate, rest, logged))
                 .onMessage(NodeTerminated.class, gone -> {
                     timers.cancel(Retry.INSTANCE);
                     return next(rest);

@@ -7,12 +7,12 @@ import akka.actor.typed.ActorSystem;
 import akka.actor.typed.javadsl.ActorContext;
 import io.ringsim.client.RequestListener;
 import io.ringsim.gossip.cluster.ClusterLayer;
+import io.ringsim.metadata.MetadataStep;
+import io.ringsim.metadata.SavedMetadata;
 import io.ringsim.network.Network;
 import io.ringsim.node.Launch;
 import io.ringsim.node.Node;
 import io.ringsim.node.Subsystems;
-import io.ringsim.operation.RingKnowledge;
-import io.ringsim.ring.Keyspace;
 import io.ringsim.ring.Location;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Token;
@@ -44,7 +44,7 @@ final class HostWiring implements Subsystems {
     private final SortedMap<NodeId, ActorRef<LocalStore.Command>> stores = new ConcurrentSkipListMap<>();
     private final SortedMap<NodeId, StorageEngine> engines = new ConcurrentSkipListMap<>();
     private final SortedMap<NodeId, Integer> generations = new ConcurrentSkipListMap<>();
-    private final SortedMap<NodeId, RingKnowledge> knowledge = new ConcurrentSkipListMap<>();
+    private final SortedMap<NodeId, Supplier<Node.State>> states = new ConcurrentSkipListMap<>();
     private final SortedMap<NodeId, Launch> launches = new ConcurrentSkipListMap<>();
     private final Network network;
 
@@ -102,7 +102,13 @@ final class HostWiring implements Subsystems {
 
     @Override
     public void expose(NodeId self, Supplier<Node.State> state) {
+        states.put(self, state);
         parts.nodes().expose(self, state);
+    }
+
+    @Override
+    public void onMetadata(NodeId node, MetadataStep step, SavedMetadata state) {
+        parts.nodes().onMetadata(node, step, state);
     }
 
     @Override
@@ -157,21 +163,8 @@ final class HostWiring implements Subsystems {
                         watcher)
                 .withOwned(new OwnedRanges(
                         self.node(),
-                        settings.ring().partitioner(),
-                        () -> agreedKeyspaces(self.node()),
-                        layer::endpoints));
+                        () -> requireNonNull(states.get(self.node())).get().knowledge()));
         return parts.nodes().streamer(node, links.channels().map(setup::with).orElse(setup));
-    }
-
-    /** Records the latest state of a running node, for its streamer. */
-    void observe(Node.State state) {
-        knowledge.put(state.node(), state.knowledge());
-    }
-
-    private List<Keyspace> agreedKeyspaces(NodeId node) {
-        return Optional.ofNullable(knowledge.get(node))
-                .map(OwnedRanges::agreedKeyspaces)
-                .orElse(List.of());
     }
 
     private boolean isRemote(NodeId peer, Location here) {
@@ -202,6 +195,5 @@ final class HostWiring implements Subsystems {
         network.detach(node);
         stores.remove(node);
         engines.remove(node);
-        knowledge.remove(node);
     }
 }

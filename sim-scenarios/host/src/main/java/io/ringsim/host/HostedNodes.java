@@ -7,6 +7,7 @@ import io.ringsim.operation.Operation;
 import io.ringsim.operation.RemoveNode;
 import io.ringsim.operation.Request;
 import io.ringsim.ring.NodeId;
+import io.ringsim.ring.RingView;
 import io.ringsim.spi.NodeRecord;
 import io.ringsim.spi.NodeRecord.Stage;
 import java.util.ArrayList;
@@ -105,6 +106,14 @@ final class HostedNodes {
         if (actors.containsKey(state.node())) {
             states.put(state.node(), state);
         }
+    }
+
+    /** Returns the view of a running member of the ring, or empty if this host has none. */
+    Optional<RingView> ringView() {
+        return states.values().stream()
+                .filter(state -> COORDINATING.contains(state.mode()))
+                .map(state -> state.knowledge().view())
+                .findFirst();
     }
 
     HostView view(RingHost.Phase phase) {
@@ -243,6 +252,8 @@ final class HostedNodes {
         if (event instanceof Node.ModeChanged changed) {
             endCancelled(changed.node()); // an Operate command can make the node join, too
             change(changed.node(), current -> current.with(changed.mode()));
+        } else if (event instanceof Node.Diverged diverged) {
+            problem(diverged.node(), Optional.of(diverged.reason()));
         } else if (event instanceof Node.OperationProgressed moved) {
             operations.put(moved.node(), moved.request());
             if (moved.event() instanceof Operation.Step step) {

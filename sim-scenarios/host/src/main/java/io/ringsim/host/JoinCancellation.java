@@ -10,6 +10,7 @@ import io.ringsim.node.Node;
 import io.ringsim.operation.Operation;
 import io.ringsim.ring.KeyspaceRanges;
 import io.ringsim.ring.NodeId;
+import io.ringsim.ring.Status;
 import io.ringsim.spi.Maintenance;
 import io.ringsim.spi.NodeRecord;
 import java.time.Duration;
@@ -30,6 +31,8 @@ final class JoinCancellation {
     /** The longest wait for the peers. The withdrawal is replicated at once, unlike a change in Cassandra's gossip. */
     private static final Duration PROPAGATION_DELAY_MAX = Duration.ofSeconds(4);
 
+    private static final Duration ABORT_TIMEOUT = Duration.ofSeconds(30);
+
     /**
      * The node and the parts of its host.
      *
@@ -45,6 +48,7 @@ final class JoinCancellation {
 
     private enum Signal {
         PROPAGATED,
+        ABORT_TIMED_OUT,
         NODE_STOPPED
     }
 
@@ -89,14 +93,33 @@ final class JoinCancellation {
 
     private Behavior<Object> inspecting(ActorRef<Node.Command> actor) {
         context.watchWith(actor, Signal.NODE_STOPPED);
-        actor.tell(new Node.GetState(context.getSelf()));
-        return awaiting().onMessage(Node.State.class, this::onState).build();
+        actor.tell(new Node.Watch(context.getSelf()));
+        context.scheduleOnce(ABORT_TIMEOUT, context.getSelf(), Signal.ABORT_TIMED_OUT);
+        return Behaviors.receive(Object.class)
+                .onMessageEquals(Signal.NODE_STOPPED, () -> failed(node + " stopped"))
+                .onMessage(Node.State.class, this::onState)
+                .onMessageEquals(
+                        Signal.ABORT_TIMED_OUT,
+                        () -> failed("no majority of the voters has aborted the join of " + node
+                                + " yet; start or reconnect them, and cancel it again"))
+                .build();
     }
 
     private Behavior<Object> onState(Node.State state) {
         var stage = state.record().stage();
         if (stage != NodeRecord.Stage.NEEDS_BOOTSTRAP && stage != NodeRecord.Stage.IN_PROGRESS) {
             return ended(new Operation.Refused(node + " has already joined the ring; decommission it instead"));
+        }
+        var placement = state.knowledge().topology().flatMap(topology -> topology.placementOf(node));
+        if (placement.filter(own -> own.status() == Status.HIBERNATE).isPresent()) {
+            return ended(
+                    new Operation.Refused(
+                            node
+                                    + " is replacing its lost directory, which cannot be undone; let it finish, or stop and remove it"));
+        }
+        if (state.knowledge().topology().isPresent()
+                && state.knowledge().view().joining().containsKey(node)) {
+            return Behaviors.same(); // the last entry of the join may have been chosen; the node aborts it otherwise
         }
         setup.layer().withdrawJoin(node);
         if (stage == NodeRecord.Stage.NEEDS_BOOTSTRAP) {
@@ -127,7 +150,10 @@ final class JoinCancellation {
     }
 
     private BehaviorBuilder<Object> awaiting() {
-        return Behaviors.receive(Object.class).onMessageEquals(Signal.NODE_STOPPED, () -> failed(node + " stopped"));
+        return Behaviors.receive(Object.class)
+                .onMessageEquals(Signal.NODE_STOPPED, () -> failed(node + " stopped"))
+                .onMessage(Node.State.class, late -> Behaviors.same())
+                .onMessageEquals(Signal.ABORT_TIMED_OUT, Behaviors::same);
     }
 
     private Behavior<Object> completed() {

@@ -3,6 +3,8 @@ package io.ringsim.host;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.ActorContext;
+import io.ringsim.metadata.MetadataStep;
+import io.ringsim.metadata.SavedMetadata;
 import io.ringsim.node.Node;
 import io.ringsim.node.NodeSettings;
 import io.ringsim.node.Subsystems;
@@ -40,6 +42,9 @@ public interface NodeHooks {
 
     /** See {@link Subsystems#expose}. */
     default void expose(NodeId node, Supplier<Node.State> state) {}
+
+    /** See {@link Subsystems#onMetadata}. */
+    default void onMetadata(NodeId node, MetadataStep step, SavedMetadata state) {}
 
     default void onStartupStep(StartupLog.Entry step) {}
 

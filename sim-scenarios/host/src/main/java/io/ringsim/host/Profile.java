@@ -21,8 +21,8 @@ import java.util.stream.Collectors;
 public enum Profile {
     /**
      * A deployed RingSim ring, and the default. It has the rules of Cassandra 4.1, except that the cluster layer replaces
-     * gossip, that removals require a majority, that the ranges of a dead node stream from several replicas,
-     * that a write does not need a leaving replica or its successor, that reads also speculate after an outage, that token allocation accepts any number of racks, and
+     * gossip, that topology changes go through the metadata log and wait for confirmations instead of the ring delay, that the ranges of a dead node stream from several replicas,
+     * that a write needs its level among the old and the new replicas, that reads also speculate after an outage, that token allocation accepts any number of racks, and
      * that streaming retries a corrupt file.
      */
     RINGSIM("ringsim"),
@@ -119,7 +119,7 @@ public enum Profile {
 
     /** {@return the rules and default delays of topology operations} */
     public OperationSettings operations() {
-        var cassandra = OperationSettings.defaults().withRemovalByGossip().withSingleSource();
+        var cassandra = OperationSettings.defaults().withTopologyByGossip().withSingleSource();
         return switch (this) {
             case RINGSIM -> OperationSettings.defaults();
             case V0_6 ->
@@ -147,7 +147,7 @@ public enum Profile {
                         .with(ReadRouting.defaults(ReadRouting.Speculation.NONE).withDynamicSnitch(false));
             case V2_1, V3_11 -> modern.with(ReadRepair.SOME).with(routing.withBadnessThreshold(0.1));
             case V4_0, V4_1, V5_0 -> modern;
-            case RINGSIM -> CoordinatorSettings.defaults().with(AcknowledgementRule.STAYING_REPLICAS_SUFFICE);
+            case RINGSIM -> CoordinatorSettings.defaults();
         };
     }
 

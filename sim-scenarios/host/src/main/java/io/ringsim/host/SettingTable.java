@@ -115,7 +115,7 @@ public final class SettingTable {
     public static final Setting<Duration> RING_DELAY = add(
             "ring_delay",
             TIME,
-            "How long a node waits for its new state to reach the other nodes, before it streams. With gossip, the eviction and quarantine of a silent joining node scale with it, down to 10s.",
+            "How long a removal waits to verify that the node is dead. In the Cassandra profiles, a node also waits this long before it streams, and the eviction and quarantine of a silent joining node scale with it, down to 10s.",
             tuning -> tuning.operations().ringDelay(),
             (tuning, delay) -> tuning.with(tuning.operations().withRingDelay(delay)));
 

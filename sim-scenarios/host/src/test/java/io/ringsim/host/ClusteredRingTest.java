@@ -26,6 +26,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -40,6 +41,7 @@ class ClusteredRingTest {
         akka.cluster.seed-nodes = ["akka://shop@10.0.0.1:25520"]
         akka.cluster.distributed-data.role = web
         ringsim.host { role = store, initial-hosts = 3, commitlog-sync = batch }
+        ringsim.host.stream-throughput-outbound = 16KiB/s # so that a join lasts a while
         """;
 
     private final Members members = new Members();
@@ -282,15 +284,19 @@ class ClusteredRingTest {
         var leaving = stores.stream()
                 .map(member -> Ring.get(member).init().leave().result())
                 .toList();
-        leaving.forEach(result -> members.assertFails(result, Kind.FAILED, "other nodes are leaving too"));
+        members.runFor(60);
 
-        members.await(Ring.get(stores.get(0)).init().leave().result());
+        assertThat(leaving)
+                .filteredOn(result -> !result.toCompletableFuture().isCompletedExceptionally())
+                .hasSize(1)
+                .allMatch(result -> result.toCompletableFuture().isDone());
         assertThat(members.await(orders(web).get("alice", ALL))).contains("tea");
     }
 
     @Test
     void aFailedBootstrapIsReportedAndCanBeCancelled() {
         startRing();
+        IntStream.range(0, 100).forEach(i -> members.await(orders(web).put("key " + i, Members.noise(i), ALL)));
         var host = Ring.get(stores.get(0)).init();
         var other = Ring.get(stores.get(1)).init();
         var joining = host.addNode("x-1");

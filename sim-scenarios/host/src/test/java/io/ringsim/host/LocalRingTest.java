@@ -41,13 +41,20 @@ import org.junit.jupiter.api.Test;
 @Tag("agent")
 class LocalRingTest {
     private final Members members = new Members();
-    private final ActorSystem<Void> system = members.start("ringsim.host.nodes = 3");
+    private final ActorSystem<Void> system =
+            members.start("ringsim.host { nodes = 3, stream-throughput-outbound = 16KiB/s }");
     private final Ring ring = Ring.get(system);
     private final RingHost host = ring.init();
 
     @AfterEach
     void close() {
         members.close();
+    }
+
+    /** Adds a node that has to stream for several seconds. */
+    private RingOperation addNodeSlowly() {
+        IntStream.range(0, 100).forEach(i -> members.await(orders(system).put("key " + i, Members.noise(i), ALL)));
+        return host.addNode("shop-4");
     }
 
     private List<CqlRow> cql(String statement, @Nullable Object... values) {
@@ -177,7 +184,7 @@ class LocalRingTest {
     void anOperationFailsIfItIsRefusedOrItsHostStops() {
         members.assertFails(host.node("shop-1").decommission().result(), Kind.REFUSED, "replication factor");
         members.assertFails(host.node("other-1").repair().progress().run(system), Kind.REFUSED, "no node other-1");
-        var joining = host.addNode("shop-4");
+        var joining = addNodeSlowly();
         members.runFor(1);
         members.await(host.stop());
 
@@ -188,7 +195,7 @@ class LocalRingTest {
 
     @Test
     void aBootstrapThatWasRejectedCanBeRequestedAgain() {
-        var first = host.addNode("shop-4");
+        var first = addNodeSlowly();
         members.runFor(2);
         members.assertFails(host.addNode("shop-5").result(), Kind.REFUSED, "bootstrapping");
         members.await(first.result());

@@ -10,9 +10,11 @@ import akka.stream.javadsl.Source;
 import com.typesafe.config.ConfigFactory;
 import io.ringsim.host.RingException.Kind;
 import io.ringsim.runtime.Simulation;
+import java.math.BigInteger;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Random;
 import java.util.concurrent.CompletionStage;
 
 /** The members of an application in a simulation. */
@@ -63,5 +65,10 @@ final class Members implements AutoCloseable {
     public void close() {
         assertThat(simulation.failures()).isEmpty();
         simulation.close();
+    }
+
+    /** Returns about 10 kB of text that does not compress, of which a hundred take a throttled stream many seconds. */
+    static String noise(int seed) {
+        return new BigInteger(50_000, new Random(seed)).toString(32);
     }
 }

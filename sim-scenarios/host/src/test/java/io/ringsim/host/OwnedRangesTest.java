@@ -49,10 +49,7 @@ class OwnedRangesTest {
 
     private OwnedRanges of(String node) {
         return new OwnedRanges(
-                new NodeId(node),
-                Partitioner.MURMUR3,
-                () -> OwnedRanges.agreedKeyspaces(knowledge),
-                () -> List.copyOf(ring));
+                new NodeId(node), () -> knowledge.withView(knowledge.view().withAll(List.copyOf(ring))));
     }
 
     @Test

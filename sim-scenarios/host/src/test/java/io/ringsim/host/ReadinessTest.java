@@ -7,6 +7,7 @@ import io.ringsim.node.Node;
 import io.ringsim.operation.RingKnowledge;
 import io.ringsim.ring.Keyspace;
 import io.ringsim.ring.Location;
+import io.ringsim.ring.NetworkTopologyStrategy;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Partitioner;
 import io.ringsim.ring.ReplicationStrategy;
@@ -51,6 +52,15 @@ class ReadinessTest {
     }
 
     @Test
+    void aDatacenterThatIsCutOffIsReadyWhileItHasALocalQuorum() {
+        var shop =
+                List.of(new Keyspace("shop", new NetworkTopologyStrategy(new TreeMap<>(Map.of("dc1", 3, "dc2", 3)))));
+
+        assertThat(Readiness.notReadyReason(ring(3, 3, shop, List.of("n2")))).isEmpty();
+        assertThat(Readiness.notReadyReason(ring(3, 3, shop, List.of("n4")))).isPresent();
+    }
+
+    @Test
     void theOnlyNodeOfANewRingIsReady() {
         assertThat(Readiness.notReadyReason(ring(1, List.of()))).isEmpty();
     }
@@ -74,6 +84,18 @@ class ReadinessTest {
         assertThat(ring.lines()).extracting(LiveRing.Line::code).containsExactly("UN", "DN", "UN");
     }
 
+    @Test
+    void aHostOfAnotherHistorySaysWhyItIsNotReady() {
+        var node = new NodeId("n1");
+        var nodes = new HostedNodes(List.of(node));
+        nodes.onEvent(new Node.Diverged(node, "it has another history"));
+        var drained = List.of(nodes.all().get(0).running(true).with(Mode.DRAINED));
+        var host = new RingHost.State(RingHost.Phase.RUNNING, drained, List.of(), List.of(), host().metrics());
+
+        assertThat(Readiness.notReadyReason(new LiveRing(Partitioner.MURMUR3, host, Optional.empty())))
+                .contains("n1 is DRAINED: it has another history");
+    }
+
     private static RingHost.State host(Mode... modes) {
         var nodes = new ArrayList<HostedNode>();
         for (var mode : modes) {
@@ -87,16 +109,20 @@ class ReadinessTest {
 
     /** Returns the view of n1, which has received no state from a peer since it started. */
     private static LiveRing ring(int nodes, List<String> up) {
+        return ring(nodes, 0, SHOP, up);
+    }
+
+    private static LiveRing ring(int nodes, int remote, List<Keyspace> keyspaces, List<String> up) {
         var members = new ArrayList<TokenRing.Member>();
-        for (int i = 1; i <= nodes; i++) {
+        for (int i = 1; i <= nodes + remote; i++) {
             members.add(new TokenRing.Member(
                     new NodeId("n" + i),
-                    new Location("dc1", "r1"),
+                    new Location(i <= nodes ? "dc1" : "dc2", "r1"),
                     List.<Token>of(Partitioner.MURMUR3.parse(i + "000"))));
         }
         var view = RingView.of(TokenRing.of(Partitioner.MURMUR3, members));
         var knowledge = RingKnowledge.alone(view)
-                .withKeyspaces(SHOP)
+                .withKeyspaces(keyspaces)
                 .withUp(up.stream().map(NodeId::new).toList());
         var n1 = new NodeId("n1");
         var host = host(Mode.NORMAL);

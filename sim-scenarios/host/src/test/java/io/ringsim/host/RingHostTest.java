@@ -36,6 +36,7 @@ import io.ringsim.spi.Maintenance;
 import io.ringsim.storage.NodeRecordFile;
 import io.ringsim.storage.disk.Disk;
 import io.ringsim.storage.engine.EngineSettings;
+import io.ringsim.streaming.StreamingSettings;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -74,7 +75,8 @@ class RingHostTest {
                 List.of(TableMetadata.standard(ORDERS)));
         return HostSettings.of(ring, "h", EAST, 1, Path.of("unused"))
                 .with(HostSettings.Joining.defaults().asSeed())
-                .with(EngineSettings.simulated());
+                .with(EngineSettings.simulated())
+                .with(StreamingSettings.defaults().withThroughput(16_384, 16_384));
     }
 
     @BeforeEach
@@ -130,9 +132,7 @@ class RingHostTest {
 
     @Test
     void aCrashDuringABootstrapFailsItAndTheRestartedNodeJoins() {
-        var bootstrap = add(SECOND);
-        simulation.runFor(Duration.ofSeconds(5));
-
+        var bootstrap = addSlowly(SECOND);
         crash(SECOND);
 
         assertThat(simulation.await(bootstrap, TIMEOUT)).isEqualTo(new Operation.Failed("h-2 stopped", List.of()));
@@ -144,8 +144,7 @@ class RingHostTest {
     void aCancelledJoinIsWithdrawnAndStaysCancelledUntilItIsResumed() throws IOException {
         var names =
                 IntStream.range(0, 20).mapToObj(number -> "customer " + number).toList();
-        var bootstrap = add(SECOND);
-        simulation.runFor(Duration.ofSeconds(5));
+        var bootstrap = addSlowly(SECOND);
         names.forEach(this::write);
         assertThat(sstablesOf(SECOND)).isNotEmpty();
 
@@ -166,8 +165,7 @@ class RingHostTest {
 
     @Test
     void aRestartResumesACancelledJoin() {
-        var unused = add(SECOND);
-        simulation.runFor(Duration.ofSeconds(5));
+        var unused = addSlowly(SECOND);
         assertThat(run(replyTo -> new RingHost.ResumeJoin(SECOND, replyTo)).reason())
                 .isEqualTo("the join of h-2 is not cancelled");
         run(replyTo -> new RingHost.CancelJoin(SECOND, replyTo));
@@ -317,5 +315,13 @@ class RingHostTest {
             all.addAll(name.endsWith("/") ? files(disk, directory + name) : List.of(directory + name));
         }
         return all;
+    }
+
+    /** Adds a node that has enough to stream to stay JOINING for a while. */
+    private CompletionStage<Operation.Outcome> addSlowly(NodeId node) {
+        IntStream.range(0, 100).forEach(number -> write(Members.noise(number)));
+        var bootstrap = add(node);
+        simulation.runFor(Duration.ofSeconds(2));
+        return bootstrap;
     }
 }

@@ -72,14 +72,14 @@ public record Estimate(
         }
     }
 
-    /** Returns the estimate for the given seconds of work on each resource. */
-    static Estimate of(Duration waits, Map<Limit, Double> seconds) {
+    /** Returns the estimate for a named delay, and the given seconds of work on each resource. */
+    static Estimate of(String delayName, Duration waits, Map<Limit, Double> seconds) {
         var slowestFirst = new ArrayList<>(seconds.entrySet());
         slowestFirst.sort(Map.Entry.<Limit, Double>comparingByValue().reversed());
         double slowest = slowestFirst.isEmpty() ? 0 : slowestFirst.get(0).getValue();
         var causes = new ArrayList<String>();
         if (slowest < waits.toMillis() / 1e3) {
-            causes.add("ring delay " + Amounts.duration(waits));
+            causes.add(delayName + " " + Amounts.duration(waits));
         }
         slowestFirst.stream()
                 .limit(1)

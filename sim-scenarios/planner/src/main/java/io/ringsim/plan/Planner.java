@@ -107,12 +107,12 @@ public record Planner(
             }
         }
         boolean needsMajority = switch (request.kind()) {
-            case BOOTSTRAP, JOIN, REPLACE, DECOMMISSION, REMOVE, ASSASSINATE, ALTER, CLEANUP -> true;
-            case MOVE, REBUILD, REPAIR, FLUSH, DRAIN, UNSAFE_RECOVER -> false;
+            case BOOTSTRAP, JOIN, REPLACE, DECOMMISSION, MOVE, REMOVE, ASSASSINATE, ALTER, CLEANUP -> true;
+            case REBUILD, REPAIR, FLUSH, DRAIN, UNSAFE_RECOVER -> false;
         };
         var own = joins || request.isRunByAnotherNode() ? Optional.<String>empty() : memberRejection(view, request);
         return own.or(
-                () -> operations.removalByMajority() && needsMajority ? missingMajority(topology) : Optional.empty());
+                () -> operations.isTopologyLogged() && needsMajority ? missingMajority(topology) : Optional.empty());
     }
 
     private static Optional<String> memberRejection(RingView view, Request request) {
@@ -192,9 +192,11 @@ public record Planner(
                 lost(cluster, request, after),
                 unfilled(request, movement, after),
                 warnings,
-                request.notes());
+                notes(cluster.view(), request));
+        // A progress barrier needs both ends of each transfer, even of an empty one.
+        boolean needsAllReceivers = operations.isTopologyLogged() && !request.isRunByAnotherNode();
         var failure = streams.peers().stream()
-                .filter(peer -> peer.bytes() > 0
+                .filter(peer -> (peer.bytes() > 0 || needsAllReceivers)
                         && !after.isUp(peer.to())
                         && after.ring().isMember(peer.to()))
                 .map(peer -> peer.to() + " is down but must receive " + Amounts.bytes(peer.bytes())
@@ -204,6 +206,17 @@ public record Planner(
         return new Transition(
                 failure.map(plan::failing).orElse(plan),
                 state -> state.equals(cluster) ? next : completion.apply(state));
+    }
+
+    private List<String> notes(RingView view, Request request) {
+        var notes = new ArrayList<>(request.notes());
+        if (operations.isTopologyLogged()
+                && !request.statuses().isEmpty()
+                && view.futureRings().keySet().stream().anyMatch(other -> !other.equals(request.node()))) {
+            notes.add("another topology change is in progress: the change that finishes later streams again the ranges"
+                    + " whose replicas have changed, which the estimate leaves out");
+        }
+        return notes;
     }
 
     private Estimate estimate(
@@ -230,7 +243,8 @@ public record Planner(
         competing.stream()
                 .filter(peer -> work.containsKey(link.apply(peer)))
                 .forEach(peer -> Estimate.add(work, link.apply(peer), peer.bytes()));
-        return Estimate.of(request.fixedDelay(operations), work);
+        return Estimate.of(
+                operations.isTopologyLogged() ? "fixed delay" : "ring delay", request.fixedDelay(operations), work);
     }
 
     private static List<NodeId> unfilled(Request request, RangeMovement movement, Topology after) {
@@ -321,7 +335,7 @@ public record Planner(
                 topology.ring().tokensOf(node),
                 List.of(),
                 List.of(),
-                Estimate.of(Duration.ZERO, work),
+                Estimate.of("", Duration.ZERO, work),
                 new Disks(storage, next).fullest(),
                 new TreeMap<>(),
                 List.of(),

@@ -66,7 +66,10 @@ public enum Check {
             Scope.CLIENTS, "read repair brings replicas up to date", "replica read", "no final read at ALL succeeded"),
 
     SCHEMA_CHANGES_SURVIVE("acknowledged schema changes survive", "schema change", "no schema change was acknowledged"),
-    SCHEMAS_AGREE("all nodes have the same schema", "node", "no step changed the schema"),
+    SCHEMAS_AGREE("all nodes have the same schema", "node", "the ring has no running member"),
+    ONE_ENTRY_PER_EPOCH("each epoch has one metadata entry", "update", "no node has started"),
+    EPOCH_NEVER_GOES_BACK("a node's epoch never goes backwards", "update", "no node has started"),
+    VOTERS_ARE_MEMBERS("metadata voters are members", "voter", "the ring has no running member"),
     HOSTS_FORM_ONE_RING(Scope.HOSTS, "the hosts form one ring", "host", "no host has joined a ring"),
     HOSTS_ARE_READY(Scope.HOSTS, "healthy hosts are ready", "host", "no host runs"),
     NOTHING_LEAKS("no session, reference or file leaks", "node", "no node is running"),

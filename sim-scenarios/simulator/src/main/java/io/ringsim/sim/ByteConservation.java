@@ -131,20 +131,20 @@ final class ByteConservation {
     }
 
     /**
-     * Returns a test for the tokens of which the node may have only a part. A cleanup rewrites one SSTable after the other, so
+     * Returns a test for the tokens of which the node may have only a part. A cleanup or a discard rewrites one SSTable after the other, so
      * one that is cut short leaves parts of the ranges that the node no longer replicates.
      */
     private Predicate<Token> partlyCleaned(NodeId node, String keyspace) {
-        if (ring.operations().stream()
-                .noneMatch(any ->
-                        any.is(Cleanup.class) && any.node().equals(node) && any.isBegun() && !any.hasCompleted())) {
-            return token -> false;
-        }
+        boolean isCutShort = ring.operations().stream()
+                .anyMatch(any ->
+                        any.is(Cleanup.class) && any.node().equals(node) && any.isBegun() && !any.hasCompleted());
         var current = ring.keyspaces().stream()
                 .filter(any -> any.name().equals(keyspace))
                 .toList();
-        return token -> current.stream()
-                .noneMatch(any -> any.replication().replicas(members, token).contains(node));
+        return token -> (isCutShort || ring.node(node).discards().rewrote(keyspace, token))
+                && current.stream()
+                        .noneMatch(any ->
+                                any.replication().replicas(members, token).contains(node));
     }
 
     /** Returns the table's bytes in each piece. An SSTable is compared only with the pieces that it spans. */

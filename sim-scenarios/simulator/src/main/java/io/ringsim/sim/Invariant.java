@@ -242,10 +242,17 @@ public interface Invariant extends Plugin {
      * write misses the new replicas. A same-name replacement must be marked down instead. The invariant applies
      * only if no fault delays gossip for longer than the ring delay.
      *
+     * <p>In profile {@code ringsim} it applies under all faults, and is about the replicas that the node regards as up:
+     * those that lose a range must know, and those that do not know must not be a quorum.
+     *
      * @param mover the node that is about to join, leave or move
      */
     static Invariant pendingRangesAreKnown(NodeId mover) {
-        return of(Check.PENDING_RANGES_ARE_KNOWN, ring -> unknownPendingRanges(members(ring), mover));
+        return of(
+                Check.PENDING_RANGES_ARE_KNOWN,
+                ring -> ring.settings().operations().isTopologyLogged()
+                        ? PlacementCheck.unconfirmedRanges(ring.nodeStates(), mover)
+                        : unknownPendingRanges(members(ring), mover));
     }
 
     /**

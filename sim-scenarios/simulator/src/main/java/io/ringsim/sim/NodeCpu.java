@@ -12,10 +12,12 @@ import io.ringsim.runtime.Clock;
 import io.ringsim.runtime.Randomness;
 import io.ringsim.spi.LocalStore;
 import io.ringsim.spi.LocalStore.Command;
+import io.ringsim.spi.Maintenance;
 import io.ringsim.storage.StreamStore;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.function.Consumer;
 
 /** The CPU of a simulated node. Reads, writes and stream chunks wait for it before they reach the node's store. */
 final class NodeCpu {
@@ -67,19 +69,22 @@ final class NodeCpu {
         readFactor = ServiceCosts.readCpuFactor(sstables);
     }
 
-    /** Returns the store of a new process, behind this CPU. */
-    Behavior<Command> running(Behavior<Command> store) {
+    /** Returns the store of a new process, behind this CPU. Reports each discard before the store receives it. */
+    Behavior<Command> running(Behavior<Command> store, Consumer<Maintenance.Discard> onDiscard) {
         queue.clear(clock.nanos());
         busy = new BusyTime();
-        return Behaviors.intercept(Admission::new, store);
+        return Behaviors.intercept(() -> new Admission(onDiscard), store);
     }
 
     private final class Admission extends BehaviorInterceptor<Command, Command> {
         /** For each stream, the time at which its thread has processed the previous chunk. */
         private final Map<Object, Long> streams = new HashMap<>();
 
-        Admission() {
+        private final Consumer<Maintenance.Discard> onDiscard;
+
+        Admission(Consumer<Maintenance.Discard> onDiscard) {
             super(Command.class);
+            this.onDiscard = onDiscard;
         }
 
         @Override
@@ -87,6 +92,8 @@ final class NodeCpu {
                 TypedActorContext<Command> context, Command command, ReceiveTarget<Command> store) {
             if (command instanceof Ready ready) {
                 return store.apply(context, ready.command());
+            } else if (command instanceof Maintenance.Discard discard) {
+                onDiscard.accept(discard);
             }
             long now = clock.nanos();
             long readyAt = readyAt(command, now);

@@ -2,10 +2,15 @@ package io.ringsim.sim;
 
 import io.ringsim.check.CheckResult;
 import io.ringsim.check.CheckTally;
+import io.ringsim.coordinator.RequestTargets;
+import io.ringsim.metadata.RingTopology;
 import io.ringsim.node.Node;
+import io.ringsim.operation.RingKnowledge;
+import io.ringsim.ring.Endpoint;
 import io.ringsim.ring.Keyspace;
 import io.ringsim.ring.NaiveReplicas;
 import io.ringsim.ring.NodeId;
+import io.ringsim.ring.ReplicaChange;
 import io.ringsim.ring.RingView;
 import io.ringsim.ring.Token;
 import io.ringsim.ring.TokenRange;
@@ -16,7 +21,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** Checks write targets and range ownership against the reference implementation {@link NaiveReplicas}. */
 final class PlacementCheck {
@@ -49,30 +57,83 @@ final class PlacementCheck {
         var views = new LinkedHashMap<RingView, NodeId>();
         states.forEach(state -> views.putIfAbsent(state.knowledge().view(), state.node()));
         var tally = new CheckTally();
+        boolean isLogged =
+                states.stream().anyMatch(state -> state.knowledge().topology().isPresent());
         views.forEach((view, node) -> {
             if (view.ring().size() > CHECKED_TOKENS_MAX) {
                 tally.skip("the ring has more than " + CHECKED_TOKENS_MAX + " tokens");
+                return;
+            }
+            if (isLogged) {
+                tally.examined(1);
+                view.futureRings()
+                        .values()
+                        .forEach(after -> keyspaces.forEach(keyspace ->
+                                missed(node, view, after, keyspace, true).ifPresent(tally::violation)));
                 return;
             }
             NaiveReplicas.after(view)
                     .ifPresentOrElse(
                             after -> {
                                 tally.examined(1);
-                                keyspaces.forEach(keyspace ->
-                                        missed(node, view, after, keyspace).ifPresent(tally::violation));
+                                keyspaces.forEach(keyspace -> missed(node, view, after, keyspace, false)
+                                        .ifPresent(tally::violation));
                             },
                             () -> tally.skip("a view had no pending range movement, or several"));
         });
         return tally.result();
     }
 
-    private static Optional<String> missed(NodeId node, RingView view, TokenRing after, Keyspace keyspace) {
+    /** Returns a violation for each group of replicas that could still serve a request as if the node's change had not begun. */
+    static CheckResult unconfirmedRanges(List<Node.State> states, NodeId mover) {
+        var byNode = new TreeMap<NodeId, RingKnowledge>();
+        states.forEach(state -> byNode.put(state.node(), state.knowledge()));
+        var own = byNode.get(mover);
+        var started = own == null ? Optional.<Endpoint>empty() : stateIn(own, mover);
+        if (own == null || started.isEmpty()) {
+            return CheckResult.of(0, List.of());
+        }
+        long epoch = own.topology().orElseThrow().epoch();
+        Predicate<NodeId> isUnaware = node -> own.up().contains(node)
+                && Stream.ofNullable(byNode.get(node))
+                        .anyMatch(peer -> !stateIn(peer, mover).equals(started)
+                                && peer.topology()
+                                        .filter(known -> known.epoch() < epoch)
+                                        .isPresent());
+        var ring = own.view().ring();
+        var violations = new TreeSet<String>();
+        for (var keyspace : own.keyspaces()) {
+            var strategy = keyspace.replication();
+            var after = own.view().futureRings().getOrDefault(mover, ring.without(mover));
+            for (var change : ReplicaChange.between(ring, after, strategy)) {
+                var unaware =
+                        change.before().stream().filter(isUnaware).sorted().toList();
+                if (unaware.size() > change.before().size() / 2
+                        || change.losing().stream().anyMatch(isUnaware)) {
+                    violations.add(mover + " streams, but the replicas " + unaware + " do not know its pending ranges");
+                }
+            }
+        }
+        return CheckResult.of(states.size(), List.copyOf(violations));
+    }
+
+    private static Optional<Endpoint> stateIn(RingKnowledge knowledge, NodeId node) {
+        return knowledge
+                .topology()
+                .flatMap(topology -> topology.placementOf(node))
+                .map(RingTopology.NodePlacement::state);
+    }
+
+    private static Optional<String> missed(
+            NodeId node, RingView view, TokenRing after, Keyspace keyspace, boolean isLogged) {
         var now = NaiveReplicas.in(view.ring());
         var then = NaiveReplicas.in(after);
         for (var token : sample(view.ring(), after)) {
             var expected = new TreeSet<>(now.of(keyspace.replication(), token));
             expected.addAll(then.of(keyspace.replication(), token));
-            var targets = view.writeTargets(keyspace.replication(), token);
+            var targets = isLogged
+                    ? RequestTargets.inAllRings(view, keyspace, token)
+                    : view.writeTargets(keyspace.replication(), token);
             if (!targets.containsAll(expected)) {
                 return Optional.of(node + " sends writes for token " + token + " in " + keyspace.name() + " to "
                         + targets + ", but the current and pending replicas are " + expected);

@@ -1,5 +1,7 @@
 package io.ringsim.sim;
 
+import io.ringsim.metadata.MetadataStep;
+import io.ringsim.metadata.SavedMetadata;
 import io.ringsim.node.Node;
 import io.ringsim.ring.NodeId;
 import io.ringsim.spi.Membership;
@@ -64,4 +66,8 @@ public interface RingListener {
     /** Called when a coordinator stops waiting for a replica that has not responded to a read request. */
     @API(status = API.Status.INTERNAL)
     default void onReadExpired(NodeId coordinator, NodeId replica, Duration waited) {}
+
+    /** Called when a node has loaded, learned or fsynced an entry of the metadata log. */
+    @API(status = API.Status.INTERNAL)
+    default void onMetadata(Duration now, NodeId node, MetadataStep step, SavedMetadata state) {}
 }

@@ -63,7 +63,9 @@ public record RingSettings(
         return new RingSettings(
                 SchedulingPolicy.SEEDED,
                 new Tuning(
-                        EngineSettings.simulated().withEntireSSTables(profile.streamsEntireSSTables()),
+                        EngineSettings.simulated()
+                                .withEntireSSTables(profile.streamsEntireSSTables())
+                                .withStreamsSurvivingSchemaChanges(profile == Profile.RINGSIM),
                         profile.streaming(),
                         profile.operations(),
                         profile.requests()),

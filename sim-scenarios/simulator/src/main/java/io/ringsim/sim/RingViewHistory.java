@@ -1,8 +1,10 @@
 package io.ringsim.sim;
 
+import io.ringsim.node.Node;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.RingView;
 import io.ringsim.ring.TokenRing;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
@@ -23,6 +25,11 @@ final class RingViewHistory {
     private final VersionedView initial;
     private final List<TokenRing> rings = new ArrayList<>();
     private final SortedMap<NodeId, VersionedView> known = new TreeMap<>();
+
+    /** The views that each node has taken from the metadata log, oldest first. */
+    private final SortedMap<NodeId, List<TimedView>> logged = new TreeMap<>();
+
+    private record TimedView(Duration since, RingView view) {}
 
     RingViewHistory(TokenRing first) {
         initial = new VersionedView(RingView.of(first), 0);
@@ -48,6 +55,23 @@ final class RingViewHistory {
         }
         known.put(node, new VersionedView(view, changes));
         return before == null || !before.view().ring().equals(view.ring());
+    }
+
+    void recordLogged(Duration now, Node.State state) {
+        var views = logged.computeIfAbsent(state.node(), any -> new ArrayList<>());
+        var view = state.knowledge().view();
+        if (state.knowledge().topology().isPresent()
+                && (views.isEmpty() || !views.get(views.size() - 1).view().equals(view))) {
+            views.add(new TimedView(now, view));
+        }
+    }
+
+    /** Returns the views that a node has taken from the metadata log since a time. */
+    List<RingView> loggedSince(NodeId node, Duration time) {
+        return logged.getOrDefault(node, List.of()).stream()
+                .filter(each -> each.since().compareTo(time) >= 0)
+                .map(TimedView::view)
+                .toList();
     }
 
     VersionedView of(NodeId node) {

@@ -14,6 +14,7 @@ import io.ringsim.gossip.cassandra.PacketCodec;
 import io.ringsim.gossip.cassandra.WireFormat;
 import io.ringsim.gossip.simulated.SimulatedClusterLayer;
 import io.ringsim.metadata.Founding;
+import io.ringsim.metadata.MetadataStep;
 import io.ringsim.metadata.SavedMetadata;
 import io.ringsim.network.Network;
 import io.ringsim.network.WireMessage;
@@ -109,7 +110,8 @@ final class SharedSystem implements Deployment, Subsystems {
         var first = design.members().get(0);
         var metadata = SavedMetadata.founding(
                 new Founding("simulated", founders),
-                settingsOf(first.node(), first.location()).configuredSchema());
+                settingsOf(first.node(), first.location()).configuredSchema(),
+                known);
         for (var member : design.members()) {
             var node = ring.enter(
                     member.node(), member.location(), member.tokens(), requireNonNull(disks.get(member.node())));
@@ -208,6 +210,11 @@ final class SharedSystem implements Deployment, Subsystems {
     }
 
     @Override
+    public void onMetadata(NodeId node, MetadataStep step, SavedMetadata state) {
+        ring.onMetadata(node, step, state);
+    }
+
+    @Override
     public List<GossipState> gossipStates(NodeId node) {
         return memberships.statesKnownBy(node);
     }
@@ -215,7 +222,7 @@ final class SharedSystem implements Deployment, Subsystems {
     @Override
     public ActorRef<LocalStore.Command> store(ActorContext<?> node, NodeId self) {
         var machine = ring.node(self);
-        return node.spawn(machine.cpu().running(machine.disk().store(machine.startupLog())), "store");
+        return node.spawn(machine.running(machine.disk().store(machine.startupLog())), "store");
     }
 
     @Override

@@ -19,6 +19,8 @@ import io.ringsim.host.RingHost;
 import io.ringsim.host.cluster.ClusterFormation;
 import io.ringsim.host.cluster.LinesFile;
 import io.ringsim.host.config.HostConfig;
+import io.ringsim.metadata.MetadataStep;
+import io.ringsim.metadata.SavedMetadata;
 import io.ringsim.node.MembershipObserver;
 import io.ringsim.node.Mode;
 import io.ringsim.node.Node;
@@ -393,7 +395,7 @@ public final class SimulatedHost implements HostDisks {
 
         @Override
         public Behavior<LocalStore.Command> store(NodeId node, Storage.Setup setup, StartupLog log) {
-            return ring.node(node).cpu().running(diskOf(node).store(log, setup.writing(), setup.opened()));
+            return ring.node(node).running(diskOf(node).store(log, setup.writing(), setup.opened()));
         }
 
         @Override
@@ -406,6 +408,11 @@ public final class SimulatedHost implements HostDisks {
         @Override
         public void expose(NodeId node, Supplier<Node.State> state) {
             ring.probes().states.put(node, state);
+        }
+
+        @Override
+        public void onMetadata(NodeId node, MetadataStep step, SavedMetadata state) {
+            ring.onMetadata(node, step, state);
         }
 
         @Override

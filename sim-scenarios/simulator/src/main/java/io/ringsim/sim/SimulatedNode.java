@@ -3,6 +3,7 @@ package io.ringsim.sim;
 import static java.util.Objects.requireNonNull;
 
 import akka.actor.typed.ActorRef;
+import akka.actor.typed.Behavior;
 import io.ringsim.client.ConsistencyLevel;
 import io.ringsim.client.ReadOutcome;
 import io.ringsim.client.WriteOutcome;
@@ -26,6 +27,7 @@ import io.ringsim.ring.Location;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.NodeSet;
 import io.ringsim.ring.Token;
+import io.ringsim.spi.LocalStore;
 import io.ringsim.spi.Membership;
 import io.ringsim.spi.StartupLog;
 import io.ringsim.storage.sized.SizedDisk;
@@ -68,6 +70,7 @@ public final class SimulatedNode {
     private final NodeId id;
     private final Location location;
     private final NodeCpu cpu;
+    private final DiscardHistory discards = new DiscardHistory();
     private final RingSettings settings;
 
     /** The settings of the node, by the time from which they applied. */
@@ -534,6 +537,16 @@ public final class SimulatedNode {
 
     NodeCpu cpu() {
         return cpu;
+    }
+
+    /** Returns the store of a new process, behind this node's CPU. */
+    Behavior<LocalStore.Command> running(Behavior<LocalStore.Command> store) {
+        return cpu.running(
+                store, discard -> discards.add(ring.now(), discard, sizedDisk().store()));
+    }
+
+    DiscardHistory discards() {
+        return discards;
     }
 
     /** Returns the configured settings, with the node's own hardware. */

@@ -12,6 +12,8 @@ import io.ringsim.data.Key;
 import io.ringsim.data.TableId;
 import io.ringsim.gossip.GossipState;
 import io.ringsim.host.Profile;
+import io.ringsim.metadata.MetadataStep;
+import io.ringsim.metadata.SavedMetadata;
 import io.ringsim.network.WireMessage;
 import io.ringsim.network.simulated.Latency;
 import io.ringsim.network.simulated.LatencySampler;
@@ -849,6 +851,10 @@ public final class SimulatedRing implements AutoCloseable {
 
     void onStartupStep(StartupLog.Entry step) {
         listeners.forEach(listener -> listener.onStartupStep(step));
+    }
+
+    void onMetadata(NodeId node, MetadataStep step, SavedMetadata state) {
+        listeners.forEach(listener -> listener.onMetadata(now(), node, step, state));
     }
 
     /**

@@ -111,6 +111,8 @@ final class Workloads {
                         ring.design().ring(),
                         requests,
                         () -> contacts(workload.transport()),
+                        settings.operations().isTopologyLogged(),
+                        views::loggedSince,
                         (replica, key, since) -> value(clients, replica, key, since),
                         key -> agreed(clients, key),
                         clients::onRequest,
@@ -205,10 +207,14 @@ final class Workloads {
                         && operation.isBegun()
                         && operation.node().equals(replica)
                         && operation.ended().orElseGet(ring::now).compareTo(since) >= 0);
+        var table = clients.table();
+        mayHaveDropped |= ring.node(replica)
+                .discards()
+                .discardedSince(
+                        since, table.table().keyspace(), table.keys().get(key).token());
         if (mayHaveDropped || !clients.wasResponsiveSince(replica, since)) {
             return OptionalLong.empty();
         }
-        var table = clients.table();
         long now = ring.simulation().clock().instant().getEpochSecond();
         return ((RowsNodeDisk) ring.node(replica).disk())
                 .read(table.values(key)).stream()
@@ -230,6 +236,7 @@ final class Workloads {
             if (node.isRunning() && node.process().equals(process)) {
                 timelines.record(ring.now(), state);
             }
+            views.recordLogged(ring.now(), state);
             var before = views.latest();
             if (Role.of(state.mode()) == Role.SERVING
                     && views.record(state.node(), state.knowledge().view())) {
@@ -268,13 +275,15 @@ final class Workloads {
 
     private Contact contact(SimulatedNode node, Workload.Transport transport, List<NodeId> members) {
         var known = views.of(node.id());
+        // Replicas correct a coordinator whose ring comes from the metadata log, so its view never excuses a response.
+        boolean mayBeStale = !settings.operations().isTopologyLogged();
         return new Contact(
                 node.id(),
                 node.location().datacenter(),
                 transport == Workload.Transport.CQL ? ring.cqlTransport().to(node) : node.process(),
                 known.view(),
-                known.changes(),
-                members,
+                mayBeStale ? known.changes() : 0,
+                mayBeStale ? members : List.of(),
                 node.clockAhead(),
                 !missesHeartbeats(node));
     }

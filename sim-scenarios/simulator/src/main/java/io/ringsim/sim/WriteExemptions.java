@@ -33,6 +33,9 @@ final class WriteExemptions {
     private final List<RunningOperation> moves;
     private final Duration lastMove;
     private final UnfinishedRefills refills;
+    /** Whether a coordinator can complete a write on an obsolete ring, which it can only if the ring comes from gossip. */
+    private final boolean mayBeStale;
+
     private final List<NaiveReplicas> placements;
     private final Map<Integer, List<List<NodeId>>> replicaHistories = new TreeMap<>();
 
@@ -45,6 +48,7 @@ final class WriteExemptions {
                 .toList();
         this.lastMove = lastEnd(moves::contains);
         this.refills = UnfinishedRefills.of(ring);
+        this.mayBeStale = !ring.settings().operations().isTopologyLogged();
         this.placements = clients.rings().stream().map(NaiveReplicas::in).toList();
     }
 
@@ -83,10 +87,13 @@ final class WriteExemptions {
                         .noneMatch(node -> clients.mayHaveLostUnsynced(node.id(), write.began(), ring.now()));
         boolean isKnown = write.wasKnownReplica(replica);
         if (isAfter(write, lastMove)) {
-            if (!isKnown && !isBeforeFaults && !isAfter(write, clients.knowsTheRingSince(write.coordinator()))) {
+            if (mayBeStale
+                    && !isKnown
+                    && !isBeforeFaults
+                    && !isAfter(write, clients.knowsTheRingSince(write.coordinator()))) {
                 return Optional.of(unknown(write, replica));
             }
-        } else if (!isKnown && overlapsMove(write)) {
+        } else if (mayBeStale && !isKnown && overlapsMove(write)) {
             // as in Cassandra, the first node to learn of a removal streams at once
             return Optional.of(unknown(write, replica));
         } else if (!(isBeforeFaults || wereMovesUndisturbed || (isKnown && survivesDecommission))) {
@@ -162,7 +169,11 @@ final class WriteExemptions {
         var cleaned = lastEnd(operation -> operation.isBegun()
                 && operation.is(Cleanup.class)
                 && operation.node().equals(replica));
-        return isAfter(write, cleaned) || wasAlwaysReplica(write, replica)
+        var token = clients.table().keys().get(write.request().key()).token();
+        boolean isDiscarded = ring.node(replica)
+                .discards()
+                .discardedSince(write.began(), clients.table().table().keyspace(), token);
+        return (isAfter(write, cleaned) && !isDiscarded) || wasAlwaysReplica(write, replica)
                 ? Optional.empty()
                 : Optional.of(replica + " was cleaned up, and was not a replica of the key throughout");
     }
@@ -173,7 +184,7 @@ final class WriteExemptions {
         boolean hasMoved = !history.stream().flatMap(List::stream).allMatch(node -> wasAlwaysReplica(write, node));
         if (hasMoved
                 && (repair.started().compareTo(lastMove) <= 0
-                        || repair.started().compareTo(clients.knowsTheRingSince(repair.node())) <= 0)) {
+                        || (mayBeStale && repair.started().compareTo(clients.knowsTheRingSince(repair.node())) <= 0))) {
             return Optional.of("the replicas of the key changed after the repair began");
         }
         if (clients.mayHaveLostUnsynced(

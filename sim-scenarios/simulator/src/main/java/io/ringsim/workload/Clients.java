@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.SortedMap;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.function.Supplier;
@@ -47,6 +48,8 @@ public final class Clients extends AbstractBehavior<Clients.Command> {
      * @param ring the initial token ring
      * @param table translates workload requests into node commands
      * @param contacts supplies the coordinators that are currently available
+     * @param isTopologyLogged whether the ring comes from the metadata log
+     * @param laterViews returns the views since a time on which a coordinator may have planned its requests again
      * @param agreed returns the newest data of a key from the disks, if every quorum read is certain to find it
      * @param observer is called for every request to a coordinator
      * @param begin the clock time that is time zero of the history
@@ -58,6 +61,8 @@ public final class Clients extends AbstractBehavior<Clients.Command> {
             TokenRing ring,
             TableRequests table,
             Supplier<List<Contact>> contacts,
+            boolean isTopologyLogged,
+            BiFunction<NodeId, Duration, List<RingView>> laterViews,
             ReplicaDisks disks,
             Function<Key, Optional<Partition>> agreed,
             RequestObserver observer,
@@ -175,7 +180,7 @@ public final class Clients extends AbstractBehavior<Clients.Command> {
         var keys = table.keys();
         this.checker = new ConsistencyChecker(
                 keys.stream().map(Clients::name).toList(), new ReplicaOverlap(setup.replication(), setup.ring()));
-        this.enough = new ConsistencyLevelCheck(setup.replication());
+        this.enough = new ConsistencyLevelCheck(setup.replication(), setup.isTopologyLogged());
         var shares = workload.keys().cumulative(keys.size());
         var clock = Clock.of(context.getSystem());
         start(client ->
@@ -282,9 +287,11 @@ public final class Clients extends AbstractBehavior<Clients.Command> {
         checker.ended(attempt).ifPresent(anomaly -> setup.watcher().tell(new AnomalyDetected(anomaly)));
         checker.unrepaired(attempt, setup.disks())
                 .ifPresent(anomaly -> setup.watcher().tell(new AnomalyDetected(anomaly)));
+        var key = table.keys().get(attempt.request().key());
         Optional.ofNullable(ended.view())
-                .flatMap(view ->
-                        enough.check(attempt, table.keys().get(attempt.request().key()), view))
+                .flatMap(view -> enough.check(attempt, key, view))
+                .filter(any -> setup.laterViews().apply(attempt.coordinator(), attempt.began()).stream()
+                        .allMatch(later -> enough.check(attempt, key, later).isPresent()))
                 .ifPresent(anomaly -> setup.watcher().tell(new AnomalyDetected(anomaly)));
         return this;
     }

@@ -32,10 +32,17 @@ public final class ConsistencyLevelCheck {
     private record Placement(NaiveReplicas naive, Map<Key, List<NodeId>> replicas) {}
 
     private final ReplicationStrategy replication;
+    private final boolean isTopologyLogged;
     private final IdentityHashMap<RingView, Optional<TokenRing>> ringsAfter = new IdentityHashMap<>();
     private final IdentityHashMap<TokenRing, Placement> placements = new IdentityHashMap<>();
 
-    ConsistencyLevelCheck(ReplicationStrategy replication) {
+    /**
+     * Creates the check.
+     *
+     * @param isTopologyLogged whether changes finish one at a time, so that a write needs its level after each of them
+     */
+    ConsistencyLevelCheck(ReplicationStrategy replication, boolean isTopologyLogged) {
+        this.isTopologyLogged = isTopologyLogged;
         this.replication = replication;
     }
 
@@ -53,10 +60,12 @@ public final class ConsistencyLevelCheck {
         }
         return attempt.result() instanceof Acknowledged
                 ? check(attempt, key, view.ring(), false)
-                        .or(() -> ringsAfter
-                                .computeIfAbsent(view, NaiveReplicas::after)
+                        .or(() -> (isTopologyLogged
+                                        ? view.futureRings().values().stream()
+                                        : ringsAfter.computeIfAbsent(view, NaiveReplicas::after).stream())
                                 .filter(after -> count(after, key) >= count(view.ring(), key))
-                                .flatMap(after -> check(attempt, key, after, true)))
+                                .flatMap(after -> check(attempt, key, after, true).stream())
+                                .findFirst())
                 : Optional.empty();
     }
 

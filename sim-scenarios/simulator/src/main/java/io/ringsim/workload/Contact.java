@@ -11,8 +11,9 @@ import java.util.List;
  * A node that clients can use as a coordinator.
  *
  * @param view the node's ring view
- * @param changes the number of topology changes that the view includes
- * @param members the actual current members, running or not, and the nodes that will resume a bootstrap
+ * @param changes the number of topology changes that the view includes; 0 if a stale view is no excuse
+ * @param members the actual current members, running or not, and the nodes that will resume a bootstrap; empty if a
+ *     stale view is no excuse
  * @param clockAhead the offset of the node's clock from the true time
  * @param isConnected false if the node has been paused for so long that a heartbeat has closed its connections
  */

@@ -273,7 +273,7 @@ class BackgroundTrafficTest {
 
     @Test
     void writesThatFillTheDiskFailTheRun() {
-        var run = run(RING, JOIN + "model: { disk: { capacity: 1050MiB } }");
+        var run = run(RING, JOIN.replace("5s", "35s") + "model: { disk: { capacity: 1050MiB } }");
 
         assertThat(run.outcome()).isEqualTo(RunResult.Verdict.FAILED);
         assertThat(run.reason()).containsIgnoringCase("no space left");

@@ -65,6 +65,7 @@ final class HostMembership {
                     context.getSystem(),
                     disk,
                     MEMBER,
+                    layer.hosts(),
                     context.messageAdapter(ClusterFormation.Progress.class, Progressed::new),
                     watcher -> context.getSelf().tell(new Watch(watcher)));
             return Behaviors.withStash(

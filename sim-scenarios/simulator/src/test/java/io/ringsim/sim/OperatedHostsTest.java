@@ -37,7 +37,9 @@ class OperatedHostsTest {
             SimulationSettings.defaults().seed(1),
             4,
             number -> SimulatedHostsTest.configuration(number)
-                    + "ringsim.host { cql-port = 9042, num-tokens = 2, ring-delay = 2s }\n" + "ringsim.host.nodes = "
+                    + "ringsim.host { cql-port = 9042, num-tokens = 2, ring-delay = 2s }\n"
+                    + "ringsim.host.stream-throughput-outbound = 50B/s\n" // so that a join can be interrupted
+                    + "ringsim.host.nodes = "
                     + (number == 4 ? 2 : 1));
 
     @BeforeEach

@@ -16,6 +16,7 @@ import io.ringsim.operation.RepairOptions;
 import io.ringsim.runtime.Randomness;
 import io.ringsim.runtime.TestTier;
 import io.ringsim.storage.engine.SyncMode;
+import io.ringsim.streaming.StreamingSettings;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,6 +39,10 @@ class OperationsUnderWritesTest {
     private static final Duration MOMENT = Duration.ofSeconds(8);
     private static final OperationSettings OPERATIONS =
             OperationSettings.defaults().withRingDelay(Duration.ofSeconds(5)).withReplaceDelay(Duration.ofSeconds(5));
+
+    /** An operation streams for several seconds, so that the fault hits it. */
+    private static final StreamingSettings SLOW_STREAMS =
+            RingSettings.defaults().streaming().withThroughput(512, 512);
 
     /** The operations that apply to a dead node. */
     private static final List<String> OF_THE_DEAD = List.of("assassinate", "remove", "replace");
@@ -79,7 +84,8 @@ class OperationsUnderWritesTest {
         var settings = RingSettings.defaults()
                 .with(SyncMode.batch())
                 .with(seed % 2 == 0 ? MembershipKind.CLUSTER : MembershipKind.GOSSIP)
-                .with(OPERATIONS);
+                .with(OPERATIONS)
+                .with(SLOW_STREAMS);
         try (var ring = SimulatedRing.of(5)
                 .tokens(1)
                 .randomTokens()

@@ -53,9 +53,9 @@ class OtherRingTest {
 
     @Test
     void aSoleSeedThatLostItsDiskNeverPrevailsOverTheHostsWithData() {
-        try (var hosts = withOneSeed(4, 3)) {
+        try (var hosts = withOneSeed(4, 4)) {
             List.of(1, 2, 3).forEach(hosts::start);
-            assertThat(hosts.awaitOneCluster(MINUTES)).isTrue();
+            assertThat(hosts.awaitServing(List.of(1, 2, 3), MINUTES)).isTrue();
             var identity = hosts.ringIdentity(2);
             var writes = new AcknowledgedWrites(hosts);
             assertThat(writes.write(20, 2)).isEqualTo(20);
@@ -71,7 +71,8 @@ class OtherRingTest {
             List.of(1, 2, 3).forEach(hosts::kill);
             hosts.wipe(1);
             hosts.start(1);
-            assertThat(hosts.awaitServing(List.of(1), MINUTES)).isTrue();
+            hosts.start(4);
+            assertThat(hosts.awaitServing(List.of(1, 4), MINUTES)).isTrue();
             List.of(2, 3).forEach(hosts::start);
             assertThat(hosts.awaitServing(List.of(2, 3), MINUTES)).isTrue();
             hosts.runFor(Duration.ofSeconds(10));

@@ -89,8 +89,8 @@ class ReplaceRingTest {
                 assertEverybodyKnowsTheDead(ring, node);
 
                 var replacing = node.replace(node.id().value());
-                ring.runUntil(() -> replacing.step().contains("sleeping"), HOURS);
-                ring.runFor(Duration.ofSeconds(20));
+                ring.runUntil(() -> replacing.progress().bytes() > 0, HOURS);
+                assertThat(replacing.isDone()).isFalse();
                 assertEverybodyKnowsTheDead(ring, node);
                 ring.runUntil(replacing::isDone, HOURS);
 

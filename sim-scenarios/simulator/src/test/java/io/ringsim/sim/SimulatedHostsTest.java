@@ -2,11 +2,16 @@ package io.ringsim.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import akka.actor.ExtendedActorSystem;
+import akka.actor.typed.ActorSystem;
+import akka.cluster.Cluster;
+import akka.remote.RemoteActorRefProvider;
 import io.ringsim.runtime.SimulationSettings;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import scala.Option;
 
 /** Tests complete hosts in virtual time. */
 @Tag("agent")
@@ -136,6 +141,53 @@ public class SimulatedHostsTest {
             assertThat(hosts.awaitOneCluster(MINUTES)).isTrue();
             assertThat(writes.write(20, 1)).isEqualTo(20);
             assertThat(writes.missing(3)).isEmpty();
+        }
+    }
+
+    @Test
+    void aMutualQuarantineRestartsOnlyTheSmallerSide() {
+        try (var hosts = three(7)) {
+            List.of(1, 2, 3).forEach(hosts::start);
+            assertThat(hosts.awaitOneCluster(MINUTES)).isTrue();
+            var majority = List.of(hosts.system(1), hosts.system(2));
+            var isolated = hosts.system(3);
+
+            for (var peer : majority) {
+                quarantine(peer, isolated);
+                quarantine(isolated, peer);
+            }
+            hosts.runFor(Duration.ofMinutes(1));
+
+            assertThat(hosts.awaitOneCluster(MINUTES)).isTrue();
+            assertThat(majority).allMatch(hosts.simulation()::isRunning);
+            assertThat(hosts.simulation().isRunning(isolated)).isFalse();
+        }
+    }
+
+    private static void quarantine(ActorSystem<?> by, ActorSystem<?> peer) {
+        var provider = (RemoteActorRefProvider) ((ExtendedActorSystem) by.classicSystem()).provider();
+        provider.quarantine(
+                peer.address(),
+                Option.apply(Cluster.get(peer).selfUniqueAddress().longUid()),
+                "test");
+    }
+
+    @Tag("full")
+    @Test
+    void aDeadHostIsDownedOnlyIfTheRingHasNoNodeOnIt() {
+        try (var hosts = hosts(8, 4)) {
+            List.of(1, 2, 3).forEach(hosts::start);
+            assertThat(hosts.awaitServing(List.of(1, 2, 3), MINUTES)).isTrue();
+            var cluster = Cluster.get(hosts.system(1));
+            hosts.start(4);
+            hosts.simulation().runUntil(() -> cluster.state().members().size() == 4, MINUTES);
+
+            List.of(2, 3, 4).forEach(hosts::kill);
+            hosts.runFor(Duration.ofMinutes(61));
+
+            assertThat(cluster.state().getMembers())
+                    .extracting(member -> member.address().getHost().orElseThrow())
+                    .containsExactly(hosts.address(1), hosts.address(2), hosts.address(3));
         }
     }
 

@@ -55,16 +55,16 @@ class WholeHostsTest {
     }
 
     @Test
-    void aDownedNodeRestartsAndRejoins() {
+    void aPartitionedHostKeepsRunning() {
         try (var ring = ring(3)) {
             var partition = ring.network()
                     .partition(LinkSet.around(List.of(ring.node("n3").id())));
             ring.runFor(Duration.ofMinutes(2));
             assertThat(up(ring, "n2")).containsExactly("n1");
             partition.heal();
-            ring.runFor(Duration.ofMinutes(5));
+            ring.runFor(Duration.ofSeconds(30));
 
-            assertThat(ring.node("n3").starts()).isGreaterThan(1);
+            assertThat(ring.node("n3").starts()).isEqualTo(1);
             assertThat(up(ring, "n2")).containsExactly("n1", "n3");
             ring.expect(Invariant.viewsAgree());
         }

@@ -33,7 +33,7 @@ class CoveragePointTest {
         var unseen = unseen("""
             timeline:
               - { at: 1s, do: decommission, node: n4, retry: 20s }
-              - { at: 3s, fault: crash, node: [n3, n4], restart_after: 10s }
+              - { when: "n4 streams", fault: crash, node: [n3, n4], restart_after: 10s }
             """);
 
         assertThat(unseen)

@@ -73,7 +73,7 @@ class FailureByDesignTest {
     @Test
     void aFailedExpectationKeepsWhatItIsAbout() {
         var steps = List.of(PARTITION, HEAL, BOOTSTRAP);
-        var whole = scenario(3, steps, "{ operation: bootstrap n9, outcome: completed, within: 1s }");
+        var whole = scenario(3, steps, "{ operation: bootstrap n9, outcome: completed, within: 1ms }");
         var faultless = whole.withTimeline(whole.timeline().subList(2, 3));
         var lowerBound = scenario(3, steps, "{ retries: { min: 1 } }");
 

@@ -53,7 +53,7 @@ class ConsistencyLevelCheckTest {
                 Duration.ZERO,
                 Duration.ofSeconds(1),
                 new Acknowledged(nodes));
-        return new ConsistencyLevelCheck(ReplicationStrategy.of("NetworkTopologyStrategy", options))
+        return new ConsistencyLevelCheck(ReplicationStrategy.of("NetworkTopologyStrategy", options), false)
                 .check(
                         attempt,
                         Key.of(Partitioner.MURMUR3, Bytes.utf8("k7")),

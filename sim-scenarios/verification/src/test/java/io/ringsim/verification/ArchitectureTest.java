@@ -170,11 +170,11 @@ class ArchitectureTest {
 
     /** Messages that a package ignores on purpose, although it handles other messages of the same protocol. */
     private static final String LEFT_ALONE = """
-        bench.membership: Membership$EndpointRemoved Membership$DiscoveryCompleted
+        bench.membership: Membership$EndpointRemoved Membership$DiscoveryCompleted Membership$GenerationRaised
         bench.streaming: RangeStreamer$Prepared RangeStreamer$SessionEnded
         host: Node$StreamedForPeer Operation$PersistState Operation$Streaming
-        host: Membership$DiscoveryCompleted Membership$PeersUp Membership$PeersDown
-        host.local: Membership$EndpointRemoved Membership$DiscoveryCompleted
+        host: Membership$DiscoveryCompleted Membership$PeersUp Membership$PeersDown Membership$GenerationRaised
+        host.local: Membership$EndpointRemoved Membership$DiscoveryCompleted Membership$GenerationRaised
         gossip.cassandra: GossipMessage$Echo GossipMessage$EchoReply
         gossip.simulated: ClusterMessage$Heartbeat ClusterMessage$HeartbeatReply
         node: Operation$Step Operation$Streaming
@@ -184,13 +184,16 @@ class ArchitectureTest {
         report.player: RunEvent$OperationStarted RunEvent$OperationEnded RunEvent$FaultStarted RunEvent$FaultEnded
         report.player: RunEvent$SessionPrepared RunEvent$SessionEnded
         scenario.check: Operation$Ended Operation$PersistState Node$Streamed Node$StreamedForPeer
+        scenario.check: Node$Diverged
         scenario.check.availability: ClientCommand$GetTraces ClientCommand$StoreTrace
         scenario.check.availability: ClientCommand$Traced ClientCommand$Truncate
-        scenario.check.membership: Membership$DiscoveryCompleted
-        scenario.log: Membership$EndpointRemoved Membership$DiscoveryCompleted
+        scenario.check.membership: Membership$DiscoveryCompleted Membership$GenerationRaised
+        scenario.log: Membership$EndpointRemoved Membership$DiscoveryCompleted Membership$GenerationRaised
         scenario.log: Operation$PersistState RangeStreamer$Finished
         scenario.log: StreamMessage$Complete StreamMessage$PrepareAck StreamMessage$StreamInitiateDone
         scenario.statement: Membership$DiscoveryCompleted Membership$EndpointRemoved Membership$EndpointsChanged
+        scenario.statement: Membership$GenerationRaised
+        sim: Node$Diverged Membership$GenerationRaised
         scenario.trace: StreamMessage$Complete StreamMessage$Listening StreamMessage$PrepareAck
         scenario.trace: StreamMessage$StreamInitiateDone
         sim: ClientCommand$Count ClientCommand$ReadRange ClientCommand$Truncate ClientCommand$WriteIf

@@ -49,7 +49,7 @@ class ReferencePagesTest {
             <!-- Generated from the host's reference.conf and SettingTable by ReferencePagesTest. -->
 
             A host reads these keys from `ringsim.host` in a HOCON file: `ringsim node --config host.conf`. It needs at least `name`, `seeds` and `keyspaces`.
-            The same file can contain any Akka settings. `--check` prints the effective values. [Deploy a ring](../guides/deploy.md) has a complete example.
+            The same file can contain any Akka settings, except a downing provider. `--check` prints the effective values. [Deploy a ring](../guides/deploy.md) has a complete example.
 
             | key | default | description |
             |---|---|---|

@@ -49,7 +49,9 @@ public final class MutationCodec {
     private static int size(TableId.Incarnation incarnation) {
         return incarnation.equals(TableId.Incarnation.INITIAL)
                 ? 0
-                : Varint.size(incarnation.created()) + Varint.size(incarnation.truncations());
+                : Varint.size(incarnation.created())
+                        + Varint.size(incarnation.truncations())
+                        + Varint.size(incarnation.tag());
     }
 
     private static int size(Partition partition) {
@@ -85,6 +87,7 @@ public final class MutationCodec {
         if (!table.isInitial()) {
             Varint.put(to, table.incarnation().created());
             Varint.put(to, table.incarnation().truncations());
+            Varint.put(to, table.incarnation().tag());
         }
         if (deleted) {
             RowCodec.write(partition.deletion(), to);
@@ -125,7 +128,9 @@ public final class MutationCodec {
         }
         if ((flags & INCARNATION) != 0) {
             table = table.with(new TableId.Incarnation(
-                    Varint.getInt(from, Integer.MAX_VALUE), Varint.getInt(from, Integer.MAX_VALUE)));
+                    Varint.getInt(from, Integer.MAX_VALUE),
+                    Varint.getInt(from, Integer.MAX_VALUE),
+                    Varint.getInt(from, Integer.MAX_VALUE)));
         }
         return new Mutation.Update(table, readPartition(key, flags, from));
     }

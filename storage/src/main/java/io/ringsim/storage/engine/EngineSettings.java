@@ -4,6 +4,7 @@ import io.ringsim.storage.commitlog.CommitLogSettings;
 import io.ringsim.storage.table.CompactionSettings;
 import io.ringsim.storage.table.MemtableLimits;
 import io.ringsim.storage.table.ResourceLimits;
+import java.util.function.Consumer;
 import org.apiguardian.api.API;
 
 /**
@@ -17,6 +18,8 @@ import org.apiguardian.api.API;
  *     at most 1; Cassandra's {@code memtable_cleanup_threshold}
  * @param streamEntireSSTables whether an SSTable that lies entirely within the requested ranges is streamed component
  *     by component; Cassandra's {@code stream_entire_sstables}
+ * @param streamsSurviveSchemaChanges whether a stream session continues if one of its tables is dropped, or is not
+ *     yet known to the receiver; otherwise the session fails, as in Cassandra (default true)
  * @param limits the concurrency limits and buffer sizes
  */
 @API(status = API.Status.EXPERIMENTAL)
@@ -28,6 +31,7 @@ public record EngineSettings(
         double cleanupThreshold,
         CompactionSettings compaction,
         boolean streamEntireSSTables,
+        boolean streamsSurviveSchemaChanges,
         ResourceLimits limits) {
     /**
      * Validates the settings.
@@ -55,6 +59,7 @@ public record EngineSettings(
                 1.0 / 3,
                 CompactionSettings.defaults(),
                 true,
+                true,
                 ResourceLimits.defaults());
     }
 
@@ -71,31 +76,28 @@ public record EngineSettings(
                 1.0 / 3,
                 CompactionSettings.defaults(),
                 true,
+                true,
                 ResourceLimits.defaults());
     }
 
     /** {@return a copy with the given commit log sync mode} */
     public EngineSettings with(SyncMode changed) {
-        return new EngineSettings(
-                changed, commitLog, memtables, memory, cleanupThreshold, compaction, streamEntireSSTables, limits);
+        return edited(copy -> copy.sync = changed);
     }
 
     /** {@return a copy with the given commit log settings} */
     public EngineSettings with(CommitLogSettings changed) {
-        return new EngineSettings(
-                sync, changed, memtables, memory, cleanupThreshold, compaction, streamEntireSSTables, limits);
+        return edited(copy -> copy.commitLog = changed);
     }
 
     /** {@return a copy with the given per-table memtable limits} */
     public EngineSettings with(MemtableLimits changed) {
-        return new EngineSettings(
-                sync, commitLog, changed, memory, cleanupThreshold, compaction, streamEntireSSTables, limits);
+        return edited(copy -> copy.memtables = changed);
     }
 
     /** {@return a copy with the given compaction settings} */
     public EngineSettings with(CompactionSettings changed) {
-        return new EngineSettings(
-                sync, commitLog, memtables, memory, cleanupThreshold, changed, streamEntireSSTables, limits);
+        return edited(copy -> copy.compaction = changed);
     }
 
     /**
@@ -104,7 +106,7 @@ public record EngineSettings(
      * @throws IllegalArgumentException if the fraction is not in (0, 1]
      */
     public EngineSettings withCleanupThreshold(double share) {
-        return new EngineSettings(sync, commitLog, memtables, memory, share, compaction, streamEntireSSTables, limits);
+        return edited(copy -> copy.cleanupThreshold = share);
     }
 
     /**
@@ -114,18 +116,49 @@ public record EngineSettings(
      * @throws IllegalArgumentException if the limit is not positive
      */
     public EngineSettings withMemory(long bytes) {
-        return new EngineSettings(
-                sync, commitLog, memtables, bytes, cleanupThreshold, compaction, streamEntireSSTables, limits);
+        return edited(copy -> copy.memory = bytes);
     }
 
     /** {@return a copy with streaming of entire SSTables enabled or disabled} */
     public EngineSettings withEntireSSTables(boolean entire) {
-        return new EngineSettings(sync, commitLog, memtables, memory, cleanupThreshold, compaction, entire, limits);
+        return edited(copy -> copy.streamEntireSSTables = entire);
+    }
+
+    /** {@return a copy whose stream sessions survive a schema change, or fail as in Cassandra} */
+    public EngineSettings withStreamsSurvivingSchemaChanges(boolean survive) {
+        return edited(copy -> copy.streamsSurviveSchemaChanges = survive);
     }
 
     /** {@return a copy with the given concurrency limits and buffer sizes} */
     public EngineSettings with(ResourceLimits changed) {
+        return edited(copy -> copy.limits = changed);
+    }
+
+    private EngineSettings edited(Consumer<Copy> change) {
+        var copy = new Copy();
+        change.accept(copy);
         return new EngineSettings(
-                sync, commitLog, memtables, memory, cleanupThreshold, compaction, streamEntireSSTables, changed);
+                copy.sync,
+                copy.commitLog,
+                copy.memtables,
+                copy.memory,
+                copy.cleanupThreshold,
+                copy.compaction,
+                copy.streamEntireSSTables,
+                copy.streamsSurviveSchemaChanges,
+                copy.limits);
+    }
+
+    /** A mutable copy of the components. */
+    private final class Copy {
+        SyncMode sync = sync();
+        CommitLogSettings commitLog = commitLog();
+        MemtableLimits memtables = memtables();
+        long memory = memory();
+        double cleanupThreshold = cleanupThreshold();
+        CompactionSettings compaction = compaction();
+        boolean streamEntireSSTables = streamEntireSSTables();
+        boolean streamsSurviveSchemaChanges = streamsSurviveSchemaChanges();
+        ResourceLimits limits = limits();
     }
 }

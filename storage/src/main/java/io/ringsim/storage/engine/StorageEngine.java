@@ -194,6 +194,7 @@ public final class StorageEngine implements Closeable {
         CommitLogPosition position;
         try {
             checkTables(mutation);
+            outcome.check(mutation);
             outcome.tracing().step("Appending to commitlog");
             position = append(mutation);
             sync.logged(mutation.key(), position);
@@ -354,6 +355,10 @@ public final class StorageEngine implements Closeable {
     /** Returns true if SSTables that lie entirely within the requested ranges are streamed component by component. */
     public boolean streamsEntire() {
         return settings.streamEntireSSTables();
+    }
+
+    public boolean streamsSurviveSchemaChanges() {
+        return settings.streamsSurviveSchemaChanges();
     }
 
     /** Returns the total size of all tables, on disk and in memtables, in bytes. */

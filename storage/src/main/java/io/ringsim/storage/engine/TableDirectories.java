@@ -13,7 +13,8 @@ import org.slf4j.LoggerFactory;
 public final class TableDirectories {
     private static final Logger LOG = LoggerFactory.getLogger(TableDirectories.class);
     private static final String ROOT = "data";
-    private static final Pattern UNIQUE_NAME = Pattern.compile("(\\S+)@([0-9]{1,9})\\.([0-9]{1,9})");
+    private static final Pattern UNIQUE_NAME =
+            Pattern.compile("(\\S+)@([0-9]{1,9})\\.([0-9]{1,9})(?:-([0-7]?[0-9a-f]{1,7}))?");
 
     private TableDirectories() {}
 
@@ -46,7 +47,10 @@ public final class TableDirectories {
                 ? new TableId(
                         keyspace,
                         parts.group(1),
-                        new TableId.Incarnation(Integer.parseInt(parts.group(2)), Integer.parseInt(parts.group(3))))
+                        new TableId.Incarnation(
+                                Integer.parseInt(parts.group(2)),
+                                Integer.parseInt(parts.group(3)),
+                                parts.group(4) == null ? 0 : Integer.parseInt(parts.group(4), 16)))
                 : new TableId(keyspace, name);
     }
 

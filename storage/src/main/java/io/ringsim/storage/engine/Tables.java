@@ -2,6 +2,7 @@ package io.ringsim.storage.engine;
 
 import io.ringsim.data.TableId;
 import io.ringsim.data.TableMetadata;
+import io.ringsim.ring.KeyspaceRanges;
 import io.ringsim.ring.TokenRange;
 import io.ringsim.storage.table.FlushReason;
 import io.ringsim.storage.table.Io;
@@ -17,6 +18,7 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -26,7 +28,8 @@ import java.util.function.Consumer;
  * process one table at a time.
  */
 public final class Tables {
-    private static final TableId.Incarnation LAST = new TableId.Incarnation(Integer.MAX_VALUE, Integer.MAX_VALUE);
+    private static final TableId.Incarnation LAST =
+            new TableId.Incarnation(Integer.MAX_VALUE, Integer.MAX_VALUE, Integer.MAX_VALUE);
 
     private final TableContext context;
     private final NavigableMap<TableId, TableStore> stores = new ConcurrentSkipListMap<>();
@@ -210,6 +213,37 @@ public final class Tables {
                 (table, next) ->
                         table.cleanup(owned.getOrDefault(table.table().id().keyspace(), List.of()), isStopped, next),
                 then);
+    }
+
+    /**
+     * Removes the partitions in the ranges, once the writes and stream commits in progress have finished. Completes with
+     * the number of bytes freed. The caller must reject later writes to the ranges.
+     */
+    public void discard(List<KeyspaceRanges> ranges, Io.Outcome<? super Long> then) {
+        var byKeyspace = new TreeMap<String, List<TokenRange>>();
+        ranges.forEach(each -> each.ranges()
+                .forEach(range -> byKeyspace
+                        .computeIfAbsent(each.keyspace(), any -> new ArrayList<>())
+                        .add(range)));
+        Consumer<List<TableStore>> discard = tables -> SequentialTableRunner.run(
+                tables,
+                (table, next) -> table.discard(
+                        byKeyspace.getOrDefault(table.table().id().keyspace(), List.of()), ignoringDrop(table, next)),
+                then);
+        context.io()
+                .runAfter(
+                        context.writes().issue(), () -> of(byKeyspace.keySet()), Io.Outcome.of(discard, then::failed));
+    }
+
+    /** Returns a callback that treats a failure as success if the table has been dropped, since it has no data then. */
+    private static Io.Outcome<Long> ignoringDrop(TableStore table, Io.Outcome<Long> then) {
+        return Io.Outcome.of(then::succeeded, reason -> {
+            if (table.availability().isDropped()) {
+                then.succeeded(0L);
+            } else {
+                then.failed(reason);
+            }
+        });
     }
 
     /** Flushes all tables of the given keyspaces. */

@@ -1,8 +1,10 @@
 package io.ringsim.storage.memtable;
 
+import io.ringsim.data.Bytes;
 import io.ringsim.data.Key;
 import io.ringsim.data.Partition;
 import io.ringsim.data.TableMetadata;
+import io.ringsim.ring.TokenRange;
 import io.ringsim.storage.commitlog.CommitLogPosition;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -134,6 +136,17 @@ public final class Memtable {
     /** Returns the partitions in token order, starting at the key, or after it if {@code inclusive} is false. */
     public Iterator<Partition> from(Key key, boolean inclusive) {
         return partitions.from(key, inclusive);
+    }
+
+    /** Returns whether a partition lies in a non-wrapping range. */
+    public boolean hasKeyIn(TokenRange range) {
+        for (var rest = from(new Key(range.left(), Bytes.EMPTY), true); rest.hasNext(); ) {
+            var token = rest.next().key().token();
+            if (!token.equals(range.left())) {
+                return range.contains(token);
+            }
+        }
+        return false;
     }
 
     /** Returns the commit log position after which this memtable's writes start. */

@@ -1,10 +1,12 @@
 package io.ringsim.storage.sized;
 
 import io.ringsim.ring.KeyspaceRanges;
+import io.ringsim.ring.TokenRange;
 import io.ringsim.storage.Coverage;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.TreeMap;
 
 /**
  * The work of a cleanup of size-only tables. Each table's SSTables that lie outside the owned ranges are deleted, and
@@ -56,6 +58,24 @@ public record CleanupPlan(List<Rewrite> rewrites, SizedStore after) {
             }
         }
         return new CleanupPlan(all, after);
+    }
+
+    /** Plans the removal of the given ranges. */
+    static CleanupPlan without(SizedStore store, List<KeyspaceRanges> unwanted) {
+        var kept = new TreeMap<String, Coverage>();
+        for (var each : unwanted) {
+            if (!each.ranges().isEmpty()) {
+                var any = each.ranges().get(0).left();
+                var rest = kept.getOrDefault(each.keyspace(), Coverage.of(List.of(new TokenRange(any, any))));
+                kept.put(each.keyspace(), rest.minus(Coverage.of(each.ranges())));
+            }
+        }
+        return of(
+                store,
+                kept.entrySet().stream()
+                        .map(each -> new KeyspaceRanges(
+                                each.getKey(), each.getValue().ranges()))
+                        .toList());
     }
 
     public long bytesRewritten() {

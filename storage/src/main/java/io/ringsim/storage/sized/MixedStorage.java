@@ -88,6 +88,12 @@ public final class MixedStorage extends BehaviorInterceptor<Command, Command> {
                     cleanup.replyTo(),
                     to -> new Maintenance.Cleanup(cleanup.owned(), to),
                     (one, other) -> new Maintenance.Done(one.bytes() + other.bytes()));
+        } else if (command instanceof Maintenance.Discard discard) {
+            return askBoth(
+                    Maintenance.Done.class,
+                    discard.replyTo(),
+                    to -> new Maintenance.Discard(discard.ranges(), to),
+                    (one, other) -> new Maintenance.Done(one.bytes() + other.bytes()));
         } else if (command instanceof Maintenance.Validate validate) {
             return askBoth(
                     Maintenance.Validated.class,
@@ -109,6 +115,7 @@ public final class MixedStorage extends BehaviorInterceptor<Command, Command> {
             toSized(new LocalStore.SaveRecord(save.record()));
         } else if (command instanceof LocalStore.SaveRecord
                 || command instanceof Maintenance.StopCleanup
+                || command instanceof Maintenance.ServeDiscarded
                 || command instanceof Maintenance.SetCompactionThroughput
                 || command instanceof StreamStore.ReleaseAll
                 || command instanceof StreamStore.Abort) {

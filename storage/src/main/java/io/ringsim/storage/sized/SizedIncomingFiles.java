@@ -95,7 +95,7 @@ final class SizedIncomingFiles {
     void abort(String plan, NodeId peer, int session) {
         files.entrySet().removeIf(entry -> {
             var id = entry.getKey();
-            boolean aborted = id.plan().equals(plan) && id.peer().equals(peer) && id.session() == session;
+            boolean aborted = id.isOf(plan, peer, session);
             if (aborted) {
                 announced.remove(id);
                 rejections.remove(id);

@@ -16,14 +16,19 @@ import io.ringsim.spi.LocalStore;
 import io.ringsim.spi.Maintenance;
 import io.ringsim.spi.RangeStreamer.FailureCause;
 import io.ringsim.storage.Coverage;
+import io.ringsim.storage.DiscardedRanges;
 import io.ringsim.storage.StreamStore;
 import io.ringsim.storage.disk.DiskQueue;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,12 +47,16 @@ public final class SizedStorage extends AbstractBehavior<LocalStore.Command> {
         }
     }
 
-    /** A running cleanup: the SSTables that remain, the bytes of the first that have been copied, and the bytes freed so far. */
-    private record Cleaning(
-            ActorRef<? super Maintenance.Result> replyTo,
-            List<CleanupPlan.Rewrite> remaining,
-            long copied,
-            long freed) {}
+    /**
+     * A cleanup or a discard that has not ended.
+     *
+     * @param plan returns the work that is left to do in a store
+     */
+    private record CleanupTask(
+            boolean isDiscard, Function<SizedStore, CleanupPlan> plan, Consumer<Maintenance.Result> reply) {}
+
+    /** The running task: the SSTables that remain, the bytes of the first that have been copied, and the bytes freed so far. */
+    private record Cleaning(CleanupTask task, List<CleanupPlan.Rewrite> remaining, long copied, long freed) {}
 
     /** Signals that the disk has copied a slice for the cleanup with this number. */
     record SliceCopied(int cleanup) implements LocalStore.Extension {}
@@ -63,6 +72,11 @@ public final class SizedStorage extends AbstractBehavior<LocalStore.Command> {
     private final Clock clock;
     private final SortedMap<String, List<Reference>> selections = new TreeMap<>();
     private final SortedMap<Reference, Integer> references = new TreeMap<>();
+    private final DiscardedRanges discarded = new DiscardedRanges();
+
+    /** The tasks that wait for the running one. A discard goes first, because an operation waits for it. */
+    private final Deque<CleanupTask> waiting = new ArrayDeque<>();
+
     private @Nullable Cleaning cleaning;
     private int cleanups;
 
@@ -83,6 +97,7 @@ public final class SizedStorage extends AbstractBehavior<LocalStore.Command> {
     @Override
     public Receive<LocalStore.Command> createReceive() {
         return newReceiveBuilder()
+                .onMessage(LocalStore.Command.class, discarded::intercept, handled -> this)
                 .onMessage(StreamStore.Read.class, this::onRead)
                 .onMessage(StreamStore.Write.class, this::onWrite)
                 .onMessage(StreamStore.Open.class, open -> noContent(open.replyTo()))
@@ -100,6 +115,7 @@ public final class SizedStorage extends AbstractBehavior<LocalStore.Command> {
                 .onMessage(LocalStore.LoadRecord.class, this::onRecall)
                 .onMessage(LocalStore.SaveRecord.class, this::onRemember)
                 .onMessage(Maintenance.Cleanup.class, this::onCleanup)
+                .onMessage(Maintenance.Discard.class, this::onDiscardRanges)
                 .onMessageEquals(Maintenance.StopCleanup.INSTANCE, this::onStopCleanup)
                 .onMessage(Maintenance.SetCompactionThroughput.class, throttle -> {
                     settings = settings.withCleanupThroughput(throttle.bytesPerSecond());
@@ -298,8 +314,31 @@ public final class SizedStorage extends AbstractBehavior<LocalStore.Command> {
 
     private Behavior<LocalStore.Command> onCleanup(Maintenance.Cleanup cleanup) {
         onStopCleanup();
-        return clean(new Cleaning(
-                cleanup.replyTo(), CleanupPlan.of(disk.store(), cleanup.owned()).rewrites(), 0, 0));
+        waiting.addLast(
+                new CleanupTask(false, store -> CleanupPlan.of(store, cleanup.owned()), cleanup.replyTo()::tell));
+        return cleaning == null ? startNextCleanup() : this;
+    }
+
+    private Behavior<LocalStore.Command> onDiscardRanges(Maintenance.Discard discard) {
+        var task = new CleanupTask(
+                true, store -> CleanupPlan.without(store, discard.ranges()), result -> discarded.end(discard, result));
+        if (task.plan().apply(disk.store()).rewrites().isEmpty()) {
+            task.reply().accept(new Maintenance.Done(0));
+            return this;
+        }
+        if (cleaning != null) {
+            waiting.addFirst(cleaning.task());
+            abandonCopy();
+        }
+        waiting.addFirst(task);
+        return startNextCleanup();
+    }
+
+    private Behavior<LocalStore.Command> startNextCleanup() {
+        var task = waiting.poll();
+        return task == null
+                ? this
+                : clean(new Cleaning(task, task.plan().apply(disk.store()).rewrites(), 0, 0));
     }
 
     private Behavior<LocalStore.Command> onSliceCopied(SliceCopied slice) {
@@ -307,7 +346,12 @@ public final class SizedStorage extends AbstractBehavior<LocalStore.Command> {
     }
 
     private Behavior<LocalStore.Command> onStopCleanup() {
-        return cleaning == null ? this : endCleanup(cleaning, new Maintenance.Failed("the cleanup was stopped"));
+        var stopped = new Maintenance.Failed("the cleanup was stopped");
+        waiting.stream()
+                .filter(task -> !task.isDiscard())
+                .forEach(task -> task.reply().accept(stopped));
+        waiting.removeIf(task -> !task.isDiscard());
+        return cleaning == null || cleaning.task().isDiscard() ? this : endCleanup(cleaning, stopped);
     }
 
     /** Replaces the SSTables whose copies are complete, and starts to copy the next slice. */
@@ -335,7 +379,7 @@ public final class SizedStorage extends AbstractBehavior<LocalStore.Command> {
         long slice = Math.min(CLEANUP_SLICE, next.kept() - copied);
         long nanos = Math.max(
                 settings.cleanupTime(slice).toNanos(), disk.queue().transfer(clock.nanos(), settings.copyNanos(slice)));
-        cleaning = new Cleaning(state.replyTo(), remaining, copied + slice, freed);
+        cleaning = new Cleaning(state.task(), remaining, copied + slice, freed);
         getContext().scheduleOnce(Duration.ofNanos(nanos), getContext().getSelf(), new SliceCopied(cleanups));
         return this;
     }
@@ -353,11 +397,15 @@ public final class SizedStorage extends AbstractBehavior<LocalStore.Command> {
     }
 
     private Behavior<LocalStore.Command> endCleanup(Cleaning state, Maintenance.Result result) {
+        abandonCopy();
+        state.task().reply().accept(result);
+        return startNextCleanup();
+    }
+
+    private void abandonCopy() {
         disk.reserveForCleanup(0);
         cleaning = null;
         cleanups++;
-        state.replyTo().tell(result);
-        return this;
     }
 
     /** Builds the Merkle trees, and charges the time to read the data that a real store would hash. */

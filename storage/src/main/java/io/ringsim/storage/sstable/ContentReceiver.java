@@ -9,6 +9,7 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Builds an SSTable from the byte stream of a {@link ContentSource}, and verifies the bytes as they arrive. After
@@ -21,14 +22,16 @@ public final class ContentReceiver implements Closeable {
     /** The output files, table and partitioner of the SSTable being received. */
     record ReceiveContext(NewComponents components, TableMetadata table, Partitioner partitioner) {}
 
-    private final ReceiveContext context;
+    /** Null if the bytes are discarded. */
+    private final @Nullable ReceiveContext context;
+
     private final String name;
     private final FrameReader frame = new FrameReader();
     private Optional<SSTableStreamDecoder> content = Optional.empty();
     private long received;
     private boolean closed;
 
-    private ContentReceiver(ReceiveContext context, String name) {
+    private ContentReceiver(@Nullable ReceiveContext context, String name) {
         this.context = context;
         this.name = name;
     }
@@ -44,6 +47,11 @@ public final class ContentReceiver implements Closeable {
         var components = new NewComponents(disk, directory, id, table, options.writeBehind());
         return new ContentReceiver(
                 new ReceiveContext(components, table, partitioner), components.temporaryPath(Component.DATA));
+    }
+
+    /** Creates a receiver that only counts the bytes, for a table that no longer exists. It cannot be finished. */
+    public static ContentReceiver discarding() {
+        return new ContentReceiver(null, "a file of an obsolete table");
     }
 
     /** Returns the number of bytes received. */
@@ -81,8 +89,10 @@ public final class ContentReceiver implements Closeable {
         checkOpen();
         int before = bytes.remaining();
         try {
-            if (content.isEmpty() && frame.take(bytes)) {
-                content = Optional.of(begin(frame.body()));
+            if (context == null) {
+                bytes.position(bytes.limit());
+            } else if (content.isEmpty() && frame.take(bytes)) {
+                content = Optional.of(begin(context, frame.body()));
             }
             if (content.isPresent()) {
                 content.get().take(bytes);
@@ -94,7 +104,7 @@ public final class ContentReceiver implements Closeable {
         }
     }
 
-    private SSTableStreamDecoder begin(ByteBuffer body) throws IOException, Malformed {
+    private SSTableStreamDecoder begin(ReceiveContext context, ByteBuffer body) throws IOException, Malformed {
         boolean entire = body.remaining() >= Integer.BYTES && body.getInt(0) == EntireFormat.MAGIC;
         if (entire) {
             var statistics = EntireFormat.read(body);
@@ -139,6 +149,8 @@ public final class ContentReceiver implements Closeable {
         }
         closed = true;
         content.ifPresent(SSTableStreamDecoder::abandon);
-        context.components().delete();
+        if (context != null) {
+            context.components().delete();
+        }
     }
 }

@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
-import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -89,18 +89,16 @@ final class Compactions {
     }
 
     /**
-     * Rewrites each SSTable that may contain partitions outside the owned ranges. Waits for running compactions of such
+     * Rewrites each affected SSTable without the partitions outside the owned ranges. Waits for running compactions of such
      * SSTables, because their output may need cleanup too.
      */
-    void cleanup(List<TokenRange> owned, BooleanSupplier isStopped, Io.Outcome<? super Long> then) {
+    void cleanup(List<TokenRange> owned, Predicate<SSTableReader> isAffected, Io.Outcome<? super Long> then) {
         List<SSTableReader> foreign;
         boolean isClaimed;
         synchronized (this) {
-            foreign = store.view().sstables().stream()
-                    .filter(sstable -> !isStopped.getAsBoolean() && mayHaveUnownedKeys(sstable, owned))
-                    .toList();
+            foreign = store.view().sstables().stream().filter(isAffected).toList();
             if (!foreign.stream().allMatch(this::isIdle)) {
-                cleanupLater(owned, isStopped, then);
+                cleanupLater(owned, isAffected, then);
                 return;
             }
             isClaimed = claim(foreign);
@@ -112,12 +110,13 @@ final class Compactions {
         }
     }
 
-    private void cleanupLater(List<TokenRange> owned, BooleanSupplier isStopped, Io.Outcome<? super Long> then) {
-        var retry = Io.Outcome.of(waited -> cleanup(owned, isStopped, then), then::failed);
+    private void cleanupLater(
+            List<TokenRange> owned, Predicate<SSTableReader> isAffected, Io.Outcome<? super Long> then) {
+        var retry = Io.Outcome.of(waited -> cleanup(owned, isAffected, then), then::failed);
         context.io().runAfter(CLEANUP_RETRY_DELAY, Io.TaskQueue.COMPACTION, () -> true, retry);
     }
 
-    private static boolean mayHaveUnownedKeys(SSTableReader sstable, List<TokenRange> owned) {
+    static boolean mayHaveUnownedKeys(SSTableReader sstable, List<TokenRange> owned) {
         return owned.stream()
                 .noneMatch(range -> range.contains(sstable.first().token())
                         && range.contains(sstable.last().token())

@@ -101,6 +101,11 @@ final class SSTables {
         return manifest;
     }
 
+    /** Returns whether the manifest on disk may list SSTables that are not live, because its replacement failed. */
+    synchronized boolean mayListOthers() {
+        return !maybeListed.isEmpty();
+    }
+
     SSTableId nextId() {
         return new SSTableId(nextGeneration.getAndIncrement());
     }

@@ -38,6 +38,11 @@ public final class TableAvailability {
         if (dropped) {
             throw new TableDropped(table);
         }
+        checkNotQuarantined();
+    }
+
+    /** Throws {@link TableQuarantined} if a file of the table is corrupt. */
+    public void checkNotQuarantined() throws IOException {
         var corrupt = quarantined.get();
         if (corrupt != null) {
             throw new TableQuarantined(table, corrupt);
@@ -88,6 +93,18 @@ public final class TableAvailability {
 
     void drop() {
         dropped = true;
+    }
+
+    /** Runs a task on the table. Returns the fallback if the task fails and the table has been dropped meanwhile. */
+    public <T> T unlessDropped(Io.Task<T> task, T fallback) throws IOException {
+        try {
+            return task.run();
+        } catch (IOException failed) {
+            if (dropped) {
+                return fallback;
+            }
+            throw failed;
+        }
     }
 
     /** Runs a task that reads the table's files, and quarantines the table if the task finds corruption. */

@@ -25,6 +25,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -394,7 +395,50 @@ public final class TableStore {
      * is stopped before it starts. Completes with the number of bytes freed.
      */
     public void cleanup(List<TokenRange> owned, BooleanSupplier isStopped, Io.Outcome<? super Long> then) {
-        compactions.cleanup(TokenRange.normalise(owned), isStopped, then);
+        var kept = TokenRange.normalise(owned);
+        compactions.cleanup(
+                kept, sstable -> !isStopped.getAsBoolean() && Compactions.mayHaveUnownedKeys(sstable, kept), then);
+    }
+
+    /**
+     * Removes the partitions in the ranges, to which no write may be in progress. Flushes and rewrites only what has such
+     * partitions. Completes with the number of bytes freed.
+     */
+    public void discard(List<TokenRange> ranges, Io.Outcome<? super Long> then) {
+        var unwanted = TokenRange.normalise(ranges);
+        if (view().memtables().stream().anyMatch(memtable -> unwanted.stream().anyMatch(memtable::hasKeyIn))) {
+            flush(
+                    FlushReason.OWNED_RANGES_CHANGE,
+                    Io.Outcome.of(flushed -> rewriteWithout(unwanted, 0, then), then::failed));
+        } else {
+            rewriteWithout(unwanted, 0, then);
+        }
+    }
+
+    /** Repeats until no SSTable has the ranges, because a running compaction may copy them to a new SSTable. */
+    private void rewriteWithout(List<TokenRange> unwanted, long freed, Io.Outcome<? super Long> then) {
+        Consumer<List<SSTableReader>> rewrite = found -> {
+            if (found.isEmpty()) {
+                reads.rowCache().clear();
+                then.succeeded(freed);
+                return;
+            }
+            var ring = new TokenRange(partitioner().minimum(), partitioner().minimum());
+            compactions.cleanup(
+                    TokenRange.normalise(ring.subtract(unwanted)),
+                    found::contains,
+                    Io.Outcome.<Long>of(bytes -> rewriteWithout(unwanted, freed + bytes, then), then::failed));
+        };
+        context.io().run(Io.TaskQueue.READ, () -> sstablesWith(unwanted), Io.Outcome.of(rewrite, then::failed));
+    }
+
+    private List<SSTableReader> sstablesWith(List<TokenRange> ranges) throws IOException {
+        try (var selection = select(ranges)) {
+            if (sstables.mayListOthers()) { // They would become live after a crash.
+                replace(List.of(), List.of(), null);
+            }
+            return selection.parts().stream().map(Selection.Part::sstable).toList();
+        }
     }
 
     public int sstableCount() {

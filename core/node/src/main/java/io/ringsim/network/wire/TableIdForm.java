@@ -18,12 +18,13 @@ final class TableIdForm {
     static final class Serializer extends JsonSerializer<TableId> {
         @Override
         public void serialize(TableId id, JsonGenerator out, SerializerProvider provider) throws IOException {
-            out.writeStartArray(id, id.isInitial() ? 2 : 4);
+            out.writeStartArray(id, id.isInitial() ? 2 : 5);
             out.writeString(id.keyspace());
             out.writeString(id.table());
             if (!id.isInitial()) {
                 out.writeNumber(id.incarnation().created());
                 out.writeNumber(id.incarnation().truncations());
+                out.writeNumber(id.incarnation().tag());
             }
             out.writeEndArray();
         }
@@ -45,8 +46,10 @@ final class TableIdForm {
             int created = number(in);
             in.nextToken();
             int truncations = number(in);
+            in.nextToken();
+            int tag = number(in);
             check(in, in.nextToken() == JsonToken.END_ARRAY);
-            return name.with(new TableId.Incarnation(created, truncations));
+            return name.with(new TableId.Incarnation(created, truncations, tag));
         }
 
         private static String text(JsonParser in) throws IOException {

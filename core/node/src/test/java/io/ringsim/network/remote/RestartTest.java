@@ -137,7 +137,11 @@ class RestartTest {
             }
         }
         other.send(B, A, Letter.POST, Letter.of("fro"));
-        assertThat(nextOf("a")).isEqualTo("a<-b fro");
+        var reply = nextOf("a");
+        while (reply.startsWith("a lost b")) {
+            reply = nextOf("a"); // a late notice about the previous network
+        }
+        assertThat(reply).isEqualTo("a<-b fro");
         return other;
     }
 

@@ -14,7 +14,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 
@@ -129,15 +128,6 @@ final class DecommissionPlanner {
             gaining.forEach(node -> changes.add(new Change(range, node)));
         }
         return changes;
-    }
-
-    static Optional<Keyspace> underReplicated(RingView view, List<Keyspace> keyspaces, NodeId node) {
-        var remaining = view.ringAfterAllLeft()
-                .without(node)
-                .with(node, view.location(node), view.ring().tokensOf(node));
-        return keyspaces.stream()
-                .filter(keyspace -> wouldBeUnderReplicated(remaining, keyspace.replication(), node))
-                .findFirst();
     }
 
     private static boolean wouldBeUnderReplicated(TokenRing remaining, ReplicationStrategy strategy, NodeId node) {

@@ -9,7 +9,6 @@ import io.ringsim.ring.TokenRange;
 import io.ringsim.ring.TokenRing;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
@@ -187,10 +186,5 @@ public record RangeMovement(
             }
         }
         return new RangeMovement(node, transfers, missing, warnings);
-    }
-
-    /** Returns a keyspace that would have fewer nodes than replicas once a member and all other leaving nodes have left. */
-    public static Optional<Keyspace> underReplicatedWithout(RingView view, List<Keyspace> keyspaces, NodeId node) {
-        return DecommissionPlanner.underReplicated(view, keyspaces, node);
     }
 }

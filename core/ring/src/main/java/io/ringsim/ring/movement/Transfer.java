@@ -2,6 +2,8 @@ package io.ringsim.ring.movement;
 
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.TokenRange;
+import java.util.Collection;
+import java.util.List;
 import org.apiguardian.api.API;
 
 /** One token range of one keyspace to be streamed from one node to another. Immutable. */
@@ -10,5 +12,12 @@ public record Transfer(String keyspace, TokenRange range, NodeId from, NodeId to
     @Override
     public String toString() {
         return keyspace + " " + range + " " + from + " -> " + to;
+    }
+
+    /** Returns the parts of this transfer that are outside the given ranges. */
+    public List<Transfer> without(Collection<TokenRange> ranges) {
+        return range.subtract(ranges).stream()
+                .map(part -> new Transfer(keyspace, part, from, to))
+                .toList();
     }
 }

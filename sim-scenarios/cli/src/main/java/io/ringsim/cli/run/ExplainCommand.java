@@ -16,11 +16,14 @@ import io.ringsim.ring.NodeId;
 import io.ringsim.scenario.Scenario;
 import io.ringsim.scenario.explain.HistoryRecorder;
 import io.ringsim.scenario.explain.KeyHistory;
+import io.ringsim.scenario.explain.MetadataRecorder;
+import io.ringsim.scenario.log.RunListener;
 import io.ringsim.scenario.log.RunResult;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.function.Consumer;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -41,7 +44,8 @@ import picocli.CommandLine.Parameters;
             "",
             "Examples:",
             "  ringsim run cassandra-pitfalls/gc-grace-passed && ringsim explain out/latest",
-            "  ringsim explain out/gc-grace-passed/42 --key k7 --table shop.orders --format csv"
+            "  ringsim explain out/gc-grace-passed/42 --key k7 --table shop.orders --format csv",
+            "  ringsim explain out/gc-grace-passed/42 --metadata"
         })
 public final class ExplainCommand implements Callable<Integer> {
     private final Shell shell;
@@ -62,6 +66,12 @@ public final class ExplainCommand implements Callable<Integer> {
             description = "The table, such as shop.orders (default: the table that has the key).")
     private Optional<String> table = Optional.empty();
 
+    @Option(
+            names = "--metadata",
+            description =
+                    "Shows the entries of the metadata log instead of a key: schema changes, voters and departures.")
+    private boolean isMetadata;
+
     @Mixin
     private OutputOptions output = new OutputOptions();
 
@@ -78,8 +88,19 @@ public final class ExplainCommand implements Callable<Integer> {
                     "this run was interrupted, so a replay would differ",
                     "use " + stored.replay() + " to complete it");
         }
-        Scenario scenario = ScenarioFiles.read(stored);
+        if (isMetadata) {
+            if (key.isPresent() || table.isPresent()) {
+                throw BadInput.in("--metadata", "the log belongs to no key or table", "omit --key and --table");
+            }
+            var recorder = new MetadataRecorder();
+            return replay(stored, recorder, replay -> print(recorder.log(replay)));
+        }
         var recorder = new HistoryRecorder(stored.result(), text("--key", key), text("--table", table));
+        return replay(stored, recorder, replay -> print(recorder.history(replay)));
+    }
+
+    private int replay(StoredRun stored, RunListener recorder, Consumer<RunResult> print) {
+        Scenario scenario = ScenarioFiles.read(stored);
         RunResult replay;
         try (var interrupt = Interrupt.watch();
                 var line = new ProgressLine(shell, ProgressStyle.of("auto", shell.terminal()), scenario, interrupt)) {
@@ -96,7 +117,7 @@ public final class ExplainCommand implements Callable<Integer> {
                     + " If another version of RingSim stored it, run it again: " + stored.replay());
             return ExitCode.NOT_DETERMINISTIC;
         }
-        print(recorder.history(replay));
+        print.accept(replay);
         return ExitCode.OK;
     }
 
@@ -118,6 +139,28 @@ public final class ExplainCommand implements Callable<Integer> {
                             case TEXT -> text(history);
                             case CSV -> csv(history);
                             case JSON, NDJSON -> output.format().json(history, history.events());
+                        });
+    }
+
+    private void print(MetadataRecorder.Log log) {
+        var text = new TextTable(">Time", ">Epoch", "Hash", "Parent", "First on", "Change");
+        var csv = new Csv("at", "epoch", "hash", "parent", "node", "change");
+        for (var entry : log.entries()) {
+            text.row(
+                    Amounts.timestamp(entry.at()),
+                    Long.toString(entry.epoch()),
+                    entry.hash(),
+                    entry.parent(),
+                    entry.node().value(),
+                    entry.change());
+            csv.row(entry.at(), entry.epoch(), entry.hash(), entry.parent(), entry.node(), entry.change());
+        }
+        shell.out()
+                .print(
+                        switch (output.format()) {
+                            case TEXT -> log.scenario() + ", seed " + log.seed() + ": the metadata log\n\n" + text;
+                            case CSV -> csv.toString();
+                            case JSON, NDJSON -> output.format().json(log, log.entries());
                         });
     }
 

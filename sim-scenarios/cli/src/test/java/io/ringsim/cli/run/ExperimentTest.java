@@ -131,7 +131,8 @@ class ExperimentTest {
     void aRealRunHasTheMetricsThatItsScenarioPredicts() throws IOException {
         Files.writeString(
                 file,
-                SCENARIO.replace("data_per_node: 8MiB", "rows: 20, row: 100B") + "workload: { rate: 5/s, for: 20s }");
+                SCENARIO.replace("data_per_node: 8MiB", "rows: 20, row: 100B")
+                        + "workload: { rate: 5/s, for: 20s }\nprofile: '4.1'");
         String delay = "--vary=model.ring_delay=10s";
 
         var table = CommandResult.with("run", file.toString(), "--out=" + folder, delay);

@@ -76,6 +76,13 @@ class ExplainCommandTest {
     }
 
     @Test
+    void listsTheEntriesOfTheMetadataLog() {
+        var ran = CommandResult.with("explain", run().toString(), "--metadata");
+
+        assertThat(ran.out()).containsPattern("0s +0 +\\w+ +n. +voters \\[n1, ");
+    }
+
+    @Test
     void explainsKeysAndRangesOfARingWithBothKindsOfTable() throws IOException {
         Path file = Files.writeString(out.resolve("mixed.yaml"), """
                 ringsim: 1

@@ -94,7 +94,7 @@ class ReplayCommandTest {
                 run(1).toString(),
                 "n4",
                 "--last",
-                "30",
+                "100",
                 "-o",
                 folder.resolve("x.svg").toString());
 

@@ -95,7 +95,7 @@ class StoredRunViewsTest {
             assertThat(show(profile, "status", "--at", "1s").out())
                     .contains("UN  n2")
                     .doesNotContain("n3");
-            assertThat(show(profile, "status", "--at", "65s").out()).contains("UJ  n3");
+            assertThat(show(profile, "status", "--at", "40s").out()).contains("UJ  n3");
             assertThat(show(profile, "status", "--node", "n3").out()).contains("UN  n1", "UN  n2", "UN  n3");
         }
     }

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 class SuiteRunTest {
     private static final String PASSES = """
         ringsim: 1
+        profile: "4.1" # so that a bootstrap lasts as long as the ring delay
         ring: { datacenters: { dc1: { nodes: 2, num_tokens: 2 } } }
         keyspaces: { k: { replication: { class: SimpleStrategy, replication_factor: 1 }, tables: { t: { data_per_node: 1MiB } } } }
         timeline: [ { at: 1s, do: bootstrap, node: n3 } ]

@@ -1,20 +1,27 @@
 package io.ringsim.host.cluster;
 
 import akka.actor.Address;
+import akka.actor.ExtendedActorSystem;
+import akka.remote.RemoteActorRefProvider;
 import akka.remote.UniqueAddress;
 import akka.remote.artery.ArteryTransport;
 import akka.remote.artery.Association;
 import akka.remote.artery.AssociationRegistry;
 import akka.remote.artery.ImmutableLongMap;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Stream;
 import scala.collection.immutable.Map;
+import scala.jdk.javaapi.CollectionConverters;
 
 /** Access to Artery's registry of associations. Akka removes an association only hours after it was quarantined. */
 final class ArteryAssociations {
     private static final AkkaField REGISTRY = AkkaField.of(ArteryTransport.class, "associationRegistry");
     private static final AkkaField BY_ADDRESS = AkkaField.of(AssociationRegistry.class, "associationsByAddress");
     private static final AkkaField BY_UID = AkkaField.of(AssociationRegistry.class, "associationsByUid");
+    private static final AkkaField STREAMS = AkkaField.of(Association.class, "streamMatValues");
 
     private final ArteryTransport transport;
     private final AtomicReference<Map<Address, Association>> byAddress;
@@ -26,6 +33,14 @@ final class ArteryAssociations {
         var registry = REGISTRY.get(transport);
         this.byAddress = (AtomicReference<Map<Address, Association>>) BY_ADDRESS.get(registry);
         this.byUid = (AtomicReference<ImmutableLongMap<Association>>) BY_UID.get(registry);
+    }
+
+    /** Returns the associations of an actor system, or empty if it does not use Artery. */
+    static Optional<ArteryAssociations> of(ExtendedActorSystem system) {
+        return system.provider() instanceof RemoteActorRefProvider remote
+                        && remote.transport() instanceof ArteryTransport artery
+                ? Optional.of(new ArteryAssociations(artery))
+                : Optional.empty();
     }
 
     boolean contains(Address address) {
@@ -44,13 +59,42 @@ final class ArteryAssociations {
         }
         var previous = known.get().associationState().uniqueRemoteAddress();
         if (previous.isDefined() && !previous.get().equals(peer)) {
-            try {
-                var abort = Association.class.getDeclaredMethod("abortQuarantined");
-                abort.setAccessible(true);
-                abort.invoke(known.get());
-            } catch (ReflectiveOperationException changed) {
-                throw new IllegalStateException("this version of Akka is not supported", changed);
+            call(known.get(), "abortQuarantined");
+        }
+    }
+
+    /**
+     * Closes the connections to an address as Artery closes idle ones, which preserves the sequence numbers of system
+     * messages. Artery reconnects on the next message.
+     */
+    @SuppressWarnings("unchecked")
+    void reconnect(Address address) {
+        var association = transport.association(address);
+        var idle = Association.OutboundStreamStopIdleSignal$.MODULE$;
+        var streams = (AtomicReference<Map<Integer, Association.OutboundStreamMatValues>>) STREAMS.get(association);
+        new TreeMap<>(CollectionConverters.asJava(Objects.requireNonNull(streams.get()))).forEach((queue, stream) -> {
+            boolean isControl = queue == Association.ControlQueueIndex();
+            var killSwitch =
+                    isControl ? association.associationState().controlIdleKillSwitch() : stream.streamKillSwitch();
+            if (killSwitch != null) {
+                if (!isControl) {
+                    call(association, "setStopReason", queue, idle);
+                }
+                killSwitch.abort(idle);
             }
+        });
+    }
+
+    private static void call(Association association, String name, Object... arguments) {
+        try {
+            var method = Stream.of(Association.class.getDeclaredMethods())
+                    .filter(any -> any.getName().equals(name))
+                    .findFirst()
+                    .orElseThrow(() -> new NoSuchMethodException(name));
+            method.setAccessible(true);
+            method.invoke(association, arguments);
+        } catch (ReflectiveOperationException changed) {
+            throw new IllegalStateException("this version of Akka is not supported", changed);
         }
     }
 

@@ -26,10 +26,13 @@ import akka.cluster.typed.Subscribe;
 import io.ringsim.host.cluster.GreetingSerializer.OtherVersion;
 import io.ringsim.host.cluster.HandshakeSerializer.Contacted;
 import io.ringsim.host.cluster.HandshakeSerializer.Misaddressed;
+import io.ringsim.host.cluster.HandshakeSerializer.QuarantinedBy;
 import io.ringsim.host.cluster.HostGreeting.Standing;
+import io.ringsim.network.remote.Hosts;
 import io.ringsim.node.Mode;
 import io.ringsim.node.Node;
 import io.ringsim.operation.Operation;
+import io.ringsim.ring.RingView;
 import io.ringsim.runtime.Clock;
 import io.ringsim.runtime.Randomness;
 import io.ringsim.spi.BlockingIo;
@@ -41,10 +44,8 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.SortedSet;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -61,8 +62,8 @@ import java.util.stream.Stream;
  *   <li>Once the host is up in the cluster, its nodes start.
  * </ol>
  *
- * <p>A partition can leave a ring with two clusters. That is no worse than the partition, because nodes persist the
- * ring's members. When the clusters meet, the hosts of the smaller one terminate their actor systems, to restart and
+ * <p>A partition downs no host: see {@link UnreachableHosts}. Hosts that start during one can form a second cluster. That is
+ * no worse than the partition, because nodes persist the ring's members. When the clusters meet, the hosts of the smaller one terminate their actor systems, to restart and
  * join the larger one. Hosts of different rings, or of different format versions, never join each other.
  *
  * <p>A {@linkplain FormationSettings#isGuest guest} only greets the members of its application's cluster that have the
@@ -77,6 +78,8 @@ public final class ClusterFormation extends AbstractBehavior<ClusterFormation.Co
                     OtherVersion,
                     Contacted,
                     Misaddressed,
+                    QuarantinedBy,
+                    RingSeen,
                     SeedList.Lookup,
                     Tick,
                     NodeEvent,
@@ -90,6 +93,9 @@ public final class ClusterFormation extends AbstractBehavior<ClusterFormation.Co
     public enum Stop implements Command {
         INSTANCE
     }
+
+    /** The view of a node of this host that is a member of the ring, or empty if no such node runs. */
+    public record RingSeen(Optional<RingView> view) implements Command {}
 
     private enum Tick implements Command {
         INSTANCE
@@ -148,17 +154,13 @@ public final class ClusterFormation extends AbstractBehavior<ClusterFormation.Co
     private static final Duration INTERVAL = Duration.ofSeconds(1);
 
     /**
-     * How long no message is sent to a downed host, so that Akka closes the connections to it, which takes 3 idle
-     * seconds. Otherwise TCP would keep retransmitting to a machine without power at growing intervals, and the host
-     * would receive nothing for a minute after its restart.
-     */
-    private static final Duration QUIET_AFTER_REMOVAL = Duration.ofSeconds(6);
-
-    /**
      * How long a second cluster must be observed before this host yields to it. This excludes a cluster that is still
      * forming.
      */
     private static final Duration CERTAIN_AFTER = Duration.ofSeconds(8);
+
+    /** Replaces {@link #CERTAIN_AFTER} while gossip, or the restart of a smaller side, may still reunite the hosts. */
+    private static final Duration LAST_RESORT_AFTER = Duration.ofSeconds(30);
 
     /** The silence after which a second cluster no longer counts as observed. */
     private static final Duration OTHER_EXPIRY = Duration.ofSeconds(6);
@@ -187,13 +189,14 @@ public final class ClusterFormation extends AbstractBehavior<ClusterFormation.Co
     private final HeardHosts heard = new HeardHosts();
     private final FoundingRound round;
     private final SeedList seeds;
+    private final UnreachableHosts unreachable;
 
     /** Whether an application forms the cluster, with Akka's seed nodes or otherwise. */
     private final boolean isApplication;
 
-    private final Map<String, Duration> lastSeen = new TreeMap<>();
     private final SortedSet<String> otherRings = new TreeSet<>();
     private List<String> clients = List.of();
+    private Optional<RingView> view = Optional.empty();
     private String lastReason = "";
     private boolean hasStartedCluster;
     private boolean hasJoined;
@@ -210,6 +213,7 @@ public final class ClusterFormation extends AbstractBehavior<ClusterFormation.Co
      * else {@code ringsim.host.seeds}.
      *
      * @param disk the host's disk, which stores the identity of its ring
+     * @param hosts the host of each node
      * @param nodes subscribes the given actor to the events of the host's nodes
      * @throws akka.actor.InvalidActorNameException if the actor of the previous host has not terminated yet
      */
@@ -217,6 +221,7 @@ public final class ClusterFormation extends AbstractBehavior<ClusterFormation.Co
             ActorSystem<?> system,
             Disk disk,
             FormationSettings settings,
+            Hosts hosts,
             ActorRef<Progress> host,
             Consumer<ActorRef<Node.Event>> nodes)
             throws IOException {
@@ -231,7 +236,7 @@ public final class ClusterFormation extends AbstractBehavior<ClusterFormation.Co
         var known = new KnownHosts(disk);
         Behavior<Command> formation = Behaviors.setup(context -> Behaviors.withTimers(timers -> {
             nodes.accept(context.messageAdapter(Node.Event.class, NodeEvent::new));
-            return new ClusterFormation(context, timers, settings, founder, known, host);
+            return new ClusterFormation(context, timers, settings, founder, known, hosts, host);
         }));
         return system.systemActorOf(formation, NAME, BlockingIo.DISPATCHER);
     }
@@ -242,6 +247,7 @@ public final class ClusterFormation extends AbstractBehavior<ClusterFormation.Co
             FormationSettings settings,
             RingFounder founder,
             KnownHosts known,
+            Hosts hosts,
             ActorRef<Progress> host) {
         super(context);
         context.setLoggerName(ClusterFormation.class);
@@ -256,6 +262,7 @@ public final class ClusterFormation extends AbstractBehavior<ClusterFormation.Co
         this.founder = founder;
         this.known = known;
         this.host = host;
+        this.unreachable = new UnreachableHosts(system, hosts, context.getLog());
         this.aloneSince = clock.now();
         this.round = new FoundingRound(
                 founder, heard, self, clock.now(), config.getDuration("akka.cluster.seed-node-timeout"));
@@ -299,6 +306,7 @@ public final class ClusterFormation extends AbstractBehavior<ClusterFormation.Co
         var events = Adapter.toClassic(context.getSystem()).getEventStream();
         events.subscribe(Adapter.toClassic(context.getSelf()), Contacted.class);
         events.subscribe(Adapter.toClassic(context.getSelf()), Misaddressed.class);
+        events.subscribe(Adapter.toClassic(context.getSelf()), QuarantinedBy.class);
     }
 
     @Override
@@ -310,18 +318,21 @@ public final class ClusterFormation extends AbstractBehavior<ClusterFormation.Co
                 .onMessage(OtherVersion.class, this::onOtherVersion)
                 .onMessage(Contacted.class, this::onContacted)
                 .onMessage(Misaddressed.class, this::onMisaddressed)
+                .onMessage(QuarantinedBy.class, this::onQuarantined)
+                .onMessage(RingSeen.class, this::onRingSeen)
                 .onMessage(SeedList.Lookup.class, this::onLookup)
                 .onMessage(ClientsListed.class, listed -> onClients(listed.listing()))
                 .onMessage(Init.class, this::onInit)
                 .onMessage(NodeEvent.class, wrapped -> onNodeEvent(wrapped.event()))
-                .onMessage(Removed.class, removed -> onRemoved(removed.event()))
+                .onMessage(
+                        Removed.class,
+                        removed -> rejoinIfPredecessor(removed.event().member()))
                 .build();
     }
 
     private Behavior<Command> onTick() {
         var members = otherMembers();
-        members.forEach(member -> lastSeen.put(member, clock.now()));
-        lastSeen.values().removeIf(last -> clock.now().minus(last).compareTo(QUIET_AFTER_REMOVAL) >= 0);
+
         heard.expire(clock.now());
         seeds.retainAliases(other -> members.contains(other) || heard.contains(other));
         advance();
@@ -329,9 +340,19 @@ public final class ClusterFormation extends AbstractBehavior<ClusterFormation.Co
             members.stream().filter(this::needsGreeting).forEach(other -> greet(other, false, ""));
             return this;
         }
+        if (isMember()) {
+            unreachable.check(view, clock.now());
+            cluster.state().getMembers().forEach(this::rejoinIfPredecessor);
+        }
         var recipients = contacts();
-        recipients.removeAll(lastSeen.keySet());
+        recipients.removeAll(members);
         recipients.removeAll(seeds.isResolved() ? seeds.unresolved() : seeds.entries());
+        // A member that takes no part in gossip may have restarted in another cluster, or may have removed this host.
+        var state = cluster.state();
+        recipients.addAll(othersAmong(
+                state.getMembers(),
+                member -> state.getUnreachable().contains(member)
+                        || !state.getSeenBy().contains(member.address())));
         if (!hasJoined || founder.ring().isEmpty()) {
             recipients.addAll(members);
             heard.greetings().forEach(theirs -> recipients.add(theirs.from()));
@@ -780,20 +801,37 @@ public final class ClusterFormation extends AbstractBehavior<ClusterFormation.Co
     }
 
     /**
-     * Restarts this host if the cluster removed its previous incarnation. After two clusters merge, both incarnations
-     * can be members. Akka compares only addresses, so it treats this process as removed too: its cluster state stays
-     * empty, and Distributed Data stops.
+     * Restarts this host if the member is a previous incarnation of it. After a partition, both incarnations can be members.
+     * Akka compares only addresses, so it applies the removal of the previous one to this process too: its cluster state
+     * stays empty, and Distributed Data stops.
      */
-    private Behavior<Command> onRemoved(MemberRemoved removed) {
-        var member = removed.member();
+    private Behavior<Command> rejoinIfPredecessor(Member member) {
         if (member.address().equals(process.address()) && member.uniqueAddress().longUid() != process.longUid()) {
-            getContext()
-                    .getLog()
-                    .warn("the cluster removed the previous incarnation of this host: restarting to rejoin");
-            exit(Rejoin.INSTANCE);
-        } else if (removed.previousStatus().equals(MemberStatus.exiting())) {
-            lastSeen.remove(SeedList.addressOf(member.address())); // it has closed its connections
+            rejoin("the cluster also had a previous incarnation of this host");
         }
+        return this;
+    }
+
+    private void rejoin(String reason) {
+        if (!isExiting) {
+            getContext().getLog().warn("{}: restarting to rejoin", reason);
+        }
+        exit(Rejoin.INSTANCE);
+    }
+
+    /** Only a restart ends a quarantine. If it is mutual, the side that reaches no majority restarts first. */
+    private Behavior<Command> onQuarantined(QuarantinedBy other) {
+        if (!settings.isGuest() && otherMembers().contains(other.from())) {
+            var own = greeting(other.from(), true, "");
+            boolean isMajority = 2 * own.reachable() > own.members().size();
+            rejoinOnceCertain(
+                    other.from() + " has quarantined this host", isMajority ? LAST_RESORT_AFTER : CERTAIN_AFTER);
+        }
+        return this;
+    }
+
+    private Behavior<Command> onRingSeen(RingSeen seen) {
+        view = seen.view();
         return this;
     }
 
@@ -843,17 +881,36 @@ public final class ClusterFormation extends AbstractBehavior<ClusterFormation.Co
         var own = greeting(theirs.from(), true, "");
         // A host that started a cluster while another cluster admitted it is listed by both, but is a member of only
         // one.
-        boolean isSameCluster = theirs.counts(process) && own.counts(theirs.from());
-        if (!isSameCluster && !own.members().isEmpty() && !theirs.members().isEmpty() && own.yieldsTo(theirs)) {
-            yieldOnceCertain(theirs);
+        boolean isSameCluster = theirs.counts(process) && own.countsSenderOf(theirs);
+        if (isSameCluster || own.members().isEmpty() || theirs.members().isEmpty()) {
+            return;
+        }
+        // Lists with common members come from one cluster. If only one host lists the other, then the other was
+        // removed, or
+        // its join is still spreading. A removed host can reach all members, but none of them accepts its gossip.
+        boolean hasCommonMembers =
+                own.members().stream().filter(theirs.members()::contains).count() > 1;
+        boolean isOneSided = hasCommonMembers && own.countsSenderOf(theirs) != theirs.counts(process);
+        boolean yields = isOneSided
+                ? !theirs.counts(process) && cluster.state().getSeenBy().size() <= theirs.reachable()
+                : own.yieldsTo(theirs);
+        if (yields) {
+            rejoinOnceCertain(
+                    theirs.from() + " is in another cluster of this ring, with " + theirs.reachable() + " hosts",
+                    hasCommonMembers ? LAST_RESORT_AFTER : CERTAIN_AFTER);
         }
     }
 
-    /** A sole seed that has lost its directory founds a ring if no other host runs. It gives way when one returns. */
+    /**
+     * A sole seed that has lost its directory founds a ring if no other host runs. It gives way when the hosts with the data
+     * return, unless it has met more hosts since.
+     */
     private void onOtherRing(HostGreeting theirs) {
-        if (theirs.remembersRecipient()
-                && theirs.hasMembers()
-                && known.addresses().isEmpty()) {
+        boolean isSoleFounder =
+                founder.accepted().filter(own -> own.founders().size() == 1).isPresent();
+        boolean isSmaller = known.addresses().isEmpty()
+                || (isSoleFounder && known.addresses().size() < theirs.reachable());
+        if (theirs.remembersRecipient() && theirs.hasMembers() && isSmaller) {
             refuse(differentRings(theirs) + ", and had a host at this address. If this host lost its data directory,"
                     + " start it with a new data-directory and with ringsim.host.replace; the current directory has"
                     + " only what clients wrote since. Otherwise remove this address from the seeds of that ring");
@@ -867,7 +924,7 @@ public final class ClusterFormation extends AbstractBehavior<ClusterFormation.Co
         }
     }
 
-    private void yieldOnceCertain(HostGreeting theirs) {
+    private void rejoinOnceCertain(String reason, Duration delay) {
         var now = clock.now();
         if (now.minus(otherLast).compareTo(OTHER_EXPIRY) > 0) {
             otherSince = Optional.empty();
@@ -875,14 +932,8 @@ public final class ClusterFormation extends AbstractBehavior<ClusterFormation.Co
         otherLast = now;
         var since = otherSince.orElse(now);
         otherSince = Optional.of(since);
-        if (now.minus(since).compareTo(CERTAIN_AFTER) >= 0) {
-            getContext()
-                    .getLog()
-                    .warn(
-                            "{} is in another cluster of this ring, with {} hosts: restarting to join it",
-                            theirs.from(),
-                            theirs.reachable());
-            exit(Rejoin.INSTANCE);
+        if (now.minus(since).compareTo(delay) >= 0) {
+            rejoin(reason);
         }
     }
 

@@ -88,8 +88,9 @@ final class FoundingRound {
                 .or(heard::refusal)
                 .or(() -> heard.greetings()
                         .filter(theirs -> theirs.offer().isEmpty())
-                        .map(theirs -> theirs.from() + " is set to replace nodes, so the ring exists already; start"
-                                + " the hosts that have its data")
+                        .map(
+                                theirs -> theirs.from() + " is set to replace nodes, so the ring exists already; start"
+                                        + " the hosts that have its data. If the ring was never founded, unset ringsim.host.replace there")
                         .findFirst());
     }
 

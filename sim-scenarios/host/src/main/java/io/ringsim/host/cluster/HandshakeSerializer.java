@@ -2,9 +2,8 @@ package io.ringsim.host.cluster;
 
 import akka.actor.Address;
 import akka.actor.ExtendedActorSystem;
-import akka.remote.RemoteActorRefProvider;
-import akka.remote.artery.ArteryTransport;
 import akka.remote.artery.OutboundHandshake;
+import akka.remote.artery.Quarantined;
 import akka.remote.serialization.ArteryMessageSerializer;
 import akka.serialization.SerializerWithStringManifest;
 import java.io.NotSerializableException;
@@ -25,6 +24,12 @@ public final class HandshakeSerializer extends SerializerWithStringManifest {
 
     /** A host, possibly this one, has tried to reach this host under another address. */
     record Misaddressed(String from, String to) implements ClusterFormation.Command {}
+
+    /**
+     * Another host drops all messages of this process. Repeats while this host sends any. Akka's own event is not published
+     * if both hosts have quarantined each other.
+     */
+    record QuarantinedBy(String from) implements ClusterFormation.Command {}
 
     private final ExtendedActorSystem system;
     private final ArteryMessageSerializer artery;
@@ -53,6 +58,10 @@ public final class HandshakeSerializer extends SerializerWithStringManifest {
     @Override
     public Object fromBinary(byte[] bytes, String manifest) throws NotSerializableException {
         var message = artery.fromBinary(bytes, manifest);
+        if (message instanceof Quarantined notice && notice.to().uid() == system.uid()) {
+            system.eventStream()
+                    .publish(new QuarantinedBy(SeedList.addressOf(notice.from().address())));
+        }
         return message instanceof OutboundHandshake.HandshakeReq request ? onRequest(request) : message;
     }
 
@@ -60,10 +69,7 @@ public final class HandshakeSerializer extends SerializerWithStringManifest {
         var self = system.provider().getDefaultAddress();
         var from = request.from().address();
         if (request.to().equals(self)) {
-            if (system.provider() instanceof RemoteActorRefProvider remote
-                    && remote.transport() instanceof ArteryTransport transport) {
-                new ArteryAssociations(transport).reconnectIfRestarted(request.from());
-            }
+            ArteryAssociations.of(system).ifPresent(all -> all.reconnectIfRestarted(request.from()));
             system.eventStream().publish(new Contacted(SeedList.addressOf(from)));
         } else if (differsOnlyInHost(request.to(), self)) {
             system.eventStream().publish(new Misaddressed(SeedList.addressOf(from), SeedList.addressOf(request.to())));

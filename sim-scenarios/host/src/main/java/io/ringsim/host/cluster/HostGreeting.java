@@ -77,6 +77,12 @@ record HostGreeting(
         return members.contains(nameOf(process));
     }
 
+    /** Returns whether the process that sent another greeting is a member of this sender's cluster. */
+    boolean countsSenderOf(HostGreeting other) {
+        return other.members.stream()
+                .anyMatch(member -> member.startsWith(other.from + UID_MARK) && members.contains(member));
+    }
+
     static String nameOf(UniqueAddress process) {
         return SeedList.addressOf(process.address()) + UID_MARK + process.longUid();
     }

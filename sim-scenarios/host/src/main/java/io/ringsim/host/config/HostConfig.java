@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * The configuration of a host, read from a HOCON file with {@code ringsim.host} and any Akka settings. This module's
@@ -41,6 +42,7 @@ public record HostConfig(String name, HostSettings settings, Admin admin, Config
     public static final String STORAGE_CONF = "ringsim.storage-conf";
 
     private static final String ROOT = HostKeys.ROOT;
+    private static final String DOWNING_PROVIDER = "akka.cluster.downing-provider-class";
 
     private static final Config RECOMMENDED = ConfigFactory.parseResources(HostConfig.class, "standalone.conf")
             .withFallback(HostNetwork.recommended())
@@ -106,6 +108,17 @@ public record HostConfig(String name, HostSettings settings, Admin admin, Config
                 keys.text("admin.address"), keys.port("admin.port"), keys.file("admin.token-file"), keys.adminTls());
         keys.directories();
         OpenPorts.warning(file, settings, akka).ifPresent(problems::add);
+        Stream.of(DOWNING_PROVIDER, "akka.cluster.split-brain-resolver")
+                .filter(key -> !whole.getValue(key).equals(defaults.get().getValue(key)))
+                .forEach(key -> problems.add(new Problem(
+                        file.toString(),
+                        0,
+                        1,
+                        0,
+                        true,
+                        key + " has no effect, because a partition downs no host",
+                        "remove it",
+                        "")));
         problems.throwIfAny();
         return new HostConfig(keys.text("name"), settings, admin, akka, problems.warnings());
     }
@@ -119,6 +132,7 @@ public record HostConfig(String name, HostSettings settings, Admin admin, Config
         own.put(
                 "akka.cluster.seed-nodes",
                 List.of()); // ClusterFormation joins, because an empty seed must not start a cluster
+        own.put(DOWNING_PROVIDER, ""); // ClusterFormation downs hosts
         own.put(HandshakeSerializer.SETTING, HandshakeSerializer.class.getName());
         own.put("akka.coordinated-shutdown.phases.before-service-unbind.timeout", "100s");
         var config = ConfigFactory.empty();

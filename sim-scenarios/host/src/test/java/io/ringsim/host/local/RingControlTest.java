@@ -127,7 +127,7 @@ class RingControlTest {
                     "");
             ring.execute("UPDATE t SET v = 1 WHERE id IN (1, 2, 3, 4, 5, 6, 7, 8, 9)", "k");
             ring.stop(2);
-            assertThatThrownBy(() -> ring.decommission(3)).hasMessageContaining("Stream failed");
+            assertThatThrownBy(() -> ring.decommission(3)).hasMessageContaining("is down: [n2]");
 
             ring.recover();
 

@@ -6,6 +6,7 @@ import io.ringsim.node.Mode;
 import io.ringsim.operation.Cleanup;
 import io.ringsim.ring.NodeId;
 import io.ringsim.scenario.Impact;
+import io.ringsim.scenario.Model;
 import io.ringsim.scenario.log.RunLog;
 import io.ringsim.sim.Invariant;
 import io.ringsim.sim.RunningOperation;
@@ -16,11 +17,11 @@ import java.util.List;
 import java.util.Optional;
 
 /** Checks the disks of a settled ring, node by node, according to each node's cleanups and corrupted files. */
-public record DiskChecks(SimulatedRing ring, RunLog log, InvariantChecks invariants) {
+public record DiskChecks(Model model, SimulatedRing ring, RunLog log, InvariantChecks invariants) {
     /** The time after a fault within which hints arrive and all nodes agree on the ring. */
     private static final Duration AFTER_FAULT = Duration.ofMinutes(1);
 
-    /** The time after a range movement within which all nodes have learned of it, if there is no fault. */
+    /** The time after a range movement within which gossip has reported it to all nodes, if there is no fault. */
     private static final Duration AFTER_MOVE = Duration.ofSeconds(10);
 
     /**
@@ -46,7 +47,9 @@ public record DiskChecks(SimulatedRing ring, RunLog log, InvariantChecks invaria
             invariants.check(Invariant.onlyReplicasHoldData(settled));
         }
         if (!early.isEmpty()) {
-            var reason = "a cleanup ran while hints or outdated ring views could still bring data of former ranges";
+            var reason =
+                    "a cleanup ran while hints or " + (isRingFromGossip() ? "outdated ring views" : "writes in flight")
+                            + " could still bring data of former ranges";
             var tally = new CheckTally().skip(reason);
             Invariant.onlyReplicasHoldData(early).violations(ring).forEach(found -> tally.tolerate(found, reason));
             invariants.report(Check.ONLY_REPLICAS_HOLD_DATA, tally.result());
@@ -61,9 +64,16 @@ public record DiskChecks(SimulatedRing ring, RunLog log, InvariantChecks invaria
                 .max(Duration::compareTo);
     }
 
-    private static boolean isSettledAt(Duration time, Optional<Duration> lastMove, Optional<Duration> faultFreeSince) {
+    private boolean isRingFromGossip() {
+        return !model.tuning().operations().isTopologyLogged();
+    }
+
+    /** If the ring comes from the metadata log, only the writes that were in flight can follow a range movement. */
+    private boolean isSettledAt(Duration time, Optional<Duration> lastMove, Optional<Duration> faultFreeSince) {
+        var afterMove =
+                isRingFromGossip() ? AFTER_MOVE : model.tuning().requests().writeRequestTimeout();
         return lastMove.isEmpty()
-                || (lastMove.get().plus(AFTER_MOVE).compareTo(time) <= 0
+                || (lastMove.get().plus(afterMove).compareTo(time) <= 0
                         && faultFreeSince
                                 .filter(since -> since.isZero()
                                         || since.plus(AFTER_FAULT).compareTo(time) <= 0)

@@ -26,8 +26,9 @@ final class FailedStreams {
      * A failed session, and the causes that its two ends found.
      *
      * @param usedDataChannel whether files went over TCP, where corruption also hits the handshake and the framing
+     * @param isRingFromGossip whether the ends may have had different rings, which a progress barrier rules out
      */
-    record Failure(SessionRun session, Set<FailureCause> causes, boolean usedDataChannel) {}
+    record Failure(SessionRun session, Set<FailureCause> causes, boolean usedDataChannel, boolean isRingFromGossip) {}
 
     private FailedStreams() {}
 
@@ -100,11 +101,11 @@ final class FailedStreams {
     }
 
     /**
-     * A fault on any link of a participant can keep ring changes from it, or get it removed from the ring. The session
+     * A fault on any link of a participant can keep gossip about the ring from it, or get it removed from the ring. The session
      * is then rejected or cancelled, although its own link works.
      */
     private static boolean mayHaveOutdatedView(FaultTarget target, Failure failure) {
-        return (failure.causes().contains(FailureCause.NOT_A_REPLICA)
+        return ((failure.isRingFromGossip() && failure.causes().contains(FailureCause.NOT_A_REPLICA))
                         || failure.causes().contains(FailureCause.CANCELLED))
                 && (target.groups().size() < 2 || takesPart(target.nodes(), failure.session()));
     }

@@ -14,15 +14,36 @@ import io.ringsim.sim.RingListener;
 import io.ringsim.sim.SimulatedHost;
 import io.ringsim.sim.SimulatedNode;
 import io.ringsim.sim.SimulatedRing;
+import io.ringsim.spi.StartupLog;
 import java.time.Duration;
+import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 
 /** Checks what only whole hosts can get wrong: a second ring, a restart without a cause, and their readiness. */
 public final class HostChecks implements RingListener {
     /** How long after a disturbance a host may restart to rejoin. TCP can take two minutes to recover from a partition. */
     private static final Duration AFTERMATH = Duration.ofMinutes(4);
+
+    /** The longest time from the creation of a cluster to the start of its first node. */
+    private static final Duration JOIN_TIME = Duration.ofSeconds(10);
+
+    /** The impacts that can make running hosts unreachable. */
+    private static final Set<Impact> SEPARATING = EnumSet.of(
+            Impact.DOWN,
+            Impact.PAUSED,
+            Impact.PARTITION,
+            Impact.HOLD,
+            Impact.LOSS,
+            Impact.DELAY,
+            Impact.BANDWIDTH,
+            Impact.REORDER,
+            Impact.MEMBERSHIP_MESSAGES);
 
     private final Scenario scenario;
     private final SimulatedRing ring;
@@ -32,11 +53,18 @@ public final class HostChecks implements RingListener {
     /** The first host that was seen with each ring identity. */
     private final Map<String, NodeId> identities = new LinkedHashMap<>();
 
+    private final NavigableSet<Duration> startups = new TreeSet<>();
+
     public HostChecks(Scenario scenario, SimulatedRing ring, RunLog log, InvariantChecks invariants) {
         this.scenario = scenario;
         this.ring = ring;
         this.log = log;
         this.invariants = invariants;
+    }
+
+    @Override
+    public void onStartupStep(StartupLog.Entry step) {
+        startups.add(ring.now());
     }
 
     /** Two rings never merge, and a lost disk would erase the evidence, so each new member is checked at once. */
@@ -61,8 +89,10 @@ public final class HostChecks implements RingListener {
     @Override
     public void onProcessExit(Duration now, SimulatedNode node, String reason) {
         var since = now.minus(AFTERMATH);
+        boolean mustRejoin =
+                mayHaveTwoClusters() || node.sharingProcess().stream().allMatch(this::mayBeOutsideRing);
         boolean hasCause = !scenario.model().isLossless()
-                || log.faults().stream().anyMatch(fault -> mayEndHosts(fault, since, now))
+                || log.faults().stream().anyMatch(fault -> mayEndHosts(fault, mustRejoin, since, now))
                 || ring.operations().stream()
                         .anyMatch(operation -> operation.isRestart()
                                 && operation.ended().orElse(now).compareTo(since) >= 0);
@@ -74,20 +104,40 @@ public final class HostChecks implements RingListener {
                             hasCause
                                     ? List.of()
                                     : List.of("the host of " + node + " " + reason + " at " + Amounts.timestamp(now)
-                                            + ", without a fault")));
+                                            + ", without a cause")));
         }
     }
 
-    /** Returns whether a fault can have made any host exit: Akka Cluster may down others than its target. */
-    private static boolean mayEndHosts(RunResult.FaultRun fault, Duration since, Duration now) {
+    /** Returns whether a host has started while it may have been unable to reach the others. */
+    private boolean mayHaveTwoClusters() {
+        return log.faults().stream()
+                .filter(fault -> SEPARATING.contains(fault.impact()))
+                .anyMatch(
+                        fault -> !startups.subSet(fault.started(), fault.ended().plus(JOIN_TIME))
+                                .isEmpty());
+    }
+
+    private boolean mayBeOutsideRing(SimulatedNode node) {
+        return !node.ownsTokens()
+                || node.mode().hasLeft()
+                || ring.operations().stream()
+                        .anyMatch(operation -> operation.dead().equals(Optional.of(node.id())));
+    }
+
+    /**
+     * Returns whether a fault can have made a host exit. Being unreachable is no cause by itself.
+     *
+     * @param mustRejoin whether the host may find, once it is reachable again, that it is not in the cluster of the others
+     */
+    private static boolean mayEndHosts(RunResult.FaultRun fault, boolean mustRejoin, Duration since, Duration now) {
         boolean isRecent = fault.ended().compareTo(since) >= 0;
         return switch (fault.impact()) {
-            case NONE, RESET, CORRUPTION, STREAM_MESSAGES -> false;
             case FILES -> true;
             case STOPPED ->
                 fault.started().compareTo(since) >= 0
                         || (isRecent && fault.ended().compareTo(now) < 0);
-            case DOWN, PAUSED, DISK, PARTITION, HOLD, LOSS, DELAY, BANDWIDTH, REORDER, MEMBERSHIP_MESSAGES -> isRecent;
+            case DISK -> isRecent;
+            default -> isRecent && mustRejoin && SEPARATING.contains(fault.impact());
         };
     }
 

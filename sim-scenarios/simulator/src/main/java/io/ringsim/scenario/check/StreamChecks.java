@@ -53,7 +53,11 @@ public record StreamChecks(Scenario scenario, SimulatedRing ring, RunLog log, In
     private List<FailedStreams.Failure> failures() {
         return log.endedSessions().stream()
                 .filter(session -> !session.failure().isEmpty())
-                .map(session -> new FailedStreams.Failure(session, causes(session), ring.hasHosts()))
+                .map(session -> new FailedStreams.Failure(
+                        session,
+                        causes(session),
+                        ring.hasHosts(),
+                        !scenario.model().tuning().operations().isTopologyLogged()))
                 .toList();
     }
 

@@ -79,10 +79,14 @@ public final class StrictSources implements RingListener {
         var joiners = List.copyOf(stepped);
         stepped.clear();
         joiners.forEach(this::judge);
-        var keyspaces = ring.design().keyspaces();
+
         for (var state : ring.nodeStates()) {
             if (joiners.contains(state.node())) {
-                plans.put(state.node(), new Planned(state.knowledge().view().ring(), keyspaces));
+                plans.put(
+                        state.node(),
+                        new Planned(
+                                state.knowledge().view().ring(),
+                                state.knowledge().keyspaces()));
             }
         }
     }

@@ -52,6 +52,9 @@ public enum Verb {
     METADATA_APPLIED(Use.OTHER),
     METADATA_AGREED(Use.OTHER),
     METADATA_FETCH(Use.OTHER),
+    METADATA_FETCHED(Use.OTHER),
+    METADATA_AWAIT(Use.OTHER),
+    METADATA_REACHED(Use.OTHER),
     REPLICATION_DONE(Use.REMOVALS),
     BOOTSTRAP_TOKEN(Use.OTHER),
     BOOTSTRAP_TOKEN_RSP(Use.OTHER, "RESPONSE"),
@@ -164,7 +167,8 @@ public enum Verb {
     }
 
     /** Returns whether the message has this type. */
-    public boolean matches(WireMessage message) {
+    public boolean matches(WireMessage sent) {
+        var message = StorageMessage.unstamped(sent);
         return kind.isEmpty()
                 ? type.isInstance(message instanceof StorageMessage.Traced traced ? traced.message() : message)
                 : kind.equals(message.kind());
@@ -182,9 +186,15 @@ public enum Verb {
                 : Optional.empty();
     }
 
-    /** Returns whether a client request can wait for a message of this type. */
+    /** Returns whether a client request can wait for a message of this type, also while a node catches up with the log. */
     boolean servesRequests() {
-        return use == Use.REQUESTS || use == Use.SCANS || use == Use.BATCHES || use == Use.ADDS;
+        return use == Use.REQUESTS
+                || use == Use.SCANS
+                || use == Use.BATCHES
+                || use == Use.ADDS
+                || this == METADATA_FETCH
+                || this == METADATA_FETCHED
+                || this == METADATA_COMMIT;
     }
 
     /** Returns whether a late message can compete with other requests than its own. */

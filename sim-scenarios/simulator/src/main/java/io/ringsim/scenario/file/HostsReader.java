@@ -110,7 +110,7 @@ final class HostsReader {
                                     .lines()
                                     .findFirst()
                                     .orElse(""),
-                    "use HOCON, as in config: akka.cluster.split-brain-resolver.stable-after = 7s");
+                    "use HOCON, as in config: akka.cluster.failure-detector.threshold = 12");
         }
     }
 

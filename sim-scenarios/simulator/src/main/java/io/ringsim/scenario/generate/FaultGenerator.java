@@ -21,6 +21,9 @@ import java.util.function.Function;
  * operation's node.
  */
 final class FaultGenerator {
+    /** The time in which an operation that does not sleep for the ring delay is likely to be running. */
+    private static final Duration WINDOW_WITHOUT_DELAY = Duration.ofSeconds(5);
+
     private static final int MAX_MEAN_FAULTS = 10;
     /** The probability of a run without faults. Stricter checks apply to such a run. */
     private static final double NO_FAULT_PROBABILITY = 0.15;
@@ -106,8 +109,10 @@ final class FaultGenerator {
         }
         var operation = random.pick(begins);
         var begin = ((Step.At) operation.start()).time();
-        var moment = RandomChoices.between(
-                begin, begin.plus(scenario.model().ringDelay().multipliedBy(DELAYS)), random);
+        var window = scenario.model().tuning().operations().isTopologyLogged()
+                ? WINDOW_WITHOUT_DELAY
+                : scenario.model().ringDelay().multipliedBy(DELAYS);
+        var moment = RandomChoices.between(begin, begin.plus(window), random);
         return Optional.of(new During(moment, ((OperatorAction) operation.action()).node()))
                 .filter(any -> any.moment().compareTo(settings.from()) >= 0)
                 .filter(any -> settings.until().minus(any.moment()).compareTo(SHORTEST) > 0);

@@ -37,6 +37,9 @@ public final class NodeEventTranslator {
         if (event instanceof Node.ModeChanged changed) {
             return Optional.of(new RunEvent.StateChanged(at, changed.node(), changed.mode()));
         }
+        if (event instanceof Node.Diverged) {
+            return Optional.empty(); // the change to DRAINED follows
+        }
         if (event instanceof Node.Streamed streamed) {
             return stream(at, streamed.node(), "", () -> 0, streamed.event());
         }

@@ -133,7 +133,7 @@ public final class RunLog implements RingListener {
         events.accept(new RunEvent.StepReached(now, restart.node(), restart.name(), restart.step()));
     }
 
-    /** Only hosts end by themselves without a storage fault: when they have been downed, or must join a larger cluster. */
+    /** Only hosts end by themselves without a storage fault: when they must rejoin the cluster. */
     @Override
     public void onProcessExit(Duration now, SimulatedNode node, String reason) {
         if (node.host().isPresent()) {

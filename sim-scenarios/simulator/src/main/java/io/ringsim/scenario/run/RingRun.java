@@ -27,6 +27,7 @@ import io.ringsim.scenario.Step;
 import io.ringsim.scenario.check.DiskChecks;
 import io.ringsim.scenario.check.HostChecks;
 import io.ringsim.scenario.check.InvariantChecks;
+import io.ringsim.scenario.check.MetadataChecks;
 import io.ringsim.scenario.check.Quarantines;
 import io.ringsim.scenario.check.SendingRates;
 import io.ringsim.scenario.check.StreamChecks;
@@ -122,6 +123,7 @@ final class RingRun implements AutoCloseable {
     private final StepClient stepClient;
     private final Statements statements;
     private final HostChecks hosts;
+    private final MetadataChecks metadata;
     private final HangDetector hangs;
     private final RingHealth health;
     private final List<RunClients> clients = new ArrayList<>();
@@ -165,6 +167,7 @@ final class RingRun implements AutoCloseable {
         this.hangs = new HangDetector(scenario, ring, log, settling, invariants);
         this.statements = new Statements(scenario, ring, log, invariants);
         this.hosts = new HostChecks(scenario, ring, log, invariants);
+        this.metadata = new MetadataChecks(ring, invariants);
         var joining = start.joiners().values().stream().flatMap(List::stream).toList();
         scenario.workloads().forEach(workload -> startClients(workload, joining));
         this.checker = new ExpectationChecker(
@@ -193,6 +196,7 @@ final class RingRun implements AutoCloseable {
         ring.listen(quarantines);
         ring.listen(membership);
         ring.listen(hosts);
+        ring.listen(metadata);
         faults.listen(membership::onFault);
         ring.network().observe(log.sessions());
         ring.network().observe(sendingRates);
@@ -444,9 +448,10 @@ final class RingRun implements AutoCloseable {
             timeline.poll();
             operations.checkEnded(); // those that were rejected at once
             for (var mover : log.takeMovers()) {
-                if (faults.isFaultFreeFor(gossipLag())
-                        && !hasRestartedRecently()
-                        && !quarantines.mayBeQuarantined(mover)) {
+                if (scenario.model().tuning().operations().isTopologyLogged()
+                        || (faults.isFaultFreeFor(gossipLag())
+                                && !hasRestartedRecently()
+                                && !quarantines.mayBeQuarantined(mover))) {
                     invariants.checkAlways(Invariant.pendingRangesAreKnown(mover));
                 } else {
                     invariants.skip(Check.PENDING_RANGES_ARE_KNOWN, "a recent fault may have delayed gossip");
@@ -762,13 +767,15 @@ final class RingRun implements AutoCloseable {
         }
         if (settling.faultFreeSince().isPresent()) {
             statements.finish(time -> !ring.runUntil(this::isInterrupted, time));
+            metadata.finish(time -> !ring.runUntil(this::isInterrupted, time));
             if (isStopped) {
                 return Optional.of(EarlyEnd.INTERRUPTED);
             }
             invariants.check(Invariant.livenessIsKnown());
         } else {
             statements.skipFinish(FAULT_AT_END);
-            invariants.skip(Check.LIVENESS_IS_KNOWN, FAULT_AT_END);
+            List.of(Check.LIVENESS_IS_KNOWN, Check.VOTERS_ARE_MEMBERS, Check.SCHEMAS_AGREE)
+                    .forEach(check -> invariants.skip(check, FAULT_AT_END));
         }
         for (var invariant : List.of(
                 Invariant.viewsAgree(),
@@ -781,7 +788,7 @@ final class RingRun implements AutoCloseable {
             invariants.check(invariant);
         }
         hosts.finish(settling.faultFreeSince().isPresent());
-        var disks = new DiskChecks(ring, log, invariants);
+        var disks = new DiskChecks(scenario.model(), ring, log, invariants);
         disks.checkCleanups(faults.faultFreeSince());
         disks.checkFiles();
         scenario.invariants().forEach(invariants::check);

@@ -23,7 +23,7 @@ import java.util.function.Supplier;
 
 /** Decides whether a ring was healthy enough for a statement at QUORUM to have to succeed. */
 final class Health implements RingListener {
-    /** How long nothing must have changed before statements must succeed. Longer than detecting and downing a host. */
+    /** How long nothing must have changed before statements must succeed. Longer than detecting a failed host. */
     static final Duration RECOVERY = Duration.ofSeconds(30);
 
     /** The impacts that can fail a statement while they last. A stopped node is judged by itself. */

@@ -12,10 +12,10 @@ import io.ringsim.ring.NodeId;
 import io.ringsim.scenario.Scenario;
 import io.ringsim.scenario.Statement;
 import io.ringsim.scenario.check.InvariantChecks;
+import io.ringsim.scenario.check.MetadataChecks;
 import io.ringsim.scenario.log.RequestCounts;
 import io.ringsim.scenario.log.RunEvent;
 import io.ringsim.scenario.log.RunLog;
-import io.ringsim.schema.Schema;
 import io.ringsim.sim.CqlReply;
 import io.ringsim.sim.SimulatedNode;
 import io.ringsim.sim.SimulatedRing;
@@ -28,7 +28,6 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Locale;
-import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -288,8 +287,8 @@ public final class Statements {
                         send(Statement.Kind.READ, table, Call.ALL_KEYS, node, ConsistencyLevel.ALL, call -> {})));
         awaitResponses(runFor);
         // The last schema change may have completed an earlier one of unknown outcome.
-        if (await(() -> schemaAgreement().violations().isEmpty(), Health.RECOVERY, runFor)) {
-            invariants.report(Check.SCHEMAS_AGREE, schemaAgreement());
+        if (await(() -> MetadataChecks.schemas(ring).violations().isEmpty(), Health.RECOVERY, runFor)) {
+
             histories().values().forEach(table -> invariants.report(Check.SCHEMA_CHANGES_SURVIVE, table.checkSchema()));
         }
     }
@@ -297,7 +296,7 @@ public final class Statements {
     /** Records that {@link #finish} cannot make its checks. */
     public void skipFinish(String reason) {
         if (!calls.isEmpty()) {
-            List.of(Check.WRITES_REACH_REPLICAS, Check.SCHEMAS_AGREE, Check.SCHEMA_CHANGES_SURVIVE)
+            List.of(Check.WRITES_REACH_REPLICAS, Check.SCHEMA_CHANGES_SURVIVE)
                     .forEach(check -> invariants.skip(check, reason));
         }
     }
@@ -315,26 +314,6 @@ public final class Statements {
             }
         }
         return true;
-    }
-
-    private CheckResult schemaAgreement() {
-        var states = ring.nodes().stream()
-                .filter(node -> node.acceptsClients() && node.isPresent())
-                .flatMap(node -> ring.peek(node).stream())
-                .toList();
-        var schemas = new TreeMap<NodeId, Schema>();
-        states.forEach(state -> schemas.put(state.node(), state.schema()));
-        return CheckResult.of(schemas.size(), differentSchemas(schemas));
-    }
-
-    static List<String> differentSchemas(NavigableMap<NodeId, Schema> schemas) {
-        var first = schemas.firstEntry();
-        return schemas.entrySet().stream()
-                .filter(other -> !other.getValue().equals(first.getValue()))
-                .map(other -> other.getKey() + " and " + first.getKey() + " have different schemas (versions "
-                        + other.getValue().version() + " and "
-                        + first.getValue().version() + ")")
-                .toList();
     }
 
     private SortedMap<TableId, TableHistory> histories() {

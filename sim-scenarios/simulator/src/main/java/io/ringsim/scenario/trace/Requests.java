@@ -22,7 +22,8 @@ final class Requests {
 
     /** Records a message, and returns the message that it refers to. Call this for all messages, in send order. */
     Optional<WireMessage> sent(NodeId from, NodeId to, Channel<?> channel, WireMessage wrapped) {
-        WireMessage message = wrapped instanceof StorageMessage.Traced traced ? traced.message() : wrapped;
+        var unstamped = StorageMessage.unstamped(wrapped);
+        WireMessage message = unstamped instanceof StorageMessage.Traced traced ? traced.message() : unstamped;
         var id = id(channel, message);
         if (id.isEmpty()) {
             return Optional.empty();

@@ -67,7 +67,8 @@ public final class StepTrace implements NetworkObserver {
     }
 
     @Override
-    public void sent(NodeId from, NodeId to, Channel<?> channel, WireMessage message) {
+    public void sent(NodeId from, NodeId to, Channel<?> channel, WireMessage sent) {
+        var message = StorageMessage.unstamped(sent);
         if (entries.isEmpty() || !(message instanceof StorageMessage storage)) {
             return;
         }
@@ -109,7 +110,7 @@ public final class StepTrace implements NetworkObserver {
 
     @Override
     public void delivered(NodeId from, NodeId to, Channel<?> channel, WireMessage message) {
-        if (message instanceof StorageMessage storage) {
+        if (StorageMessage.unstamped(message) instanceof StorageMessage storage) {
             var transit = transit(from, to, channel, storage);
             var entry = exchanges.get(transit.exchange());
             if (entry != null) {

@@ -159,6 +159,7 @@ final class WireMessageText {
         add(StorageMessage.RemoveBatch.class, any -> "batch complete");
         add(StorageMessage.CounterMutation.class, count -> "at " + count.level() + ", add to " + value(count.steps()));
         add(StorageMessage.CounterResponse.class, response -> value(response.outcome()));
+        add(StorageMessage.Stamped.class, stamped -> value(stamped.message()) + " (epoch " + stamped.epoch() + ")");
         add(StorageMessage.Traced.class, traced -> value(traced.message()) + " (traced)");
     }
 

@@ -53,7 +53,9 @@ class FailedStreamsTest {
     private static List<String> withoutCause(FailureCause cause, FaultRun fault, SessionRun... earlier) {
         var failed = session("n1", "n2", "FAILED", "n2 violated the stream protocol", 0);
         return FailedStreams.withoutCause(
-                List.of(new FailedStreams.Failure(failed, Set.of(cause), false)), List.of(earlier), List.of(fault));
+                List.of(new FailedStreams.Failure(failed, Set.of(cause), false, true)),
+                List.of(earlier),
+                List.of(fault));
     }
 
     @Test
@@ -70,12 +72,23 @@ class FailedStreamsTest {
     void corruptionCanBreakADataChannelButNotMakeANodeRejectRanges() {
         var failed = session("n1", "n2", "FAILED", "the receiver closed the connection", 0);
         var corruption = List.of(fault(Impact.CORRUPTION, FaultTarget.parse("*"), 90, 130));
-        var broken = new FailedStreams.Failure(failed, Set.of(FailureCause.OTHER), true);
-        var rejected = new FailedStreams.Failure(failed, Set.of(FailureCause.OTHER, FailureCause.NOT_A_REPLICA), true);
+        var broken = new FailedStreams.Failure(failed, Set.of(FailureCause.OTHER), true, true);
+        var rejected =
+                new FailedStreams.Failure(failed, Set.of(FailureCause.OTHER, FailureCause.NOT_A_REPLICA), true, true);
 
         assertThat(FailedStreams.withoutCause(List.of(broken), List.of(), corruption))
                 .isEmpty();
         assertThat(FailedStreams.withoutCause(List.of(rejected), List.of(), corruption))
+                .hasSize(1);
+    }
+
+    @Test
+    void lostGossipExplainsNoRejectionIfTheRingComesFromTheMetadataLog() {
+        var failed = session("n1", "n2", "FAILED", "n2 is not a replica", 0);
+        var rejected = new FailedStreams.Failure(failed, Set.of(FailureCause.NOT_A_REPLICA), false, false);
+        var lost = fault(Impact.MEMBERSHIP_MESSAGES, FaultTarget.ALL, 90, 130);
+
+        assertThat(FailedStreams.withoutCause(List.of(rejected), List.of(), List.of(lost)))
                 .hasSize(1);
     }
 

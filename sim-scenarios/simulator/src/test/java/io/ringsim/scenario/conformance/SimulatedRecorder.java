@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ringsim.client.ConsistencyLevel;
 import io.ringsim.node.Node;
 import io.ringsim.ring.NodeId;
-import io.ringsim.scenario.Scenario;
 import io.ringsim.scenario.file.ScenarioReader;
 import io.ringsim.scenario.log.RunEvent;
 import io.ringsim.scenario.log.RunListener;
@@ -35,7 +34,8 @@ final class SimulatedRecorder implements RunListener {
 
     static ObservedRun run(Path scenario) {
         var recorder = new SimulatedRecorder();
-        var result = new RingRunner().run(ScenarioReader.read(scenario), Scenario.DEFAULT_SEED, recorder);
+        var read = ScenarioReader.read(scenario);
+        var result = new RingRunner().run(read, read.seed(), recorder);
         assertThat(result.outcome()).as(result.reason()).isEqualTo(RunResult.Verdict.PASSED);
         return new ObservedRun(recorder.lines, recorder.requests);
     }

@@ -86,7 +86,7 @@ class HostsReaderTest {
             clients: { for: 1m }                      | transport: cql
             config: ringsim.host.max-hint-window = 1h | config cannot set ringsim.host.max-hint-window
             config: "a { b"                           | invalid config
-            config: akka.cluster.split-brain-resolver.stable-after = banana | use a value such as 20s
+            config: akka.cluster.seed-node-timeout = banana | use a value such as 5s
             config: akka.cluster.gossip-intervall = 2s | did you mean akka.cluster.gossip-interval?
             """)
     void aKeyThatDoesNotBelongIntoTheSectionIsRejectedWithItsPlace(String key, String error) {

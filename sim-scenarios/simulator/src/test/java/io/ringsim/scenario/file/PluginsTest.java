@@ -233,7 +233,9 @@ class PluginsTest {
             workload.generator={ name: WriteThenRead, bug: invalid } | workload plug-in 'WriteThenRead' threw
             """)
     void aFailingPluginFailsTheRunByName(String setting, String message) {
-        assertThat(run(read(RING, ROWS, JOIN, setting)).reason()).contains(message);
+        var slowJoin = read(RING, ROWS, JOIN, "model.stream_throughput_outbound=50B/s", setting);
+
+        assertThat(run(slowJoin).reason()).contains(message);
     }
 
     @ParameterizedTest

@@ -4,6 +4,8 @@ import static io.ringsim.spi.NodeRecord.Stage.COMPLETED;
 
 import io.ringsim.coordinator.StorageMessage;
 import io.ringsim.data.Rejection;
+import io.ringsim.metadata.MetadataMessage;
+import io.ringsim.metadata.SavedMetadata;
 import io.ringsim.network.WireMessage;
 import io.ringsim.ring.Endpoint;
 import io.ringsim.ring.NodeId;
@@ -15,6 +17,7 @@ import io.ringsim.spi.RangeStreamer;
 import io.ringsim.storage.StreamStore;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
@@ -179,6 +182,32 @@ enum Bug {
             }
         }
     },
+    /** A progress barrier counts a replica as soon as the request for its confirmation is sent. */
+    AWAITS_NO_CONFIRMATION {
+        @Override
+        boolean isLost(BuggySubsystems.BugState sender, WireMessage message, Consumer<WireMessage> answer) {
+            if (message instanceof MetadataMessage.Await await) {
+                answer.accept(new MetadataMessage.Reached(await.epoch(), false));
+            }
+            return message instanceof MetadataMessage.Await;
+        }
+    },
+
+    /** Requests and responses carry no epoch, so a replica does not correct a coordinator that has an older ring. */
+    SENDS_NO_EPOCH,
+
+    /** A node keeps its old copy of a range that it gains again. */
+    DISCARDS_NOTHING {
+        @Override
+        void store(BuggySubsystems.BugState node, LocalStore.Command command, Consumer<LocalStore.Command> next) {
+            if (command instanceof Maintenance.Discard discard) {
+                discard.replyTo().tell(new Maintenance.Done(0));
+            } else {
+                next.accept(command);
+            }
+        }
+    },
+
     /** Replicas reject every write of a client. */
     REJECTS_WRITES {
         @Override
@@ -258,6 +287,46 @@ enum Bug {
             return message instanceof StorageMessage.Read && sender.count("reads") % 10 == 0;
         }
     },
+    /** A proposer counts a vote as soon as it has sent the request. */
+    COUNTS_VOTES_THAT_WERE_REQUESTED {
+        @Override
+        boolean isLost(BuggySubsystems.BugState sender, WireMessage message, Consumer<WireMessage> answer) {
+            if (message instanceof MetadataMessage.Prepare prepare) {
+                answer.accept(new MetadataMessage.Promise(prepare.ballot(), Optional.empty()));
+            } else if (message instanceof MetadataMessage.Propose propose) {
+                answer.accept(new MetadataMessage.Accept(propose.proposal().ballot()));
+            }
+            return false;
+        }
+    },
+
+    /** The store acknowledges the metadata without writing it. */
+    FORGETS_ITS_METADATA {
+        @Override
+        void store(BuggySubsystems.BugState node, LocalStore.Command command, Consumer<LocalStore.Command> next) {
+            next.accept(
+                    command instanceof Maintenance.SaveRecordAndReply save
+                            ? new Maintenance.SaveRecordAndReply(save.record().with(SavedMetadata.NONE), save.replyTo())
+                            : command);
+        }
+    },
+
+    /** Chosen entries are never sent. */
+    SENDS_NO_ENTRY {
+        @Override
+        boolean isLost(BuggySubsystems.BugState sender, WireMessage message, Consumer<WireMessage> answer) {
+            return message instanceof MetadataMessage.Commit || message instanceof MetadataMessage.Fetched;
+        }
+    },
+
+    /** No entry is ever proposed, so a voter stays one after it has left. */
+    PROPOSES_NO_ENTRY {
+        @Override
+        boolean isLost(BuggySubsystems.BugState sender, WireMessage message, Consumer<WireMessage> answer) {
+            return message instanceof MetadataMessage.Prepare;
+        }
+    },
+
     /** No node is ever marked down. */
     NEVER_CONVICTS {
         @Override

@@ -5,6 +5,9 @@ import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
 import io.ringsim.client.RequestListener;
+import io.ringsim.coordinator.StorageMessage;
+import io.ringsim.metadata.MetadataStep;
+import io.ringsim.metadata.SavedMetadata;
 import io.ringsim.network.Channel;
 import io.ringsim.network.Inbox;
 import io.ringsim.network.Network;
@@ -93,6 +96,11 @@ final class BuggySubsystems implements Subsystems {
         well.expose(self, state);
     }
 
+    @Override
+    public void onMetadata(NodeId node, MetadataStep step, SavedMetadata state) {
+        well.onMetadata(node, step, state);
+    }
+
     private static <M> ActorRef<M> between(
             ActorContext<?> context, Class<M> type, ActorRef<M> next, BiConsumer<M, Consumer<M>> bug) {
         return context.spawnAnonymous(relay(type, next::tell, bug));
@@ -164,8 +172,13 @@ final class BuggySubsystems implements Subsystems {
 
             @Override
             public <M extends WireMessage> void send(NodeId from, NodeId to, Channel<M> channel, M message) {
-                if (!bug.isLost(memory(from), message, answer -> answer(from, to, channel, answer))) {
-                    network.send(from, to, channel, message);
+                var bare = StorageMessage.unstamped(message);
+                if (!bug.isLost(memory(from), bare, answer -> answer(from, to, channel, answer))) {
+                    network.send(
+                            from,
+                            to,
+                            channel,
+                            bug == Bug.SENDS_NO_EPOCH ? channel.type().cast(bare) : message);
                 }
             }
         };

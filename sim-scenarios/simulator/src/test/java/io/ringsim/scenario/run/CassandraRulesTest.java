@@ -75,7 +75,7 @@ class CassandraRulesTest {
         "ringsim, stream_throughput_outbound, true, 60",
         "ringsim, entire_sstable_stream_throughput_outbound, true, 60"
     })
-    void aDecommissionTakesTwoRingDelaysAndTheTimeOfTheLimitThatApplies(
+    void aDecommissionTakesItsDelaysAndTheTimeOfTheLimitThatApplies(
             String profile, String limit, boolean entire, long seconds) {
         var run = run(
                 DECOMMISSION,
@@ -83,7 +83,9 @@ class CassandraRulesTest {
                 "model." + limit + "=1MiB/s",
                 "model.stream_entire_sstables=" + entire);
 
-        assertThat(secondsOfLast(run) - 60).isBetween(seconds - 1, seconds + 1);
+        long delays = profile.equals("ringsim") ? 4 : 60; // ringsim waits only for the batchlog timeout
+
+        assertThat(secondsOfLast(run) - delays).isBetween(seconds - 1, seconds + 1);
     }
 
     @ParameterizedTest

@@ -101,12 +101,12 @@ class CheckResultsTest {
 
     @Test
     void aRunThatEndsEarlyListsTheChecksThatItNeverReached() {
-        var run = run(SIZES + JOIN + "expect: [{ replicas_agree: true }]\nlimits: { virtual: 3s }");
+        var run = run(SIZES + JOIN + "expect: [{ replicas_agree: true }]\nlimits: { virtual: 1100ms }");
 
         assertThat(run.outcome()).isEqualTo(Verdict.UNDECIDED);
         assertThat(run.invariants()).extracting(InvariantRun::name).isEqualTo(Check.titles());
         assertThat(result(run, Check.RANGES_ARE_HELD).status()).isEqualTo(Status.SKIPPED);
-        assertThat(result(run, Check.RANGES_ARE_HELD).reason()).startsWith("the run ended early: the limit of 3s");
+        assertThat(result(run, Check.RANGES_ARE_HELD).reason()).startsWith("the run ended early: the limit of 1");
         assertThat(run.expectations()).singleElement().matches(one -> one.status() == Status.SKIPPED);
     }
 

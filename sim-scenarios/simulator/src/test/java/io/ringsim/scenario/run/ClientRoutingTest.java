@@ -109,7 +109,8 @@ class ClientRoutingTest {
 
     @Test
     void counterAndConditionalWritesOnAClosedConnectionAreNotRetried() {
-        var history = run("mix: { writes: 100%, adds: 100% }, for: 4s, coordinators: [n2, n3]", KILL);
+        var history = run(
+                "mix: { writes: 100%, adds: 100% }, for: 4s, coordinators: [n2, n3]", KILL.replace("at: 3s", "at: 2s"));
 
         assertThat(failed(history))
                 .filteredOn(request -> request.error().equals(MeasuredRequest.CONNECTION_LOST))

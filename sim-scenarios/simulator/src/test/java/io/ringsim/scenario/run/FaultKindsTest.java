@@ -106,7 +106,7 @@ class FaultKindsTest {
         var run = run("""
             timeline:
               - { at: 1s, do: decommission, node: n4 }
-              - { at: 6s, fault: pause, node: n1, for: 4s }
+              - { when: "n4 streams", fault: pause, node: n1, for: 9s }
             """, "membership=" + membership);
 
         assertThat(run.outcome()).as(run.reason()).isEqualTo(Verdict.PASSED);
@@ -118,7 +118,7 @@ class FaultKindsTest {
         var steps = """
             timeline:
               - { at: 1s, do: bootstrap, node: n5 }
-              - { at: 2s, fault: stuck-disk, node: n5, for: 30s }
+              - { when: "n5 streams", fault: stuck-disk, node: n5, for: 31s }
             """;
         var rows = run(steps);
         var sizes = run(steps, "keyspaces.shop.tables.orders={ data_per_node: 1MiB }");
@@ -134,7 +134,7 @@ class FaultKindsTest {
         var steps = """
             timeline:
               - { at: 1s, do: bootstrap, node: n5, retry: 5s }
-              - { at: 5s, fault: stuck-disk-crash, node: n5, after_changes: 3, for: 30s }
+              - { when: "n5 streams", fault: stuck-disk-crash, node: n5, after_changes: 3, for: 30s }
             """;
         var rows = run(steps);
         var sizes = run(steps, "keyspaces.shop.tables.orders={ data_per_node: 1MiB }");
@@ -142,7 +142,8 @@ class FaultKindsTest {
         assertThat(List.of(rows, sizes)).allSatisfy(run -> {
             assertThat(run.outcome()).as(run.reason()).isEqualTo(Verdict.PASSED);
             assertThat(run.faults()).extracting(RunResult.FaultRun::fault).containsExactly("stuck-disk-crash", "crash");
-            assertThat(run.operations().get(0).ended()).isEqualTo(Duration.ofSeconds(35));
+            assertThat(run.operations().get(0).ended())
+                    .isEqualTo(run.faults().get(0).started().plusSeconds(30));
             assertThat(run.nodes()).hasSize(5).allMatch(RunResult.NodeRun::up);
         });
     }

@@ -69,8 +69,11 @@ class HostsSuiteTest {
             ready-before-formed          | READS_ARE_CONSISTENT
             undeliverable-hint           | WRITES_REACH_REPLICAS
             first-seed-loses-its-disk    | HOSTS_FORM_ONE_RING
+            wrong-clock                  | MEMBERSHIP_MATCHES_OPERATIONS
             leaving-host-stops           | REQUESTS_SUCCEED
             return-after-a-power-loss    | REQUESTS_SUCCEED
+            dc-partition                 | REQUESTS_SUCCEED
+            changes-during-a-partition   | HEALTHY_NODES_ARE_KEPT
             """)
     void aFixedDefectPassesItsCheck(String name, Check check) {
         var run = run(suite("host-regressions/" + name), 42);

@@ -18,7 +18,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that the checks of membership find bugs that have healed by the end of a run, and accept correct behavior. */
 class MembershipChecksTest {
-    private static final String JOIN = "{ at: 1s, do: bootstrap, node: n5 }";
+    /** The join is slow enough, and the run long enough, for gossip to spread both states of n5. */
+    private static final String JOIN = "{ at: 0s, do: set, stream_throughput_outbound: 8KiB/s },"
+            + " { at: 1s, do: bootstrap, node: n5 }, { after: previous, wait: 10s, do: flush, node: n1 }";
 
     private static Scenario scenario(String membership, String timeline, String... settings) {
         var text = """

@@ -22,6 +22,7 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
@@ -46,12 +47,35 @@ class PlantedBugsTest {
     /** The bugs that lose no data, but make requests fail on healthy nodes. */
     private static final Set<Bug> UNAVAILABLE = EnumSet.range(Bug.REJECTS_WRITES, Bug.FORGETS_ONE_READ_IN_TEN);
 
+    /** The bugs that only a rare coincidence shows, so that each has a scenario. */
+    private static final Set<Bug> RARE = EnumSet.range(Bug.AWAITS_NO_CONFIRMATION, Bug.DISCARDS_NOTHING);
+
+    /** n4 takes a range from n2, while the given node learns of no change. The last step may return the range. */
+    private static final String JOIN_AND_LEAVE = """
+        ringsim: 1
+        ring: { datacenters: { dc1: { nodes: 3, num_tokens: 1, tokens: even } } }
+        keyspaces:
+          shop: { replication: { class: SimpleStrategy, replication_factor: 1 }, tables: { orders: { rows: 60, row: 20B } } }
+        model:
+          commitlog_sync: batch
+          storage: { memtable: 1KiB, commitlog_segment: 8KiB, min_threshold: 2, gc_grace: 10s }
+        workload: { clients: 3, rate: 15/s, mix: { writes: 50%%, deletes: 35%% }, keys: { count: 200 }, value: 20B, routing: random }
+        timeline:
+          - { at: 20s, fault: loss, message: METADATA_COMMIT, to: %2$s, for: 15s }
+          - { at: 20s, fault: loss, message: METADATA_FETCH, from: %2$s, for: 15s }
+          - { at: 21s, do: bootstrap, node: n4, tokens: [-4000000000000000000] }
+          - { at: 65s, do: %1$s, node: n4 }
+        """;
+
     static Set<Bug> unavailable() {
         return UNAVAILABLE;
     }
 
     static Set<Bug> others() {
-        return EnumSet.complementOf(EnumSet.copyOf(UNAVAILABLE));
+        var others = EnumSet.complementOf(EnumSet.copyOf(UNAVAILABLE));
+        others.removeAll(MetadataChecksTest.BUGS);
+        others.removeAll(RARE);
+        return others;
     }
 
     @ParameterizedTest
@@ -77,6 +101,24 @@ class PlantedBugsTest {
         FINDERS.add(found.getAsLong());
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "AWAITS_NO_CONFIRMATION, flush, n2, pending ranges are known",
+        "SENDS_NO_EPOCH, flush, n3, n2 should have sent it to n4",
+        "DISCARDS_NOTHING, decommission, n3, client reads are consistent with writes"
+    })
+    void aBugInATopologyChangeFailsAScenarioThatPassesWithoutIt(
+            Bug bug, String lastStep, String uninformed, String failure) {
+        var source = Source.of("change.yaml", JOIN_AND_LEAVE.formatted(lastStep, uninformed));
+        var scenario = ScenarioReader.read(source, SUITES, List.of(), new Problems());
+
+        var correct = new RingRunner().run(scenario, 2, RunListener.SILENT);
+        var buggy = new RingRunner(parts -> new BuggySubsystems(bug, parts)).run(scenario, 2, RunListener.SILENT);
+
+        assertThat(correct.outcome()).as(correct.reason()).isEqualTo(RunResult.Verdict.PASSED);
+        assertThat(buggy.reason()).contains(failure);
+    }
+
     private static Optional<String> failure(Bug bug, long seed) {
         var run = new RingRunner(parts -> new BuggySubsystems(bug, parts)).run(CHAOS, seed, RunListener.SILENT);
         return run.outcome() == RunResult.Verdict.PASSED
@@ -87,7 +129,9 @@ class PlantedBugsTest {
     /** Prints one table row for each named bug, or for all bugs. */
     public static void main(String[] names) {
         var bugs = names.length == 0
-                ? List.of(Bug.values())
+                ? Stream.of(Bug.values())
+                        .filter(bug -> !MetadataChecksTest.BUGS.contains(bug) && !RARE.contains(bug))
+                        .toList()
                 : Stream.of(names).map(Bug::valueOf).toList();
         for (var bug : bugs) {
             long seed = 1;

@@ -32,7 +32,7 @@ class ReplayTest {
               - { at: 5s, fault: corrupt-file, node: n1 }
               - { at: 10s, do: bootstrap, node: n7, rack: r1 }
               - { when: "n7 streams", fault: partition, between: [n1, n7], for: 5s }
-              - { when: "n7 is NORMAL", do: decommission, node: n2 }
+              - { when: "n7 is NORMAL", do: decommission, node: n2, retry: 30s }
               - { when: "n7 is NORMAL", fault: crash, node: n5, restart_after: 20s }
             expect:
               - { node: n7, state: NORMAL }

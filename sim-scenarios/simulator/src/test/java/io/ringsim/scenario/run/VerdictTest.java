@@ -62,7 +62,8 @@ class VerdictTest {
         assertThat(unexpected.reason()).contains("remove n4 refused: Node n4 is alive");
         assertThat(unexpected.invariants())
                 .flatExtracting(RunResult.InvariantRun::violations)
-                .anyMatch(violation -> violation.startsWith("decommission n3 failed: Stream failed: n2: "));
+                .anyMatch(violation -> violation.startsWith(
+                        "decommission n3 failed: a node that must send or receive data is down: [n2]"));
         assertThat(half.outcome()).isEqualTo(Verdict.FAILED);
         assertThat(half.operations())
                 .extracting(RunResult.OperationRun::expected)

@@ -70,7 +70,7 @@ class MessageTraceTest {
                         "PAXOS_PREPARE_RSP shop.orders key \\w+: promised ballot .* \\| last committed ballot .*",
                         "FILE n4-\\S+ of n4: shop.orders file 0, SSTable \\w+, .*B in \\d ranges? \\(.*",
                         "VALIDATION_REQ shop \\d ranges? \\(.*",
-                        "METADATA_COMMIT entry epoch 2 \\(schema .*, voters \\[n1, n2, n3, n4].*",
+                        "METADATA_COMMIT entry epoch 4\\S* \\(schema .*, voters \\[n1, n2, n3, n4].*",
                         "CLUSTER_DELTA states n4 BOOT \\(generation \\d+, version \\d+, 1 token.*"))
                 .allSatisfy(pattern -> assertThat(lines).as(pattern).anyMatch(line -> line.matches(pattern)));
     }

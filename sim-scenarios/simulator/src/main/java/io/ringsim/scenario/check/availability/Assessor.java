@@ -122,7 +122,11 @@ final class Assessor {
         }
         var view = state.knowledge().view();
         var keyspace = state.schema().keyspace(call.keyspace()).orElseThrow().keyspace();
-        return new Need.Placement(view, ringsAfter.computeIfAbsent(view, NaiveReplicas::after), keyspace.replication());
+        return new Need.Placement(
+                view,
+                ringsAfter.computeIfAbsent(view, NaiveReplicas::after),
+                keyspace.replication(),
+                state.knowledge().topology());
     }
 
     private Standing standing(List<Node.State> states, NodeId replica, boolean isPending, Duration began) {

@@ -1,6 +1,7 @@
 package io.ringsim.scenario.check.availability;
 
 import io.ringsim.client.ConsistencyLevel;
+import io.ringsim.metadata.RingTopology;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.ReplicationStrategy;
 import io.ringsim.ring.RingView;
@@ -15,7 +16,8 @@ import java.util.stream.Stream;
 
 /**
  * A number of healthy nodes that a request needs from a group. The rules restate Cassandra's
- * {@code ConsistencyLevel.blockFor}, and share no code with the plans of the coordinator.
+ * {@code ConsistencyLevel.blockFor}, and share no code with the plans of the coordinator. If the ring comes from the
+ * metadata log, a request needs its level among the current replicas, and among the replicas after each change.
  *
  * @param members the current replicas, or the candidates for a batchlog entry
  * @param pending the pending replicas
@@ -29,8 +31,13 @@ record Need(int count, List<NodeId> members, List<NodeId> pending, int spare) {
      * A coordinator's view of the ring.
      *
      * @param after the ring after the pending changes; empty unless the order of their completion is irrelevant
+     * @param topology the source of the view; empty if that is gossip
      */
-    record Placement(RingView view, Optional<TokenRing> after, ReplicationStrategy replication) {
+    record Placement(
+            RingView view,
+            Optional<TokenRing> after,
+            ReplicationStrategy replication,
+            Optional<RingTopology> topology) {
         List<NodeId> natural(Token token) {
             return replication.replicas(view.ring(), token);
         }
@@ -40,6 +47,14 @@ record Need(int count, List<NodeId> members, List<NodeId> pending, int spare) {
                     .orElseGet(() -> view.writeTargets(replication, token)));
             targets.removeAll(natural(token));
             return targets;
+        }
+
+        /** Returns the ring after each change that counts for a request. It counts for reads once its data has moved. */
+        private List<TokenRing> futureRings(boolean isRead) {
+            return topology.orElseThrow().placements().stream()
+                    .filter(change -> !isRead || change.isSwitching())
+                    .flatMap(change -> Stream.ofNullable(view.futureRings().get(change.node())))
+                    .toList();
         }
 
         private Predicate<NodeId> in(String datacenter) {
@@ -57,7 +72,18 @@ record Need(int count, List<NodeId> members, List<NodeId> pending, int spare) {
             boolean isForwarded = call.kind() == RequestType.COUNTER && !natural.contains(coordinator);
             int spare = speculates ? 1 : isRead || isForwarded || call.kind().usesPaxos() ? 0 : ANY_NUMBER;
             var replicas = new Need(0, natural, isRead ? List.of() : placement.pending(token), spare);
-            call.levels().forEach(level -> needs.addAll(replicas.at(level, placement, datacenter)));
+            for (var level : call.levels()) {
+                if (level == ConsistencyLevel.ANY) {
+                    needs.add(replicas.withCount(1));
+                } else if (placement.topology().isPresent()) {
+                    needs.addAll(replicas.inAllRings(level, placement, datacenter, token, isRead));
+                } else {
+                    // Each pending replica that counts for the level raises the need by one. [CASSANDRA-833]
+                    replicas.at(level, placement, placement.view().ring(), datacenter)
+                            .forEach(need -> needs.add(
+                                    need.withCount(need.count() + need.pending().size())));
+                }
+            }
         }
         if (call.kind() == RequestType.BATCH) {
             var peers = placement.view().ring().nodes().stream()
@@ -69,12 +95,39 @@ record Need(int count, List<NodeId> members, List<NodeId> pending, int spare) {
         return needs.stream().distinct().toList();
     }
 
-    private List<Need> at(ConsistencyLevel level, Placement placement, String datacenter) {
-        int factor = placement.replication().replicationFactor(placement.view().ring());
+    private List<Need> inAllRings(
+            ConsistencyLevel level, Placement placement, String datacenter, Token token, boolean isRead) {
+        var current = new Need(0, members, List.of(), spare);
+        var needs =
+                new ArrayList<>(current.at(level, placement, placement.view().ring(), datacenter));
+        for (var ring : placement.futureRings(isRead)) {
+            var replicas = placement.replication().replicas(ring, token);
+            var staying = replicas.stream().filter(members::contains).toList();
+            var gaining =
+                    replicas.stream().filter(node -> !members.contains(node)).toList();
+            if (!gaining.isEmpty()) {
+                new Need(0, staying, gaining, spare)
+                        .at(level, placement, ring, datacenter)
+                        .forEach(need -> needs.add(need.withCount(
+                                Math.min(need.count(), need.nodes().size()))));
+                // A read has one spare replica for both rings.
+                new Need(0, members, gaining, spare)
+                        .at(level, placement, ring, datacenter)
+                        .forEach(need -> needs.add(need.withCount(0)));
+            }
+        }
+        return needs;
+    }
+
+    private Need withCount(int other) {
+        return new Need(other, members, pending, spare);
+    }
+
+    private List<Need> at(ConsistencyLevel level, Placement placement, TokenRing ring, String datacenter) {
+        int factor = placement.replication().replicationFactor(ring);
         var factors = ConsistencyLevel.datacenters(placement.replication());
         return switch (level) {
-            case ANY -> List.of(new Need(1, members, pending, spare));
-            case ONE -> among(1, any -> true);
+            case ANY, ONE -> among(1, any -> true);
             case TWO -> among(2, any -> true);
             case THREE -> among(3, any -> true);
             case ALL -> among(factor, any -> true);
@@ -91,13 +144,11 @@ record Need(int count, List<NodeId> members, List<NodeId> pending, int spare) {
         };
     }
 
-    /** Each pending replica that counts for the level raises the need by one. [CASSANDRA-833] */
     private List<Need> among(int required, Predicate<NodeId> counts) {
-        var counted = pending.stream().filter(counts).toList();
         return List.of(new Need(
-                required + counted.size(),
+                required,
                 members.stream().filter(counts).sorted().toList(),
-                counted,
+                pending.stream().filter(counts).toList(),
                 spare));
     }
 

@@ -210,14 +210,6 @@ final class Connectivity {
                 : severed;
     }
 
-    /** Returns whether every node and link has been either intact or cut off from the given time until now. */
-    boolean isStable(Duration since, Duration now) {
-        return lives.values().stream().allMatch(life -> life.since().compareTo(since) <= 0)
-                && disturbances.stream()
-                        .allMatch(fault ->
-                                (fault.blocksNow() ? fault.began : fault.lastEffect(now)).compareTo(since) <= 0);
-    }
-
     boolean isAnyLinkBlocked() {
         return disturbances.stream().anyMatch(Disturbance::blocksNow);
     }

@@ -30,8 +30,11 @@ final class DetectionRules {
     /** Covers a starting node's retry of its contact points, which does not scale with the gossip interval. */
     private static final Duration SPREADING_MIN = Duration.ofSeconds(10);
 
-    /** Akka's split brain resolver may down a host, and remove its reports, this long after reachability changed. */
-    private static final Duration DOWNING_TIME = Duration.ofSeconds(60);
+    /** The time that hosts need after a partition to replace their stalled connections, and to merge two clusters. */
+    private static final Duration RECONNECT_TIME = Duration.ofSeconds(20);
+
+    /** The {@code expected-response-after} of hosts. */
+    private static final Duration FIRST_RESPONSE_TIME = Duration.ofSeconds(8);
 
     /** The ticks between a silence and its report: the last heartbeat, the detector's start, and its next check. */
     private static final int DETECTOR_TICKS = 3;
@@ -72,7 +75,7 @@ final class DetectionRules {
     Duration spreadingTime() {
         int log = Integer.SIZE - Integer.numberOfLeadingZeros(links.nodes().size() - 1);
         var time = max(SPREADING_MIN, round.multipliedBy(SPREADING_ROUNDS + 2L * log));
-        return kind == MembershipKind.AKKA_CLUSTER ? time.plus(DOWNING_TIME) : time;
+        return kind == MembershipKind.AKKA_CLUSTER ? time.plus(RECONNECT_TIME) : time;
     }
 
     /**
@@ -85,9 +88,7 @@ final class DetectionRules {
         if (knownSince.compareTo(since) > 0 || !areConnected(observer, peer, since, now)) {
             return false;
         }
-        if (kind == MembershipKind.AKKA_CLUSTER && !links.isStable(since, now)) {
-            return false; // the split brain resolver downs a minority, and all hosts while reachability keeps changing
-        }
+
         if (kind != MembershipKind.GOSSIP) {
             return links.nodes().stream().noneMatch(third -> mayReport(third, observer, peer, now));
         }
@@ -145,7 +146,13 @@ final class DetectionRules {
         if (unreachable.isEmpty()) {
             return Optional.empty();
         }
-        var deadline = deadline(observer, peer, unreachable.get());
+        // A host that starts behind a cut link, which no third host reports, first waits for the peer's first
+        // heartbeat.
+        boolean hasNeverHeard = kind == MembershipKind.AKKA_CLUSTER
+                && links.activity(peer) != Activity.STOPPED
+                && unreachable.get().compareTo(max(links.activeFrom(observer), links.activeFrom(peer))) < 0;
+        var deadline =
+                deadline(observer, peer, unreachable.get()).plus(hasNeverHeard ? FIRST_RESPONSE_TIME : Duration.ZERO);
         var since = now.minus(deadline);
         boolean isDue = max(unreachable.get(), knownSince).compareTo(since) <= 0
                 && links.hasBeen(Activity.ACTIVE, observer, since)

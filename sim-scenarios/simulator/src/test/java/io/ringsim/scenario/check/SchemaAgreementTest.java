@@ -1,4 +1,4 @@
-package io.ringsim.scenario.statement;
+package io.ringsim.scenario.check;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -20,7 +20,7 @@ class SchemaAgreementTest {
         var schemas =
                 new TreeMap<>(Map.of(new NodeId("n1"), changed, new NodeId("n2"), changed, new NodeId("n3"), old));
 
-        assertThat(Statements.differentSchemas(schemas))
+        assertThat(MetadataChecks.differentSchemas(schemas))
                 .singleElement()
                 .asString()
                 .startsWith("n3 and n1 have different schemas");

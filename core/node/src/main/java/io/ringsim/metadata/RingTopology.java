@@ -1,0 +1,181 @@
+package io.ringsim.metadata;
+
+import io.ringsim.ring.Endpoint;
+import io.ringsim.ring.NodeId;
+import io.ringsim.ring.RingView;
+import io.ringsim.ring.Status;
+import io.ringsim.ring.Token;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * The part of a log entry that says which nodes own which tokens, and which of them are joining, leaving or moving. It
+ * lists the differences from the founding, so a change costs the same in a ring of any size. Immutable.
+ *
+ * @param epoch the last entry that changed the topology or the replication of a keyspace; 0 if none has
+ * @param version the number of times that the natural replicas of any range have changed
+ * @param founders the members at the founding
+ * @param placements the nodes whose place has changed since, or is changing
+ * @param departures the nodes that have left for good, oldest first
+ */
+public record RingTopology(
+        long epoch, int version, List<Endpoint> founders, List<NodePlacement> placements, List<Departure> departures) {
+    /**
+     * The place of one node.
+     *
+     * @param state the node's status and tokens, with the generation of the process that asked for them
+     * @param incarnation identifies the node's disk, as in {@link SavedMetadata}
+     * @param isSwitching whether streaming has ended, so that reads need the new replicas too
+     */
+    public record NodePlacement(Endpoint state, int incarnation, boolean isSwitching) {
+        public NodeId node() {
+            return state.node();
+        }
+
+        public Status status() {
+            return state.status();
+        }
+
+        /** Returns whether the change can be aborted. A removal and the replacement of a lost disk can only continue. */
+        public boolean isAbortable() {
+            return status().isBootstrapping() || status() == Status.LEAVING || status() == Status.MOVING;
+        }
+    }
+
+    /**
+     * A node that left the ring for good. A new node with an empty disk may use the name again.
+     *
+     * @param epoch the entry that removed the node
+     */
+    public record Departure(NodeId node, long epoch, Reason reason) {
+        /** The way in which a node left. */
+        public enum Reason {
+            DECOMMISSIONED,
+            REMOVED,
+            REPLACED
+        }
+    }
+
+    public RingTopology {
+        founders = List.copyOf(founders);
+        placements = List.copyOf(placements);
+        departures = List.copyOf(departures);
+    }
+
+    /** Returns the view of the ring, which has the generations of the time at which each state was recorded. */
+    public RingView view(RingView empty) {
+        var changed = Stream.concat(
+                        departures.stream().map(Departure::node),
+                        placements.stream().map(NodePlacement::node))
+                .toList();
+        var membersFirst = placements.stream()
+                .map(NodePlacement::state)
+                .sorted(Comparator.comparing(state -> state.status().isBootstrapping()))
+                .toList();
+        return empty.withAll(founders).withReplaced(changed, membersFirst);
+    }
+
+    /** Returns the node's placement; empty for an unknown node, and for a founder that never changed its place. */
+    public Optional<NodePlacement> placementOf(NodeId node) {
+        return placements.stream().filter(each -> each.node().equals(node)).findFirst();
+    }
+
+    /**
+     * Returns the departure of a node after the newest entry that the node knows. Such a node still has the data and the
+     * tokens from before. A node that knows of the departure of its name has started with an empty disk.
+     */
+    public Optional<Departure> departureOf(NodeId node, long epochOfNode) {
+        return departures.stream()
+                .filter(each -> each.epoch() > epochOfNode && each.node().equals(node))
+                .findFirst();
+    }
+
+    /** Returns a copy in which a change begins, or takes a step that leaves the natural replicas as they are. */
+    public RingTopology with(NodePlacement placement) {
+        var all = new ArrayList<>(placements);
+        all.removeIf(earlier -> earlier.node().equals(placement.node()));
+        all.add(placement);
+        return new RingTopology(epoch, version, founders, all, departures);
+    }
+
+    /** Returns a copy in which a node is a NORMAL member at the tokens that it was joining with or moving to. */
+    public RingTopology withArrival(NodePlacement placement) {
+        var state = placement.state();
+        return with(normal(placement, state.movingTo().isEmpty() ? state.tokens() : state.movingTo()))
+                .withNextVersion();
+    }
+
+    /** Returns a copy without the node's change, if it has one that can be aborted. */
+    public RingTopology withAborted(NodeId node) {
+        return placementOf(node)
+                .filter(NodePlacement::isAbortable)
+                .map(open -> open.status().isBootstrapping()
+                        ? without(each -> each.node().equals(node))
+                        : with(normal(open, open.state().tokens())))
+                .orElse(this);
+    }
+
+    private static NodePlacement normal(NodePlacement placement, List<Token> tokens) {
+        return new NodePlacement(
+                placement.state().with(0, Status.NORMAL, tokens, List.of()), placement.incarnation(), false);
+    }
+
+    /** Returns a copy without a node, and without the nodes that were still replacing it. */
+    RingTopology withDeparture(Departure departure) {
+        var node = departure.node();
+        var all = new ArrayList<>(departures);
+        all.removeIf(earlier -> earlier.node().equals(node));
+        all.add(departure);
+        return new RingTopology(epoch, version + 1, founders, placements, all)
+                .without(each ->
+                        each.node().equals(node) || each.state().replaces().contains(node));
+    }
+
+    private RingTopology without(Predicate<NodePlacement> dropped) {
+        return new RingTopology(
+                epoch,
+                version,
+                founders,
+                placements.stream().filter(dropped.negate()).toList(),
+                departures);
+    }
+
+    RingTopology withNextVersion() {
+        return new RingTopology(epoch, version + 1, founders, placements, departures);
+    }
+
+    RingTopology at(long entry) {
+        return new RingTopology(entry, version, founders, placements, departures);
+    }
+
+    /** Describes how this topology differs from an earlier one. */
+    List<String> changesSince(RingTopology earlier) {
+        var changes = new ArrayList<String>();
+        placements.stream()
+                .filter(each -> !earlier.placements.contains(each))
+                .forEach(each -> changes.add(
+                        each.node() + " is " + each.status() + (each.isSwitching() ? ", reads switch" : "")));
+        departures.stream()
+                .filter(each -> !earlier.departures.contains(each))
+                .forEach(each -> changes.add("removes " + each.node()));
+        earlier.placements.stream()
+                .filter(each -> placementOf(each.node()).isEmpty()
+                        && departureOf(each.node(), earlier.epoch).isEmpty())
+                .forEach(each -> changes.add("aborts the join of " + each.node()));
+        return changes;
+    }
+
+    @Override
+    public String toString() {
+        return "changing "
+                + placements.stream()
+                        .filter(each -> each.status() != Status.NORMAL)
+                        .map(each -> each.node() + " " + each.status())
+                        .toList()
+                + ", removed " + departures.stream().map(Departure::node).toList();
+    }
+}

@@ -1,0 +1,102 @@
+package io.ringsim.ring.movement;
+
+import io.ringsim.ring.Keyspace;
+import io.ringsim.ring.NodeId;
+import io.ringsim.ring.ReplicaChange;
+import io.ringsim.ring.TokenRing;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+
+/**
+ * The nodes that must confirm an epoch of the metadata log before a topology change takes its next step, as in CEP-21.
+ * Immutable.
+ *
+ * @param required the nodes that must confirm
+ * @param ifUp the nodes that must confirm unless they are down
+ * @param groups the replica sets in which a quorum must not consist of unconfirmed nodes
+ */
+public record ProgressBarrier(SortedSet<NodeId> required, SortedSet<NodeId> ifUp, Set<Group> groups) {
+    /** The current replicas of a range, in all datacenters or in one, and those of them that lose it. */
+    public record Group(SortedSet<NodeId> replicas, List<NodeId> losing) {
+        /**
+         * Half of the replicas, rounded up, intersect every quorum. If too few are up, those that lose the range suffice:
+         * a quorum without them is a quorum of the new replicas too.
+         */
+        private boolean isFenced(Predicate<NodeId> confirmed, Predicate<NodeId> alive) {
+            var others = replicas.stream().filter(confirmed.negate()).toList();
+            return others.size() <= replicas.size() / 2
+                    || (others.stream().noneMatch(alive) && losing.stream().allMatch(confirmed));
+        }
+    }
+
+    /** Returns the barrier for a change of the ring, in which the nodes that lose ranges take part. */
+    public static ProgressBarrier of(TokenRing before, TokenRing after, List<Keyspace> keyspaces) {
+        var ifUp = new TreeSet<NodeId>();
+        var groups = new LinkedHashSet<Group>();
+        for (var keyspace : keyspaces) {
+            for (var change : ReplicaChange.between(before, after, keyspace.replication())) {
+                ifUp.addAll(change.losing());
+                ifUp.addAll(change.gaining());
+                groups.add(new Group(new TreeSet<>(change.before()), change.losing()));
+                for (var loser : change.losing()) {
+                    var local = new TreeSet<>(change.before());
+                    local.removeIf(node -> !before.location(node)
+                            .datacenter()
+                            .equals(before.location(loser).datacenter()));
+                    groups.add(new Group(local, List.of(loser)));
+                }
+            }
+        }
+        return new ProgressBarrier(new TreeSet<>(), ifUp, groups);
+    }
+
+    /** Returns the barrier that waits for the live nodes that gain ranges. */
+    public static ProgressBarrier ofGaining(TokenRing before, TokenRing after, List<Keyspace> keyspaces) {
+        var gaining = new TreeSet<NodeId>();
+        keyspaces.forEach(keyspace -> ReplicaChange.between(before, after, keyspace.replication())
+                .forEach(change -> gaining.addAll(change.gaining())));
+        return new ProgressBarrier(new TreeSet<>(), gaining, new LinkedHashSet<>());
+    }
+
+    /** Returns the barrier that waits for all live replicas of a node's ranges, in each of the rings. */
+    public static ProgressBarrier ofLiveReplicas(List<NodeId> nodes, List<TokenRing> rings, List<Keyspace> keyspaces) {
+        var replicas = new TreeSet<NodeId>();
+        for (var keyspace : keyspaces) {
+            var strategy = keyspace.replication();
+            rings.stream()
+                    .flatMap(ring -> nodes.stream().flatMap(node -> strategy.rangesOf(ring, node).stream()))
+                    .forEach(range -> rings.forEach(ring -> replicas.addAll(strategy.replicas(ring, range.right()))));
+        }
+        return new ProgressBarrier(new TreeSet<>(), replicas, new LinkedHashSet<>());
+    }
+
+    /** Returns a copy that also requires both ends of each transfer. */
+    public ProgressBarrier requiring(List<Transfer> transfers) {
+        var all = new TreeSet<>(required);
+        transfers.forEach(transfer -> all.addAll(List.of(transfer.from(), transfer.to())));
+        return new ProgressBarrier(all, ifUp, groups);
+    }
+
+    /** Returns all nodes whose confirmation can count. */
+    public SortedSet<NodeId> nodes() {
+        var all = new TreeSet<>(required);
+        all.addAll(ifUp);
+        groups.forEach(group -> all.addAll(group.replicas()));
+        return all;
+    }
+
+    /** Returns the nodes that the barrier waits for. It is passed when there are none. */
+    public SortedSet<NodeId> waitingFor(Predicate<NodeId> confirmed, Predicate<NodeId> alive) {
+        var waiting = new TreeSet<>(required);
+        ifUp.stream().filter(alive).forEach(waiting::add);
+        groups.stream()
+                .filter(group -> !group.isFenced(confirmed, alive))
+                .forEach(group -> waiting.addAll(group.replicas()));
+        waiting.removeIf(confirmed);
+        return waiting;
+    }
+}

@@ -1,0 +1,85 @@
+package io.ringsim.scenario.explain;
+
+import io.ringsim.metadata.ClusterMetadata;
+import io.ringsim.metadata.LogHistory;
+import io.ringsim.metadata.MetadataStep;
+import io.ringsim.metadata.SavedMetadata;
+import io.ringsim.node.Node;
+import io.ringsim.ring.NodeId;
+import io.ringsim.scenario.log.RunListener;
+import io.ringsim.scenario.log.RunResult;
+import io.ringsim.sim.RingListener;
+import io.ringsim.sim.SimulatedRing;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/** Records the entries of the metadata log while a stored run is replayed. It sends no message. */
+public final class MetadataRecorder implements RunListener {
+    /**
+     * The entries of a run, in the order in which they were first seen. Immutable.
+     *
+     * @param schema the version of the JSON form
+     */
+    public record Log(String schema, String scenario, long seed, List<Entry> entries) {}
+
+    /**
+     * One entry. Immutable.
+     *
+     * @param at the time at which the first node had the entry
+     * @param parent the hash of the previous entry; empty for entry 0
+     * @param node the first node that had the entry
+     * @param change the difference from the previous entry
+     */
+    public record Entry(Duration at, long epoch, String hash, String parent, NodeId node, String change) {}
+
+    private final Map<LogHistory.Link, ClusterMetadata> seen = new TreeMap<>();
+    private final List<Entry> entries = new ArrayList<>();
+
+    @Override
+    public void beforeStart(SimulatedRing ring) {
+        ring.listen(new RingListener() {
+            @Override
+            public void onEvent(Duration now, Node.Event event) {}
+
+            @Override
+            public void onMetadata(Duration now, NodeId node, MetadataStep step, SavedMetadata state) {
+                state.committed().ifPresent(entry -> add(now, node, entry));
+            }
+        });
+    }
+
+    /** The clock is reset when the first members are up, so what they learned before has the time 0. */
+    @Override
+    public void onRing(SimulatedRing ring) {
+        entries.replaceAll(early ->
+                new Entry(Duration.ZERO, early.epoch(), early.hash(), early.parent(), early.node(), early.change()));
+    }
+
+    private void add(Duration now, NodeId node, ClusterMetadata entry) {
+        var links = entry.history().links();
+        if (seen.putIfAbsent(entry.history().newest(), entry) == null) {
+            var parent =
+                    links.size() == 1 ? Optional.<LogHistory.Link>empty() : Optional.of(links.get(links.size() - 2));
+            entries.add(new Entry(
+                    now,
+                    entry.epoch(),
+                    hash(entry.history().newest()),
+                    parent.map(MetadataRecorder::hash).orElse(""),
+                    node,
+                    parent.map(seen::get).map(entry::changesSince).orElseGet(() -> "voters " + entry.voterNames())));
+        }
+    }
+
+    private static String hash(LogHistory.Link link) {
+        return Long.toHexString(link.hash());
+    }
+
+    /** Returns the log after the replay. */
+    public Log log(RunResult replay) {
+        return new Log("ringsim/explain-metadata/1", replay.scenario(), replay.seed(), List.copyOf(entries));
+    }
+}

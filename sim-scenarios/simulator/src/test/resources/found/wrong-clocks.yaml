@@ -1,0 +1,24 @@
+# A node started once with a clock that was years ahead. After it lost its disk, peers ignored its lower generations.
+# The same happened with a clock that was years behind. A clock after 2038 overflowed the generation.
+ringsim: 1
+name: wrong-clocks
+seed: 1
+ring: { datacenters: { dc1: { nodes: 5, num_tokens: 4 } } }
+keyspaces:
+  shop: { replication: { class: SimpleStrategy, replication_factor: 3 }, tables: { orders: { rows: 20, row: 100B } } }
+model: { ring_delay: 5s }
+timeline:
+  - { at: 1s, fault: wrong-clock, node: n4, ahead: 3650d, for: 20s }
+  - { at: 1s, fault: wrong-clock, node: n5, ahead: 18250d, for: 20s }
+  - { at: 2s, fault: crash, node: n4, restart_after: 2s }
+  - { at: 10s, fault: crash, node: n5, restart_after: 2s }
+  - { at: 30s, fault: lose-disk, node: n4 }
+  - { at: 1m, do: replace, node: n4, dead: n4 }
+  - { at: 4m, fault: lose-disk, node: n5 }
+  - { at: 4m30s, do: remove, node: n5, by: n1 }
+  - { at: 8m, fault: wrong-clock, node: n3, behind: 7300d, for: 4m }
+  - { at: 8m1s, fault: lose-disk, node: n3 }
+  - { at: 8m30s, do: replace, node: n3, dead: n3 }
+expect:
+  - { node: n3, state: NORMAL }
+  - { node: n4, state: NORMAL }
