@@ -97,7 +97,15 @@ class VerbFaultTest {
     @Test
     void laterMessagesOvertakeADelayedMessage() {
         var fates = new Fates(Verb.MUTATION, "n2");
-        pass(fates, "{ at: 0s, fault: delay, message: MUTATION_REQ, to: n2, latency: 1500ms, next: 1 }");
+        var text = RING.replace("adds: 100%", "writes: 100%") // the updates of one counter would wait for each other
+                + "  - { at: 0s, fault: delay, message: MUTATION_REQ, to: n2, latency: 1500ms, next: 1 }\n";
+        var run = new RingRunner()
+                .run(
+                        ScenarioReader.read(Source.of("verbs.yaml", text), Path.of("."), List.of(), new Problems()),
+                        42,
+                        fates);
+
+        assertThat(run.outcome()).as(run.reason()).isEqualTo(RunResult.Verdict.PASSED);
 
         assertThat(fates.delivered).containsExactlyInAnyOrderElementsOf(fates.sent);
         assertThat(fates.delivered.indexOf(fates.sent.get(0))).isPositive();
