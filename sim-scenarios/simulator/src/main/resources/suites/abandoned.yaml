@@ -3,7 +3,6 @@
 ringsim: 1
 name: abandoned
 description: A decommission, a move, a bootstrap and a removal start and never complete. Then a node joins.
-profile: "2.1"
 ring:
   partitioner: Murmur3Partitioner
   datacenters:
@@ -31,7 +30,7 @@ timeline:
   - { at: 5s, do: decommission, node: n1 }
   - { when: "n1 streams", fault: crash, node: n1, restart_after: 2s }
   - { at: 45s, do: move, node: n2, token: -1000000000000000000 }
-  - { at: 54s, fault: crash, node: n2, restart_after: 2s }
+  - { when: "n2 is MOVING", fault: crash, node: n2, restart_after: 2s }
   - { at: 90s, do: bootstrap, node: n5 }
   - { when: "n5 streams", fault: crash, node: n5 }
   # n3 is only partitioned, and reconnects before its removal is announced.

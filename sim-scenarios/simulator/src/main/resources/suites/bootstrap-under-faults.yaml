@@ -3,7 +3,6 @@
 ringsim: 1
 name: bootstrap-under-faults
 description: A file arrives corrupt, a partition stalls a stream for 25s, and a source crashes. The resumed bootstrap completes.
-profile: "2.1"
 ring:
   partitioner: Murmur3Partitioner
   datacenters:

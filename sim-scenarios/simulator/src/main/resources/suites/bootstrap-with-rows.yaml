@@ -2,7 +2,6 @@
 ringsim: 1
 name: bootstrap-with-rows
 description: A seventh node joins a ring of six with 2,000 rows and RF 3, and crashes once during the bootstrap.
-profile: "2.1"
 ring:
   partitioner: Murmur3Partitioner
   datacenters:

@@ -2,7 +2,6 @@
 ringsim: 1
 name: bootstrap
 description: A seventh node joins a ring of six with 16 vnodes each and RF 3.
-profile: ringsim
 ring:
   partitioner: Murmur3Partitioner
   datacenters:

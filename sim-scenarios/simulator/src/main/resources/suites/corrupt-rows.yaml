@@ -2,7 +2,6 @@
 ringsim: 1
 name: corrupt-rows
 description: Bits flip in the SSTables of one replica while clients read. No read may return a value that was never written.
-profile: "2.1"
 ring:
   partitioner: Murmur3Partitioner
   datacenters:
@@ -13,7 +12,6 @@ keyspaces:
     tables:
       orders: { rows: 60, row: 100B }
 model:
-  commitlog_sync: batch
   storage: { memtable: 4KiB, commitlog_segment: 16KiB, min_threshold: 4 }
 workload:
   clients: 4

@@ -2,7 +2,6 @@
 ringsim: 1
 name: decommission
 description: A node leaves a ring of seven with 16 vnodes each and RF 3.
-profile: ringsim
 ring:
   partitioner: Murmur3Partitioner
   datacenters:

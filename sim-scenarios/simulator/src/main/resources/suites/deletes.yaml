@@ -2,7 +2,6 @@
 ringsim: 1
 name: deletes
 description: Clients delete often. Nodes have tiny memtables, compact constantly, purge tombstones after 40s, and crash.
-profile: "2.1"
 ring:
   partitioner: Murmur3Partitioner
   datacenters:
@@ -15,7 +14,6 @@ keyspaces:
 model:
   commitlog_sync: batch
   storage: { memtable: 1KiB, commitlog_segment: 8KiB, min_threshold: 2, gc_grace: 40s }
-  read_repair_chance: 0%
 workload:
   clients: 4
   rate: 8/s

@@ -2,7 +2,6 @@
 ringsim: 1
 name: disks
 description: Two nodes with RF 1 have slow or full disks, and crash during flushes and compactions.
-profile: "2.1"
 ring:
   partitioner: Murmur3Partitioner
   datacenters:

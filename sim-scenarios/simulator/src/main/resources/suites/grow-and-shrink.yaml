@@ -2,7 +2,6 @@
 ringsim: 1
 name: grow-and-shrink
 description: Three nodes join a ring of six, and three leave it, with 16 vnodes each and RF 3.
-profile: "2.1"
 ring:
   partitioner: Murmur3Partitioner
   datacenters:

@@ -2,7 +2,6 @@
 ringsim: 1
 name: hints
 description: While a node is down, one node with hints for it leaves the ring and another restarts. Then the first node restarts.
-profile: "2.1"
 ring:
   partitioner: Murmur3Partitioner
   datacenters:

@@ -13,14 +13,12 @@ keyspaces:
     tables:
       orders: { rows: 60, row: 100B }
 model:
-  ring_delay: 10s
   stream_throughput_outbound: 2KiB/s # slow, so that faults hit running streams
-  commitlog_sync: batch
 workload:
   transport: cql
   clients: 2
   rate: 4/s
-  mix: { writes: 55%, deletes: 15%, batches: 10% }
+  mix: { writes: 55%, deletes: 15%, batches: 10%, scans: 20%, adds: 20%, statements: 40% }
   keys: { count: 20 }
   value: 30B
   for: 2m30s

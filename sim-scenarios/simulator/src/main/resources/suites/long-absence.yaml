@@ -2,7 +2,6 @@
 ringsim: 1
 name: long-absence
 description: One node is down for an hour while another leaves. A third is partitioned, is removed, and reconnects.
-profile: "2.1"
 ring:
   partitioner: Murmur3Partitioner
   datacenters:

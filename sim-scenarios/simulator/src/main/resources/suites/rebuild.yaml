@@ -2,7 +2,6 @@
 ringsim: 1
 name: rebuild
 description: A node joins without streaming, is rebuilt, and then moves to another token.
-profile: "2.1"
 ring:
   partitioner: Murmur3Partitioner
   datacenters:

@@ -2,7 +2,6 @@
 ringsim: 1
 name: remove
 description: A dead node is removed from a ring of seven with 16 vnodes each and RF 3. It cannot rejoin when it restarts.
-profile: "2.1"
 ring:
   partitioner: Murmur3Partitioner
   datacenters:

@@ -2,7 +2,6 @@
 ringsim: 1
 name: replace
 description: Two of six nodes (16 vnodes, RF 3) die. n7 replaces n3, and n5 replaces itself.
-profile: "2.1"
 ring:
   partitioner: Murmur3Partitioner
   datacenters:

@@ -1,4 +1,4 @@
-# A departed node replayed a batch to a dead replica forever. This is seed 8 of the suite datacenters.
+# A departed node replayed a batch to a dead replica forever. This is a seed with two datacenters.
 ringsim: 1
 name: datacenters
 description: "Random operations and faults on a ring with two datacenters, under the rules of Cassandra 4.1."

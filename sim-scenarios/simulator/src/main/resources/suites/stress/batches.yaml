@@ -2,7 +2,6 @@
 ringsim: 1
 name: stress-batches
 description: Clients write logged batches while nodes crash. Some nodes are still down when the batchlog is replayed.
-profile: "2.1"
 ring:
   partitioner: Murmur3Partitioner
   datacenters:
@@ -13,7 +12,7 @@ keyspaces:
     tables:
       orders: { rows: 30, row: 50B }
 model:
-  commitlog_sync: batch
+  commitlog_sync: batch # with periodic, the frequent crashes would excuse most lost writes
 workload:
   clients: 6
   rate: 6/s

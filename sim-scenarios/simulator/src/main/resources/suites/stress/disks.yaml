@@ -2,7 +2,6 @@
 ringsim: 1
 name: stress-disks
 description: Disks are full, stuck or hung, and nodes crash repeatedly. Every replica must keep the writes that it acknowledged.
-profile: "2.1"
 ring:
   partitioner: Murmur3Partitioner
   datacenters:
@@ -13,9 +12,8 @@ keyspaces:
     tables:
       orders: { rows: 30, row: 50B }
 model:
-  commitlog_sync: batch
+  commitlog_sync: batch # with periodic, the frequent crashes would excuse most lost writes
   storage: drawn
-  read_repair_chance: 0%
 workload:
   clients: 4
   rate: 10/s

@@ -2,7 +2,6 @@
 ringsim: 1
 name: stress-gossip
 description: Nodes join, leave and die while others are partitioned or paused for minutes. All must agree on the ring afterwards.
-profile: "2.1"
 ring:
   partitioner: Murmur3Partitioner
   datacenters:

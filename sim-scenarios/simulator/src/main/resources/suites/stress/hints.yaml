@@ -2,7 +2,6 @@
 ringsim: 1
 name: stress-hints
 description: Nodes crash repeatedly, including nodes that store hints, while a node joins.
-profile: "2.1"
 ring:
   partitioner: Murmur3Partitioner
   datacenters:
@@ -13,9 +12,7 @@ keyspaces:
     tables:
       orders: { rows: 60, row: 100B }
 model:
-  ring_delay: 15s
-  commitlog_sync: batch
-  read_repair_chance: 0%
+  commitlog_sync: batch # with periodic, the frequent crashes would excuse most lost writes
   storage: drawn
   streaming_socket_timeout: 15s
 workload:

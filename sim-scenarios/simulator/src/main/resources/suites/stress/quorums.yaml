@@ -2,7 +2,6 @@
 ringsim: 1
 name: stress-quorums
 description: Clients share two keys and one number without hints, while messages are lost or delayed and the network is partitioned.
-profile: "2.1"
 ring:
   partitioner: Murmur3Partitioner
   datacenters:
@@ -13,9 +12,7 @@ keyspaces:
     tables:
       orders: { rows: 30, row: 50B }
 model:
-  commitlog_sync: batch
   max_hint_window: 0s
-  read_repair_chance: 0%
   network: { latency: lognormal(p50=10ms, p99=200ms) }
 workload:
   clients: 16

@@ -2,7 +2,7 @@
 ringsim: 1
 name: stress-repairs
 description: Nodes crash and are partitioned while clients write at ONE without hints. Then one node is repaired while the faults continue.
-profile: "2.1"
+drawn: [commitlog_sync]
 ring:
   partitioner: Murmur3Partitioner
   datacenters:
@@ -13,9 +13,7 @@ keyspaces:
     tables:
       orders: { rows: 30, row: 50B }
 model:
-  commitlog_sync: batch
   max_hint_window: 0s
-  read_repair_chance: 0%
   stream_throughput_outbound: 2KiB/s
   streaming_socket_timeout: 15s
   storage: drawn

@@ -2,7 +2,7 @@
 ringsim: 1
 name: stress-settings
 description: Throttles, timeouts and hinted handoff are changed again and again, while a node joins and others crash or pause.
-profile: [ringsim, "2.1", "4.1"]
+drawn: [commitlog_sync]
 ring:
   datacenters:
     dc1: { nodes: 4, num_tokens: 2 }
@@ -12,7 +12,7 @@ keyspaces:
     tables:
       orders: { rows: 30, row: 50B }
       archive: { data_per_node: 200MiB }
-model: { commitlog_sync: batch, ring_delay: 10s, stream_throughput_outbound: 2MiB/s }
+model: { stream_throughput_outbound: 2MiB/s }
 workload:
   clients: 3
   rate: ["ramp(2/s, 12/s, 40s)", "hold(4/s, 20s)"]

@@ -2,7 +2,7 @@
 ringsim: 1
 name: stress-streams
 description: One node joins and another leaves, while disks are full or hung and nodes crash. All data must arrive.
-profile: "2.1"
+drawn: [commitlog_sync]
 ring:
   partitioner: Murmur3Partitioner
   datacenters:
@@ -13,8 +13,6 @@ keyspaces:
     tables:
       orders: { rows: 30, row: 50B }
 model:
-  commitlog_sync: batch
-  ring_delay: 15s
   stream_throughput_outbound: 256B/s
   streaming_socket_timeout: 15s
   storage: drawn

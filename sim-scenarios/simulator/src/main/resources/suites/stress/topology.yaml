@@ -3,6 +3,7 @@
 ringsim: 1
 name: stress-topology
 description: Nodes join and leave at the same time, while the metadata log's messages are lost and delayed.
+drawn: [commitlog_sync]
 ring:
   partitioner: Murmur3Partitioner
   datacenters:
@@ -14,7 +15,6 @@ keyspaces:
       orders: { rows: 200, row: 100B }
 model:
   token_allocator: random
-  commitlog_sync: batch
   stream_throughput_outbound: 2KiB/s
   streaming_socket_timeout: 15s
 workload:

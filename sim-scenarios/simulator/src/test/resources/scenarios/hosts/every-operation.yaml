@@ -9,7 +9,7 @@ keyspaces:
       orders: { rows: 30, row: 50B }
       events: { data_per_node: 20MiB, sstables: 2 }
 model: { ring_delay: 4s, commitlog_sync: batch }
-workload: { clients: 4, rate: 40/s, mix: { writes: 50%, batches: 20%, adds: 100% }, keys: { count: 4 }, for: 5s, requests: 200 }
+workload: { clients: 4, rate: 40/s, mix: { writes: 50%, batches: 20%, adds: 100%, statements: 10% }, keys: { count: 4 }, for: 5s, requests: 200 }
 timeline:
   - { at: 1s, do: create, table: t, node: n1 }
   - { after: previous, do: bootstrap, node: n5 }

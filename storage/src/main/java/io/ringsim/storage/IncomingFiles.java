@@ -2,7 +2,9 @@ package io.ringsim.storage;
 
 import io.ringsim.data.Bytes;
 import io.ringsim.data.TableId;
+import io.ringsim.probe.Probe;
 import io.ringsim.ring.NodeId;
+import io.ringsim.spi.LocalStore;
 import io.ringsim.spi.NodeRecord;
 import io.ringsim.storage.engine.StorageEngine;
 import io.ringsim.storage.sstable.ContentReceiver;
@@ -109,6 +111,10 @@ final class IncomingFiles implements Closeable {
 
     /** Returns the store that receives a table's files, and checks that it is available. */
     private TableStore table(ReceiveId id) throws IOException {
+        if (id.table().equals(LocalStore.PAXOS.id())
+                && engine.tables().find(id.table()).isEmpty()) {
+            engine.tables().create(List.of(LocalStore.PAXOS));
+        }
         var store = engine.tables()
                 .find(id.table())
                 .orElseThrow(() -> new IOException("table " + id.table()
@@ -123,6 +129,7 @@ final class IncomingFiles implements Closeable {
             return step.run();
         } catch (IOException failed) {
             if (isObsolete(id.table())) {
+                Probe.STREAMED_TABLE_DROPPED.reach();
                 return fallback;
             }
             throw failed;
@@ -248,6 +255,7 @@ final class IncomingFiles implements Closeable {
                 }
             }
         }
+        Probe.FILES_ABANDONED.reachIf(!discarded.isEmpty());
         discarded.forEach(IncomingFiles::discard);
         for (var file : dropped) {
             file.close();

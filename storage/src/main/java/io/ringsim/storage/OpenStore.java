@@ -7,6 +7,7 @@ import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
 import io.ringsim.data.Mutation;
 import io.ringsim.data.TableId;
+import io.ringsim.probe.Probe;
 import io.ringsim.spi.BlockingIo;
 import io.ringsim.spi.LocalStore;
 import io.ringsim.spi.Maintenance;
@@ -187,6 +188,7 @@ final class OpenStore {
     private boolean save(NodeRecord next) throws IOException {
         unsaved = next;
         records.write(next);
+        Probe.VOTE_SYNCED.reachIf(next.metadata().vote().promised().isPresent());
         unsaved = null;
         return true;
     }

@@ -8,6 +8,7 @@ import akka.actor.typed.javadsl.StashBuffer;
 import io.ringsim.data.TableMetadata;
 import io.ringsim.ring.Partitioner;
 import io.ringsim.runtime.Clock;
+import io.ringsim.runtime.Probes;
 import io.ringsim.schema.Schema;
 import io.ringsim.spi.BlockingIo;
 import io.ringsim.spi.LocalStore;
@@ -99,7 +100,9 @@ public final class Storage {
         this.context = context;
         this.setup = setup;
         var system = context.getSystem();
-        this.executor = system.dispatchers().lookup(BlockingIo.DISPATCHER);
+        var blocking = system.dispatchers().lookup(BlockingIo.DISPATCHER);
+        var self = context.getSelf();
+        this.executor = task -> blocking.execute(Probes.ownedBy(self, task));
         this.io = io();
         this.startup = new StoreStartup(log, Clock.of(system), setup.diskTime());
         this.records = new NodeRecordFile(setup.disk(), setup.partitioner());
@@ -107,9 +110,11 @@ public final class Storage {
 
     private ExecutorIo io() {
         var system = context.getSystem();
+        var self = context.getSelf();
         return new ExecutorIo(
                 executor,
-                (delay, task) -> system.scheduler().scheduleOnce(delay, task, system.executionContext()),
+                (delay, task) ->
+                        system.scheduler().scheduleOnce(delay, Probes.ownedBy(self, task), system.executionContext()),
                 setup.diskTime()::takeNanos);
     }
 

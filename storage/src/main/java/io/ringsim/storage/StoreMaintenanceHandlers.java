@@ -62,6 +62,9 @@ final class StoreMaintenanceHandlers {
     }
 
     private Behavior<LocalStore.Command> onFlush(Maintenance.Flush flush) {
+        if (flush.isDrain()) {
+            engine.syncEveryWrite();
+        }
         engine.tables().flush(FlushReason.USER_FORCED, replyingWithResult(flush.replyTo()));
         return Behaviors.same();
     }

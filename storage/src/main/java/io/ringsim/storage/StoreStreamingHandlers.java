@@ -5,6 +5,7 @@ import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.BehaviorBuilder;
 import akka.actor.typed.javadsl.Behaviors;
 import io.ringsim.ring.KeyspaceRanges;
+import io.ringsim.ring.TokenRange;
 import io.ringsim.spi.LocalStore;
 import io.ringsim.spi.Maintenance;
 import io.ringsim.spi.NodeRecord;
@@ -14,11 +15,14 @@ import io.ringsim.storage.engine.StorageEngine;
 import io.ringsim.storage.table.FlushReason;
 import io.ringsim.storage.table.Io;
 import io.ringsim.storage.table.Selection;
+import io.ringsim.storage.table.TableStore;
 import java.io.Closeable;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -104,8 +108,17 @@ final class StoreStreamingHandlers implements Closeable {
                 files -> new SelectionReady(select, files),
                 reason -> new SelectionFailed(select, reason));
         Consumer<Long> choose = flushed -> io.run(Io.TaskQueue.READ, () -> choose(select), done);
-        engine.tables().flush(keyspaces(select), FlushReason.STREAMING, Io.Outcome.of(choose, done::failed));
+        Consumer<Long> flushPaxos = flushed -> paxosTable()
+                .ifPresentOrElse(
+                        table -> table.flush(FlushReason.STREAMING, Io.Outcome.of(choose, done::failed)),
+                        () -> choose.accept(flushed));
+        engine.tables().flush(keyspaces(select), FlushReason.STREAMING, Io.Outcome.of(flushPaxos, done::failed));
         return Behaviors.same();
+    }
+
+    /** Returns the table of Paxos state, if it exists and is streamed with the ranges. */
+    private Optional<TableStore> paxosTable() {
+        return engine.tables().find(LocalStore.PAXOS.id()).filter(any -> engine.protectsPaxosState());
     }
 
     private static List<String> keyspaces(StreamStore.Select select) {
@@ -115,15 +128,23 @@ final class StoreStreamingHandlers implements Closeable {
     private List<OutgoingFiles.Outgoing> choose(StreamStore.Select select) throws IOException {
         var files = new ArrayList<OutgoingFiles.Outgoing>();
         var openFiles = new ArrayList<Selection.Part>();
+        var wanted = new ArrayList<Map.Entry<TableStore, List<TokenRange>>>();
+        for (var request : select.requests()) {
+            engine.tables().of(request.keyspace()).forEach(table -> wanted.add(Map.entry(table, request.ranges())));
+        }
+        var all = select.requests().stream()
+                .flatMap(request -> request.ranges().stream())
+                .toList();
+        paxosTable()
+                .ifPresent(table -> wanted.add(Map.entry(table, Coverage.of(all).ranges())));
         try {
-            for (var request : select.requests()) {
-                for (var table : engine.tables().of(request.keyspace())) {
-                    List<Selection.Part> parts = table.availability()
-                            .unlessDropped(() -> table.select(request.ranges()).parts(), List.of());
-                    openFiles.addAll(parts);
-                    for (var part : parts) {
-                        files.add(table.availability().guarded(() -> OutgoingFiles.Outgoing.of(table, part, engine)));
-                    }
+            for (var each : wanted) {
+                var table = each.getKey();
+                List<Selection.Part> parts = table.availability()
+                        .unlessDropped(() -> table.select(each.getValue()).parts(), List.of());
+                openFiles.addAll(parts);
+                for (var part : parts) {
+                    files.add(table.availability().guarded(() -> OutgoingFiles.Outgoing.of(table, part, engine)));
                 }
             }
             return files;

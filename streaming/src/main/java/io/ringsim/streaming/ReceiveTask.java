@@ -6,6 +6,7 @@ import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
+import io.ringsim.probe.Probe;
 import io.ringsim.spi.LocalStore;
 import io.ringsim.storage.Coverage;
 import io.ringsim.storage.ReceiveId;
@@ -100,6 +101,7 @@ final class ReceiveTask {
             return violated(file);
         }
         var header = file.header();
+        Probe.FILE_RECEIVED.reach();
         store.tell(new Seal(id, file.sequence(), Coverage.of(header.sections()), header.stored(), sealed));
         return Behaviors.same();
     }
@@ -127,6 +129,7 @@ final class ReceiveTask {
     private Behavior<Command> committing() {
         return Behaviors.receive(Command.class)
                 .onMessage(Visible.class, visible -> {
+                    Probe.FILES_ADDED.reach();
                     session.tell(new StreamSession.TableReceived(id.table()));
                     return Behaviors.stopped();
                 })
@@ -137,6 +140,7 @@ final class ReceiveTask {
     }
 
     private Behavior<Command> onNotStored(NotStored failed) {
+        Probe.FILE_NOT_STORED.reach();
         session.tell(StreamSession.ContentFailed.cannot("store " + id.table(), failed.failure()));
         return Behaviors.same();
     }

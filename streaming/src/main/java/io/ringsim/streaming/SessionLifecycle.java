@@ -6,6 +6,7 @@ import akka.actor.typed.javadsl.BehaviorBuilder;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.japi.function.Function;
 import io.ringsim.data.TableId;
+import io.ringsim.probe.Probe;
 import io.ringsim.ring.KeyspaceRanges;
 import io.ringsim.ring.movement.Transfer;
 import io.ringsim.spi.RangeStreamer;
@@ -104,6 +105,7 @@ final class SessionLifecycle {
     private Behavior<Command> onTick(SessionCounters tally) {
         var timedOut = timeouts.timeoutReason(content.usesDataChannel());
         if (!timedOut.isEmpty()) {
+            Probe.SESSION_TIMED_OUT.reach();
             return failed(setup.peer() + ": " + timedOut, tally, true);
         }
         setup.wire().send(new KeepAlive(setup.id()));
@@ -145,6 +147,10 @@ final class SessionLifecycle {
     }
 
     Behavior<Command> failed(FailureCause cause, String reason, SessionCounters tally, boolean tellPeer) {
+        Probe.SESSION_FAILED_PREPARING.reachIf(
+                state != SessionStep.Type.STREAMING && state != SessionStep.Type.WAIT_COMPLETE);
+        Probe.SESSION_FAILED_STREAMING.reachIf(state == SessionStep.Type.STREAMING);
+        Probe.SESSION_FAILED_COMPLETING.reachIf(state == SessionStep.Type.WAIT_COMPLETE);
         if (tellPeer) {
             setup.wire().send(new SessionFailed(setup.id(), cause, reason));
         }

@@ -8,6 +8,7 @@ import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.Receive;
 import io.ringsim.network.Inbox;
 import io.ringsim.network.Network;
+import io.ringsim.probe.Probe;
 import io.ringsim.ring.KeyspaceRanges;
 import io.ringsim.ring.NodeId;
 import io.ringsim.runtime.Clock;
@@ -179,6 +180,7 @@ public final class Streamer extends AbstractBehavior<RangeStreamer.Command> {
             spawn(key, StreamSession.follow(setupOf(key, first.operation())));
             onFromPeer(from);
         } else if (!(message instanceof SessionFailed)) {
+            Probe.SESSION_UNKNOWN.reach();
             var answer = new SessionFailed(message.session(), setup.self() + " has no such session");
             wireTo(from.peer()).send(answer);
         }

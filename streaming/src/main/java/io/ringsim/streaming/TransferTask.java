@@ -4,6 +4,7 @@ import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.Behaviors;
 import io.ringsim.data.TableId;
+import io.ringsim.probe.Probe;
 import io.ringsim.spi.LocalStore;
 import io.ringsim.storage.StreamStore.Release;
 import io.ringsim.storage.StreamableFile;
@@ -123,6 +124,8 @@ final class TransferTask {
             return violated("requested a retry of file " + retry.sequence() + " of " + table + " from offset "
                     + retry.offset() + ", which is not in flight");
         }
+        Probe.FILE_RETRIED.reach();
+        Probe.FILE_RETRIED_FROM_OFFSET.reachIf(retry.offset() > 0);
         content.send(table, retry.sequence(), retry.offset(), file);
         return Behaviors.same();
     }

@@ -15,6 +15,7 @@ import io.ringsim.coordinator.StorageMessage.RemoveBatch;
 import io.ringsim.coordinator.StorageMessage.StoreBatch;
 import io.ringsim.data.Mutation;
 import io.ringsim.data.Rejection;
+import io.ringsim.probe.Probe;
 import io.ringsim.ring.NodeId;
 import java.time.Duration;
 import java.util.List;
@@ -94,6 +95,7 @@ final class BatchCoordinator {
 
     private Behavior<Replicas.Event> onBatchlogResponse(Answered answered) {
         if (!(answered.answer() instanceof StorageMessage.Refused refused)) {
+            Probe.BATCH_LOGGED.reach();
             return writing();
         }
         rejections.put(answered.replica(), refused.reason());

@@ -9,6 +9,7 @@ import io.ringsim.client.RequestListener;
 import io.ringsim.client.WriteOutcome;
 import io.ringsim.client.WriteOutcome.Written;
 import io.ringsim.data.Mutation;
+import io.ringsim.probe.Probe;
 import io.ringsim.runtime.Clock;
 import io.ringsim.spi.LocalStore;
 import java.time.Duration;
@@ -21,6 +22,11 @@ import java.util.function.Consumer;
  * arrives in time, this node replays the batch, and retries until every replica has it. [batchlog/BatchlogManager]
  */
 final class BatchlogEntry {
+    /** The write timestamps of an entry, whose id is never used again. */
+    private static final long STORED = 1;
+
+    private static final long REMOVED = 2;
+
     /**
      * The number of replay timeouts after which the remaining writes are left to hinted handoff. The limit is needed
      * because a node that has left the ring never learns that a replica is down.
@@ -95,6 +101,7 @@ final class BatchlogEntry {
 
     /** Resumes an entry that was loaded from disk after a restart. */
     static Behavior<Command> loaded(Setup setup) {
+        Probe.BATCH_RESTORED.reach();
         return Behaviors.setup(context -> Behaviors.withTimers(timers -> new BatchlogEntry(context, timers, setup)
                 .awaitingRemoval(setup.batch().writes())));
     }
@@ -105,7 +112,7 @@ final class BatchlogEntry {
      * @param createTable whether to create the batchlog table and retry if the store rejects the write
      */
     private Behavior<Command> storing(boolean createTable, Consumer<StorageMessage.Response> reply) {
-        setup.table().put(setup.id().peer(), setup.id().id(), setup.batch(), done());
+        setup.table().put(setup.id().peer(), setup.id().id(), STORED, setup.batch(), done());
         return Behaviors.receive(Command.class)
                 .onMessageEquals(Drop.INSTANCE, this::remove)
                 .onMessage(Done.class, done -> {
@@ -159,6 +166,7 @@ final class BatchlogEntry {
         }
         var next = remaining.get(0);
         var replyTo = context.messageAdapter(WriteOutcome.class, Replayed::new);
+        Probe.BATCH_REPLAYED.reach();
         setup.node().tell(new Coordinator.Replay(next, setup.batch().since(), replyTo));
         return Behaviors.receive(Command.class)
                 .onMessageEquals(Drop.INSTANCE, this::remove)
@@ -167,6 +175,7 @@ final class BatchlogEntry {
                     boolean isLeftToHints =
                             replayed.outcome() instanceof WriteOutcome.WriteTimedOut && ++timeouts > MAX_TIMEOUTS;
                     if (!(replayed.outcome() instanceof Written) && !isLeftToHints) {
+                        Probe.BATCH_REPLAY_FAILED.reach();
                         failed.add(next);
                     }
                     return replay(remaining.subList(1, remaining.size()), failed);
@@ -180,6 +189,7 @@ final class BatchlogEntry {
                 .delete(
                         setup.id().peer(),
                         setup.id().id(),
+                        REMOVED,
                         now,
                         context.getSystem().ignoreRef());
         return Behaviors.stopped();

@@ -13,6 +13,7 @@ import io.ringsim.data.Rejection;
 import io.ringsim.data.Row;
 import io.ringsim.data.Slice;
 import io.ringsim.data.TableMetadata;
+import io.ringsim.probe.Probe;
 import io.ringsim.ring.NodeId;
 import io.ringsim.runtime.Clock;
 import io.ringsim.spi.LocalStore;
@@ -146,8 +147,10 @@ final class CounterTask {
                         WriteFinished.class,
                         done -> end(result -> {
                             if (done.outcome() instanceof LocalStore.Refused rejected) {
+                                Probe.COUNTER_REJECTED.reach();
                                 result.rejected(rejected.reason());
                             } else {
+                                Probe.COUNTER_APPLIED.reach();
                                 result.onCounterApplied(write);
                             }
                         }))

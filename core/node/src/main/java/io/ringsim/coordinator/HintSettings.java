@@ -13,15 +13,17 @@ import org.apiguardian.api.API;
  * @param period the interval between checks for replicas that are up again (default 10 s)
  * @param maxHints the maximum number of stored hints; when it is reached, the replica with the most hints loses its oldest (default
  *     1,000,000)
+ * @param coversRejections whether a replica that rejects a successful write, as with a full disk, gets a hint too (default true)
  */
 @API(status = API.Status.EXPERIMENTAL)
-public record HintSettings(Duration window, long bytesPerSecond, Duration period, int maxHints) {
+public record HintSettings(
+        Duration window, long bytesPerSecond, Duration period, int maxHints, boolean coversRejections) {
     /** An effectively unlimited hint window (ten years), because Cassandra 0.6 has no such limit. */
     public static final Duration NO_WINDOW = Duration.ofDays(3_650);
 
     /** {@return the default settings} */
     public static HintSettings defaults() {
-        return new HintSettings(Duration.ofHours(3), 1024L << 10, Duration.ofSeconds(10), 1_000_000);
+        return new HintSettings(Duration.ofHours(3), 1024L << 10, Duration.ofSeconds(10), 1_000_000, true);
     }
 
     /**
@@ -30,7 +32,7 @@ public record HintSettings(Duration window, long bytesPerSecond, Duration period
      * @param other the new hint window; zero disables hints
      */
     public HintSettings withWindow(Duration other) {
-        return new HintSettings(other, bytesPerSecond, period, maxHints);
+        return new HintSettings(other, bytesPerSecond, period, maxHints, coversRejections);
     }
 
     /**
@@ -39,7 +41,12 @@ public record HintSettings(Duration window, long bytesPerSecond, Duration period
      * @param other the new delivery rate in bytes per second; zero for no limit
      */
     public HintSettings withThrottle(long other) {
-        return new HintSettings(window, other, period, maxHints);
+        return new HintSettings(window, other, period, maxHints, coversRejections);
+    }
+
+    /** {@return a copy that stores no hint for a rejected write, as in the Cassandra profiles} */
+    public HintSettings withoutRejections() {
+        return new HintSettings(window, bytesPerSecond, period, maxHints, false);
     }
 
     boolean isEnabled() {

@@ -10,8 +10,10 @@ import akka.actor.typed.javadsl.TimerScheduler;
 import io.ringsim.client.RequestListener.Discard;
 import io.ringsim.client.WriteOutcome;
 import io.ringsim.data.Mutation;
+import io.ringsim.probe.Probe;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.NodeSet;
+import io.ringsim.ring.TokenRing;
 import io.ringsim.runtime.Clock;
 import io.ringsim.schema.Schema;
 import io.ringsim.spi.LocalStore;
@@ -19,10 +21,12 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Comparator;
 import java.util.Deque;
+import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * The hinted handoff actor. Stores the writes that replicas missed because they were down or timed out, and delivers
@@ -32,6 +36,9 @@ import java.util.function.Predicate;
  * <p>No hint blocks another. A hint whose delivery fails moves to the end of its replica's queue, and the next round of
  * deliveries goes to another replica. Hints for tables that were dropped or truncated are discarded,
  * and so are hints older than {@code gc_grace_seconds}.
+ *
+ * <p>A new replica may stream a range from one that has not received its hints yet. If the topology comes from the
+ * metadata log, each hint is therefore copied for the nodes that gain its key.
  */
 final class Hints extends AbstractBehavior<Hints.Command> {
     /** The number of failed deliveries after which a hint is discarded: at least three hours with default settings. */
@@ -86,11 +93,19 @@ final class Hints extends AbstractBehavior<Hints.Command> {
     private final DiscardLog discards;
     private final ActorRef<? super Coordinator.DeliverHint> coordinator;
     private final PeerTable<Mutation> table;
+    private final Coordinator.RingSnapshot firstRing;
     private final SortedMap<NodeId, Deque<Hint>> hintsByReplica = new TreeMap<>();
     private final SortedMap<NodeId, Long> downSince = new TreeMap<>();
     private Coordinator.RingSnapshot ring;
+    /** The ring whose new replicas have copies of all hints. */
+    private Coordinator.RingSnapshot copiedFor;
+
     private Schema schema;
     private long next;
+
+    /** The timestamp of the last write to the table. A copy can return to a replica whose earlier copy was deleted. */
+    private long timestamp;
+
     private int count;
     private long round;
     private boolean delivering;
@@ -119,8 +134,11 @@ final class Hints extends AbstractBehavior<Hints.Command> {
                 setup.store(),
                 ring.view().ring().partitioner());
         this.next = (long) setup.generation().getAsInt() << Integer.SIZE;
+        this.timestamp = next;
         this.clock = Clock.of(context.getSystem());
         this.ring = ring;
+        this.copiedFor = ring;
+        this.firstRing = ring;
         this.schema = schema;
         this.discards = discards;
         this.coordinator = coordinator;
@@ -167,7 +185,9 @@ final class Hints extends AbstractBehavior<Hints.Command> {
                             discards,
                             getContext().getSystem().ignoreRef())
                     .forEach((replica, hints) -> hints.forEach((number, mutation) -> add(replica, number, mutation)));
+            Probe.HINTS_RESTORED.reachIf(count > 0);
             discardObsolete();
+            copyForNewReplicas(firstRing);
             scheduleDelivery();
         }
         return this;
@@ -196,6 +216,7 @@ final class Hints extends AbstractBehavior<Hints.Command> {
         var discarded = hintsFor(replica).stream().filter(isDiscarded).toList();
         hintsFor(replica).removeIf(isDiscarded);
         discarded.forEach(hint -> remove(replica, hint));
+        Probe.HINTS_ORPHANED.reachIf(reason == Discard.REPLICA_LEFT && !discarded.isEmpty());
         discards.add(reason, discarded.size(), "hints for " + replica);
     }
 
@@ -215,6 +236,7 @@ final class Hints extends AbstractBehavior<Hints.Command> {
                 .findFirst();
         recipient.ifPresent(peer -> {
             hintsByReplica.forEach((replica, hints) -> hints.forEach(hint -> {
+                Probe.HINTS_TRANSFERRED.reach();
                 var message = new StorageMessage.Hint(hint.number(), replica, hint.mutation());
                 setup.network().send(setup.self(), peer, StorageMessage.CHANNEL, message);
                 remove(replica, hint);
@@ -240,7 +262,8 @@ final class Hints extends AbstractBehavior<Hints.Command> {
     }
 
     private void write(NodeId replica, long number, Mutation mutation) {
-        table.put(replica, number, mutation, getContext().getSystem().ignoreRef());
+        table.put(
+                replica, number, ++timestamp, mutation, getContext().getSystem().ignoreRef());
     }
 
     /** Deletes a hint that the caller takes out of its queue. */
@@ -250,6 +273,7 @@ final class Hints extends AbstractBehavior<Hints.Command> {
             table.delete(
                     replica,
                     hint.number(),
+                    ++timestamp,
                     nowSeconds(),
                     getContext().getSystem().ignoreRef());
         }
@@ -291,26 +315,84 @@ final class Hints extends AbstractBehavior<Hints.Command> {
             discards.add(Discard.EXPIRED, 1, "a hint for " + store.replica());
             return this;
         }
+        // Stays below the next generation, which may begin within this second.
+        next = Math.max(next, (nowSeconds() - 1) << Integer.SIZE);
+        long number = next++;
+        store(store.replica(), number, store.mutation());
+        var now = setup.ring().get();
+        newReplicas(store.replica(), store.mutation(), now, now).forEach(node -> store(node, number, store.mutation()));
+        Probe.HINT_CREATED.reach();
+        if (isLeaving) {
+            return onTransfer();
+        }
+        scheduleDelivery();
+        return this;
+    }
+
+    private void store(NodeId replica, long number, Mutation mutation) {
         if (count >= settings().maxHints()) {
             hintsByReplica.entrySet().stream()
                     .filter(hints -> !hints.getValue().isEmpty())
                     .max(Comparator.comparingInt(hints -> hints.getValue().size()))
                     .ifPresent(longest -> discardFirst(longest.getKey(), Discard.OVERFLOW, ""));
         }
-        // Stays below the next generation, which may begin within this second.
-        next = Math.max(next, (nowSeconds() - 1) << Integer.SIZE);
-        long number = next++;
-        add(store.replica(), number, store.mutation());
+        add(replica, number, mutation);
         if (isOnDisk) {
-            write(store.replica(), number, store.mutation());
+            write(replica, number, mutation);
         } else if (count == 1) {
             table.create(getContext().messageAdapter(LocalStore.ApplyOutcome.class, TableCreated::new));
         }
-        if (isLeaving) {
-            return onTransfer();
+    }
+
+    /** Copies the hints if the topology has changed since the last call. */
+    private void followTopology() {
+        if (setup.ring().get().epoch() != copiedFor.epoch()) {
+            copyForNewReplicas(copiedFor);
         }
-        scheduleDelivery();
-        return this;
+    }
+
+    /** A copy has the number of its original, and so its age. No replica has two hints with the same number. */
+    private void copyForNewReplicas(Coordinator.RingSnapshot before) {
+        copiedFor = setup.ring().get();
+        var copies = new TreeMap<NodeId, SortedMap<Long, Mutation>>();
+        hintsByReplica.forEach((replica, hints) ->
+                hints.forEach(hint -> newReplicas(replica, hint.mutation(), before, copiedFor)
+                        .forEach(node -> copies.computeIfAbsent(node, any -> new TreeMap<>())
+                                .put(hint.number(), hint.mutation()))));
+        copies.forEach((node, hints) -> {
+            hintsFor(node).forEach(known -> hints.remove(known.number()));
+            hints.forEach((number, mutation) -> store(node, number, mutation));
+            scheduleDelivery();
+        });
+    }
+
+    /**
+     * Returns the other nodes that have gained a hint's key between two rings, or are gaining it. Returns all replicas if
+     * the hint is so old that its node was no replica in the first ring.
+     */
+    private static List<NodeId> newReplicas(
+            NodeId replica, Mutation mutation, Coordinator.RingSnapshot before, Coordinator.RingSnapshot now) {
+        if (now.epoch() == 0) {
+            return List.of();
+        }
+        var old = replicasIn(before.view().ring(), before, mutation).toList();
+        boolean wasTarget = targets(before, mutation).anyMatch(replica::equals);
+        return targets(now, mutation)
+                .filter(node -> !node.equals(replica) && !(wasTarget && old.contains(node)))
+                .distinct()
+                .toList();
+    }
+
+    private static Stream<NodeId> targets(Coordinator.RingSnapshot ring, Mutation mutation) {
+        return Stream.concat(Stream.of(ring.view().ring()), ring.view().futureRings().values().stream())
+                .flatMap(members -> replicasIn(members, ring, mutation));
+    }
+
+    private static Stream<NodeId> replicasIn(TokenRing members, Coordinator.RingSnapshot ring, Mutation mutation) {
+        return ring.keyspaces().stream()
+                .filter(keyspace -> keyspace.name().equals(mutation.keyspace()) && members.size() > 0)
+                .flatMap(keyspace ->
+                        keyspace.replication().replicas(members, mutation.key().token()).stream());
     }
 
     private void scheduleDelivery() {
@@ -321,6 +403,7 @@ final class Hints extends AbstractBehavior<Hints.Command> {
 
     private Behavior<Command> onRingChanged(RingChanged change) {
         ring = change.ring();
+        followTopology();
         var members = ring.view().ring();
         downSince.keySet().removeIf(node -> members.isMember(node) && isUp(node));
         NodeSet.of(ring.up())
@@ -386,6 +469,8 @@ final class Hints extends AbstractBehavior<Hints.Command> {
     }
 
     private Behavior<Command> onDelivered(Delivered delivered) {
+        followTopology(); // the replica may have streamed its range before it applied the hint
+
         var replica = delivered.replica();
         var hint = hintsFor(replica).peekFirst();
         if (hint == null || hint.number() != delivered.number()) {
@@ -410,6 +495,7 @@ final class Hints extends AbstractBehavior<Hints.Command> {
 
     /** Moves a hint whose delivery failed to the end of its queue, or discards it if it has failed too often. */
     private void postpone(NodeId replica, Hint hint, WriteOutcome outcome) {
+        Probe.HINT_FAILED.reach();
         lastFailed = Optional.of(replica);
         if (hint.failures() + 1 == MAX_FAILURES) {
             discardFirst(replica, Discard.UNDELIVERABLE, " after " + outcome);

@@ -260,7 +260,7 @@ public final class KeyRequests {
     }
 
     private void onPaxos(NodeId node, NodeId from, StorageMessage.PaxosRequest request) {
-        if (!request.table().equals(table) || !request.key().equals(key)) {
+        if (!request.table().named().equals(table) || !request.key().equals(key)) {
             return;
         }
         if (request instanceof StorageMessage.Prepare prepare) {
@@ -332,7 +332,7 @@ public final class KeyRequests {
     }
 
     private boolean isFor(PartitionQuery query) {
-        return query.table().equals(table) && query.key().equals(key);
+        return query.table().named().equals(table) && query.key().equals(key);
     }
 
     private Optional<Partition> update(Proposal<Mutation> proposal) {
@@ -345,7 +345,8 @@ public final class KeyRequests {
 
     private Optional<Partition> update(Mutation mutation) {
         return mutation.updates().stream()
-                .filter(update -> mutation.key().equals(key) && update.table().equals(table))
+                .filter(update ->
+                        mutation.key().equals(key) && update.table().named().equals(table))
                 .map(Mutation.Update::partition)
                 .findFirst();
     }

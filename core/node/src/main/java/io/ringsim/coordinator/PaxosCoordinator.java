@@ -31,6 +31,7 @@ import io.ringsim.data.Rejection;
 import io.ringsim.paxos.Ballot;
 import io.ringsim.paxos.PaxosState;
 import io.ringsim.paxos.Proposal;
+import io.ringsim.probe.Probe;
 import io.ringsim.ring.NodeId;
 import io.ringsim.runtime.Clock;
 import io.ringsim.runtime.Randomness;
@@ -108,6 +109,9 @@ final class PaxosCoordinator {
     private final TimerScheduler<Replicas.Event> timers;
     private final Setup setup;
     private final Randomness random;
+    /** The replicas that have rejected a commit. Their promises are useless, because the next round would need the commit too. */
+    private final Set<NodeId> unwritable = new TreeSet<>();
+
     private Ballot ballot;
     private Plans plans;
     /** The update, while some replicas may have accepted it. */
@@ -168,15 +172,19 @@ final class PaxosCoordinator {
         var promised = new TreeMap<NodeId, PaxosState<Mutation>>();
         var refused = new TreeSet<NodeId>();
         return waiting(promised.keySet(), answered -> {
+            if (answered.answer() instanceof Refused || unwritable.contains(answered.replica())) {
+                return onRefused(answered.replica(), refused);
+            }
             if (answered.answer() instanceof Promised answer && answer.ballot().equals(round)) {
                 if (!answer.granted()) {
+                    Probe.PAXOS_PREEMPTED.reach();
                     observeBallot(answer.state().promised());
                     return backOff();
                 }
                 promised.put(answered.replica(), answer.state());
                 return plans.paxos().quorum().isMetBy(promised.keySet()) ? onPromised(promised) : Behaviors.same();
             }
-            return answered.answer() instanceof Refused ? onRefused(answered.replica(), refused) : Behaviors.same();
+            return Behaviors.same();
         });
     }
 
@@ -193,6 +201,7 @@ final class PaxosCoordinator {
             return resolve(requireNonNull(proposed), unfinished.or(() -> last));
         }
         if (unfinished.isPresent()) {
+            Probe.PAXOS_ADOPTED.reach();
             var again = new Proposal<>(ballot, unfinished.get().value());
             return propose(
                     again,
@@ -204,6 +213,7 @@ final class PaxosCoordinator {
                         .isPresent())
                 .map(each -> each.getKey())
                 .toList();
+        Probe.PAXOS_COMMIT_REPEATED.reachIf(!behind.isEmpty());
         return behind.isEmpty()
                 ? read()
                 : commit(last.orElseThrow(), behind, written -> written.containsAll(behind), this::read);
@@ -254,12 +264,13 @@ final class PaxosCoordinator {
             return propose(proposal, () -> end(new Decided(false, current)));
         }
         proposed = new Update(proposal.value().get(), current);
+        Probe.PAXOS_PROPOSED.reach();
         return propose(proposal, () -> committing(proposal, current));
     }
 
     /**
-     * Sends the proposal and continues with {@code agreed} once a quorum accepts it. Without a quorum, backs off if no
-     * replica accepted or the proposal is empty, and otherwise reports a timeout because the outcome is unknown.
+     * Sends the proposal and continues with {@code agreed} once a quorum accepts it. Without a quorum, backs off if every
+     * replica declined or the proposal is empty, and otherwise reports a timeout because the outcome is unknown.
      */
     private Behavior<Replicas.Event> propose(Proposal<Mutation> proposal, Next agreed) {
         var query = setup.query();
@@ -269,12 +280,14 @@ final class PaxosCoordinator {
                         replica -> sendRequest(replica, new Propose(setup.id(), query.table(), query.key(), proposal)));
         var accepted = new TreeSet<NodeId>();
         var declined = new TreeSet<NodeId>();
+        var failed = new TreeSet<NodeId>(); // a replica whose fsync failed may still have the proposal
         return waiting(accepted, answered -> {
             if (answered.answer() instanceof Accepted answer && answer.ballot().equals(proposal.ballot())) {
                 observeBallot(answer.promised());
                 (answer.granted() ? accepted : declined).add(answered.replica());
             } else if (answered.answer() instanceof Refused) {
                 declined.add(answered.replica());
+                failed.add(answered.replica());
             }
             if (plans.paxos().quorum().isMetBy(accepted)) {
                 return agreed.begin();
@@ -282,7 +295,8 @@ final class PaxosCoordinator {
             if (accepted.size() + declined.size() < plans.paxos().alive().size()) {
                 return Behaviors.same();
             }
-            if (!accepted.isEmpty() && proposal.value().isPresent()) {
+            if (!(accepted.isEmpty() && failed.isEmpty()) && proposal.value().isPresent()) {
+                Probe.PAXOS_UNDECIDED.reach();
                 return end(timedOut(plans.paxos().quorum().received(accepted)));
             }
             proposed = isUndecided ? proposed : null;
@@ -302,6 +316,11 @@ final class PaxosCoordinator {
                     && isEnough.test(written)) {
                 return next.begin();
             }
+            if (answered.answer() instanceof Refused && unwritable.add(answered.replica())) {
+                var remaining = new TreeSet<>(replicas);
+                remaining.removeAll(unwritable);
+                return isEnough.test(remaining) ? Behaviors.same() : prepare();
+            }
             return Behaviors.same();
         });
     }
@@ -313,7 +332,7 @@ final class PaxosCoordinator {
 
     /**
      * Returns whether the client may learn that its update is applied. If the topology comes from the metadata log, a quorum
-     * must have the commit at any level: streaming moves the rows to new replicas, but not the accepted proposals.
+     * must have the commit at any level: a new replica gets the rows only by streaming, which may precede the commit.
      */
     private boolean isCommitted(Set<NodeId> written) {
         return (plans.commit().level() == ConsistencyLevel.ANY
@@ -369,6 +388,7 @@ final class PaxosCoordinator {
                     if (!replan()) {
                         return handler.on(answered);
                     }
+                    Probe.PAXOS_REPLANNED.reach();
                     isUndecided = proposed != null;
                     return prepare();
                 })

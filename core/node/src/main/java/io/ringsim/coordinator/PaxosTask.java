@@ -22,20 +22,23 @@ import io.ringsim.data.Row;
 import io.ringsim.network.wire.UnreadableException;
 import io.ringsim.network.wire.WireCodec;
 import io.ringsim.paxos.PaxosState;
+import io.ringsim.probe.Probe;
 import io.ringsim.runtime.Clock;
 import io.ringsim.spi.LocalStore;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Handles one Paxos request on a replica: loads the partition's Paxos state, updates it, and responds once the new
- * state is as durable as any other write.
+ * state is stored.
+ *
+ * <p>Each node writes its state to a column of its own name. Streaming can therefore add the states of former replicas
+ * without overwriting it.
  */
 final class PaxosTask {
-    private static final Bytes COLUMN = Bytes.utf8("state");
+
     /**
      * The state lives for the table's gc grace period, but at least this long. A commit that was repeated later could bring
      * back a deleted row. [db/SystemKeyspace.paxosTtlSec]
@@ -90,6 +93,7 @@ final class PaxosTask {
 
     private final ActorContext<Event> context;
     private final ActorRef<LocalStore.Command> store;
+    private final Bytes column;
     private final StateCodec codec;
     private final PartitionId partitionId;
     private final Invocation invocation;
@@ -99,14 +103,17 @@ final class PaxosTask {
 
     private PaxosTask(
             ActorContext<Event> context,
-            ActorRef<LocalStore.Command> store,
+            Coordinator.Setup node,
             StateCodec codec,
             Invocation invocation,
             Duration gcGrace,
             ActorRef<? super Coordinator.PartitionTaskEnded> ended) {
         this.ttlSeconds = (int) Math.max(gcGrace.toSeconds(), STATE_TTL_MIN.toSeconds());
         this.context = context;
-        this.store = store;
+        this.store = node.store();
+        this.column = Bytes.utf8(node.self().value());
+        // A node that has replaced its disk may receive its own former state, which must be the older one.
+        this.stateTimestamp = (long) node.generation().getAsInt() << Integer.SIZE;
         this.codec = codec;
         this.partitionId = invocation.partitionId();
         this.invocation = invocation;
@@ -114,13 +121,13 @@ final class PaxosTask {
     }
 
     static Behavior<?> create(
-            ActorRef<LocalStore.Command> store,
+            Coordinator.Setup node,
             StateCodec codec,
             Invocation invocation,
             Duration gcGrace,
             ActorRef<? super Coordinator.PartitionTaskEnded> ended) {
         return Behaviors.<Event>setup(
-                context -> new PaxosTask(context, store, codec, invocation, gcGrace, ended).loadingState(true));
+                context -> new PaxosTask(context, node, codec, invocation, gcGrace, ended).loadingState(true));
     }
 
     /** Each incarnation has its own state, so a proposal from before a drop or truncation is never completed. */
@@ -160,13 +167,20 @@ final class PaxosTask {
     }
 
     private PaxosState<Mutation> state(Partition partition) {
-        Optional<Cell> cell = partition.rows().stream()
-                .flatMap(row -> row.cell(COLUMN).stream())
-                .findFirst();
-        stateTimestamp = cell.map(Cell::timestamp).orElse(0L);
-        return cell.filter(stored -> !stored.isTombstone())
-                .map(stored -> codec.read(stored.value()))
-                .orElse(PaxosState.initial());
+        var own = PaxosState.<Mutation>initial();
+        var streamed = PaxosState.<Mutation>initial();
+        for (var row : partition.rows()) {
+            for (var cell : row.cells()) {
+                stateTimestamp = Math.max(stateTimestamp, cell.timestamp());
+                var state = cell.isTombstone() ? PaxosState.<Mutation>initial() : codec.read(cell.value());
+                if (cell.column().equals(column)) {
+                    own = state;
+                } else {
+                    streamed = streamed.adopt(state);
+                }
+            }
+        }
+        return own.adopt(streamed);
     }
 
     private Behavior<Event> decide(PaxosState<Mutation> state) {
@@ -192,8 +206,9 @@ final class PaxosTask {
     }
 
     private Behavior<Event> persist(PaxosState<Mutation> state, StorageMessage.Response response) {
+        Probe.PAXOS_APPLIED.reachIf(response instanceof Committed);
         long now = Clock.of(context.getSystem()).instant().getEpochSecond();
-        var cell = Cell.expiring(COLUMN, stateTimestamp + 1, ttlSeconds, now, codec.write(state));
+        var cell = Cell.expiring(column, stateTimestamp + 1, ttlSeconds, now, codec.write(state));
         var write = Mutation.of(LocalStore.PAXOS.id(), Partition.of(partitionId.key(), Row.of(row(), cell)));
         return apply(write, () -> end(response));
     }

@@ -104,8 +104,7 @@ final class PeerRequests {
                 .table(invocation.request().table())
                 .map(table -> table.metadata().gcGrace())
                 .orElse(Duration.ZERO);
-        partitionQueue.add(
-                invocation.partitionId(), PaxosTask.create(setup.store(), paxosStates, invocation, gcGrace, self));
+        partitionQueue.add(invocation.partitionId(), PaxosTask.create(setup, paxosStates, invocation, gcGrace, self));
     }
 
     private void answer(NodeId peer, StorageMessage.Response answer) {

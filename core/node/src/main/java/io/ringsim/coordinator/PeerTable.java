@@ -29,8 +29,6 @@ import java.util.TreeMap;
 record PeerTable<T>(TableMetadata table, Class<T> kind, ActorRef<LocalStore.Command> store, Partitioner partitioner) {
     private static final WireCodec CODEC = new WireCodec(256 << 20);
     private static final Bytes COLUMN = Bytes.utf8("write");
-    private static final long WRITTEN = 1;
-    private static final long DELIVERED = 2;
 
     /** Creates the table in the local store. */
     void create(ActorRef<? super LocalStore.ApplyOutcome> replyTo) {
@@ -42,12 +40,17 @@ record PeerTable<T>(TableMetadata table, Class<T> kind, ActorRef<LocalStore.Comm
         store.tell(new LocalStore.ReadRange(RangeQuery.all(table.id(), partitioner, limit), replyTo));
     }
 
-    void put(NodeId peer, long number, T value, ActorRef<? super LocalStore.ApplyOutcome> replyTo) {
-        write(peer, number, Cell.live(COLUMN, WRITTEN, Bytes.wrap(CODEC.write(value))), replyTo);
+    void put(NodeId peer, long number, long timestamp, T value, ActorRef<? super LocalStore.ApplyOutcome> replyTo) {
+        write(peer, number, Cell.live(COLUMN, timestamp, Bytes.wrap(CODEC.write(value))), replyTo);
     }
 
-    void delete(NodeId peer, long number, long nowSeconds, ActorRef<? super LocalStore.ApplyOutcome> replyTo) {
-        write(peer, number, Cell.tombstone(COLUMN, DELIVERED, nowSeconds), replyTo);
+    void delete(
+            NodeId peer,
+            long number,
+            long timestamp,
+            long nowSeconds,
+            ActorRef<? super LocalStore.ApplyOutcome> replyTo) {
+        write(peer, number, Cell.tombstone(COLUMN, timestamp, nowSeconds), replyTo);
     }
 
     private void write(NodeId peer, long number, Cell cell, ActorRef<? super LocalStore.ApplyOutcome> replyTo) {
@@ -74,7 +77,7 @@ record PeerTable<T>(TableMetadata table, Class<T> kind, ActorRef<LocalStore.Comm
                 } catch (UnreadableException e) {
                     var subject = "a row of " + table.id() + ": " + e.getMessage();
                     discards.add(RequestListener.Discard.UNREADABLE, 1, subject);
-                    delete(peer, number, nowSeconds, replyTo);
+                    delete(peer, number, cell.get().timestamp(), nowSeconds, replyTo);
                 }
             }
         }

@@ -13,6 +13,7 @@ import io.ringsim.data.RangeQuery;
 import io.ringsim.data.Slice;
 import io.ringsim.data.TableMetadata;
 import io.ringsim.data.UnfilteredRows;
+import io.ringsim.probe.Probe;
 import io.ringsim.ring.NodeId;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -90,6 +91,7 @@ record RangeRound(
         if (returned.stream().allMatch(theirs -> theirs.size() == keys.size())) {
             return Optional.empty();
         }
+        Probe.INDEX_READ_RECHECKED.reach();
         var second = new Recheck(new Candidates.Listed(List.copyOf(keys)), end);
         return Optional.of(new RangeRound(query, table, Collections.emptySortedMap(), Optional.of(second)));
     }

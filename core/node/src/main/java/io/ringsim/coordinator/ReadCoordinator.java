@@ -17,6 +17,7 @@ import io.ringsim.coordinator.StorageMessage.Mutated;
 import io.ringsim.coordinator.StorageMessage.Refused;
 import io.ringsim.data.Rejection;
 import io.ringsim.data.TableId;
+import io.ringsim.probe.Probe;
 import io.ringsim.ring.NodeId;
 import io.ringsim.runtime.Clock;
 import java.time.Duration;
@@ -104,6 +105,9 @@ final class ReadCoordinator {
     /** A repair is late after this fraction of the timeout. It may wait for an fsync, so the latency of reads is no guide. */
     private static final int REPAIR_DELAY_DIVISOR = 10;
 
+    /** After a late read repair, the spare is the late replica. It is asked only after this part of the timeout, or it could respond first again. */
+    private static final int RESTART_DELAY_DIVISOR = 4;
+
     private final ActorContext<Replicas.Event> context;
     private final TimerScheduler<Replicas.Event> timers;
     private final Setup setup;
@@ -112,6 +116,7 @@ final class ReadCoordinator {
     private final List<Awaited> awaited = new ArrayList<>();
     private final List<Timing> timings = new ArrayList<>();
     private int phase;
+    private Duration speculationDelayMin = Duration.ZERO;
     private int sent;
 
     private ReadCoordinator(ActorContext<Replicas.Event> context, TimerScheduler<Replicas.Event> timers, Setup setup) {
@@ -155,8 +160,8 @@ final class ReadCoordinator {
 
     private Optional<Duration> speculationDelay(Progress progress) {
         return setup.speculation()
-                .filter(any -> progress.plan().spare().isPresent())
-                .map(Speculation::delay);
+                .filter(any -> !progress.plan().spares().isEmpty())
+                .map(speculation -> Collections.max(List.of(speculation.delay(), speculationDelayMin)));
     }
 
     /** Starts the timer for the speculation, unless the timeout expires first. */
@@ -215,13 +220,15 @@ final class ReadCoordinator {
     private Behavior<Replicas.Event> speculate(ReadRound round, Progress progress) {
         startTimer(Optional.empty());
         // There is none if it has replaced a replica that rejected the read.
-        var spare = progress.plan().spare().filter(replica -> !isLateStore(replica));
-        spare.ifPresent(replica -> {
+        var spares = progress.plan().spares().stream()
+                .filter(replica -> !isLateStore(replica))
+                .toList();
+        spares.forEach(replica -> {
+            Probe.READ_SPECULATED.reach();
             onSpeculation("speculating read retry on " + replica);
             ask(replica, round);
         });
-        return waiting(
-                round, spare.map(progress.plan()::with).map(progress::with).orElse(progress));
+        return waiting(round, progress.with(progress.plan().with(spares)));
     }
 
     private void onSpeculation(String traceEvent) {
@@ -234,6 +241,7 @@ final class ReadCoordinator {
             return Behaviors.same();
         }
         if (setup.replicas().node().ring().get().epoch() != setup.epoch()) {
+            Probe.READ_EPOCH_STALE.reach();
             // The response may come from a former replica, whose rows must be neither returned nor repaired from.
             return end(new NotCoordinated(new Rejection.ObsoleteRing()));
         }
@@ -254,6 +262,7 @@ final class ReadCoordinator {
     }
 
     private Behavior<Replicas.Event> onRefused(NodeId replica, Refused rejection, ReadRound round, Progress progress) {
+        Probe.READ_REJECTED.reach();
         var remaining = progress.without(replica, rejection);
         if (remaining.isEmpty()) {
             return failed(replica, rejection, round.responders(), progress);
@@ -268,12 +277,14 @@ final class ReadCoordinator {
         long nowSeconds = round.nowSeconds().orElseGet(() -> clock.instant().getEpochSecond());
         var retry = round.shortReadRetry(nowSeconds);
         if (retry.isPresent()) {
+            Probe.SHORT_READ.reachIf(round instanceof PartitionRound);
             return ask(retry.get(), progress);
         }
         var merged = round.merge(nowSeconds, progress.plan().contacts());
         if (merged.repairs().isEmpty()) {
             return end(merged.outcome());
         }
+        Probe.READ_REPAIR_SENT.reach();
         phase++;
         var pendingRepairs = new TreeMap<NodeId, Integer>();
         merged.repairs().forEach((replica, missing) -> {
@@ -306,9 +317,16 @@ final class ReadCoordinator {
     }
 
     private Behavior<Replicas.Event> onRepairsLate(Set<NodeId> late, Progress progress) {
-        onSpeculation("speculating read retry, because the read repair of " + late + " is late");
         var others = new ArrayList<>(progress.plan().alive());
         others.removeAll(late);
+        awaited.stream().filter(Awaited::isRead).forEach(silent -> others.remove(silent.replica()));
+        if (!progress.plan().requirement().isMetBy(others)) {
+            startTimer(Optional.of(setup.timeout().dividedBy(REPAIR_DELAY_DIVISOR)));
+            return Behaviors.same(); // a replica that has not even responded to the read is no better
+        }
+        Probe.READ_REPAIR_LATE.reach();
+        onSpeculation("speculating read retry, because the read repair of " + late + " is late");
+        speculationDelayMin = setup.timeout().dividedBy(RESTART_DELAY_DIVISOR);
         return ask(setup.firstRound(), progress.with(progress.plan().preferring(others)));
     }
 

@@ -21,7 +21,7 @@ import java.util.stream.Stream;
  * replicas are neither contacted nor counted until they have their data.
  *
  * @param alive the live replicas
- * @param contacts the replicas to contact, closest first; one more than required once the read has speculated
+ * @param contacts the replicas to contact, closest first; more than required once the read has speculated
  */
 record ReadPlan(ConsistencyLevel level, List<NodeId> alive, List<NodeId> contacts, ConsistencyRequirement requirement) {
     ReadPlan {
@@ -81,23 +81,29 @@ record ReadPlan(ConsistencyLevel level, List<NodeId> alive, List<NodeId> contact
                 : Optional.of(new ReadPlan(level, remaining, nearest(remaining, requirement), requirement));
     }
 
-    /** Returns the closest replica that counts for the level and is no contact. EACH_QUORUM has none. [CASSANDRA-11980] */
-    Optional<NodeId> spare() {
-        if (level != ConsistencyLevel.EACH_QUORUM) {
+    /** Returns, for each ring, the closest replica that counts for the level and is no contact. EACH_QUORUM has none. [CASSANDRA-11980] */
+    List<NodeId> spares() {
+        if (level == ConsistencyLevel.EACH_QUORUM) {
+            return List.of();
+        }
+        var spares = new ArrayList<NodeId>();
+        for (var part : requirement.allParts()) {
             for (var replica : alive) {
-                if (!contacts.contains(replica)
-                        && requirement.parts().get(0).among().contains(replica)) {
-                    return Optional.of(replica);
+                if (!contacts.contains(replica) && part.among().contains(replica)) {
+                    if (!spares.contains(replica)) {
+                        spares.add(replica);
+                    }
+                    break;
                 }
             }
         }
-        return Optional.empty();
+        return spares;
     }
 
-    /** Returns the plan with one more contact. */
-    ReadPlan with(NodeId spare) {
+    /** Returns the plan with more contacts. */
+    ReadPlan with(List<NodeId> spares) {
         return new ReadPlan(
-                level, alive, Stream.concat(contacts.stream(), Stream.of(spare)).toList(), requirement);
+                level, alive, Stream.concat(contacts.stream(), spares.stream()).toList(), requirement);
     }
 
     /** Returns the plan in which the given replicas count as the closest. */

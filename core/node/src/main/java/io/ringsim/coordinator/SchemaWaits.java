@@ -1,6 +1,7 @@
 package io.ringsim.coordinator;
 
 import akka.actor.typed.javadsl.ActorContext;
+import io.ringsim.probe.Probe;
 import io.ringsim.ring.NodeId;
 import io.ringsim.runtime.Clock;
 import io.ringsim.schema.Schema;
@@ -58,6 +59,7 @@ final class SchemaWaits {
         } else if (waiting.size() >= MAX_REQUESTS || bytes >= MAX_BYTES) {
             request.abandon().run();
         } else {
+            Probe.SCHEMA_AWAITED.reach();
             long number = next++;
             waiting.put(number, request);
             bytes += request.bytes();

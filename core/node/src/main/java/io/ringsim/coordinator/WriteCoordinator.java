@@ -15,6 +15,7 @@ import io.ringsim.coordinator.StorageMessage.Mutate;
 import io.ringsim.coordinator.StorageMessage.Mutated;
 import io.ringsim.coordinator.StorageMessage.Refused;
 import io.ringsim.data.Rejection;
+import io.ringsim.probe.Probe;
 import io.ringsim.ring.NodeId;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -29,7 +30,7 @@ import java.util.function.Consumer;
 /**
  * Coordinates one write. Sends the request to all live natural and
  * pending replicas, and replies to the client once the consistency level is met. Stores a hint for each replica that
- * times out.
+ * times out, and for each that rejects a successful write.
  *
  * <p>If the topology changes meanwhile, the write goes to the new replicas too, and must meet its level among them.
  *
@@ -61,6 +62,7 @@ final class WriteCoordinator {
     private final Setup setup;
     private WritePlan plan;
     private Mutate request;
+    private boolean isWritten;
     /** The remote replicas of a traced write, which are contacted after the local replica responds. */
     private List<NodeId> deferred = List.of();
 
@@ -107,6 +109,7 @@ final class WriteCoordinator {
                     .ifPresent(next.down().stream()
                             .filter(node -> !plan.down().contains(node))
                             .toList()::forEach);
+            Probe.WRITE_REPLANNED.reach();
             plan = next;
             request = new Mutate(setup.id() + (request.id() + 1) % ClientRequests.IDS_PER_REQUEST, request.mutation());
             acknowledged.clear();
@@ -170,13 +173,14 @@ final class WriteCoordinator {
 
     private Behavior<Replicas.Event> end(WriteOutcome outcome) {
         setup.client().tell(outcome);
+        isWritten = outcome instanceof Written;
         return outcome instanceof WriteTimedOut ? hint() : awaitingRemainingReplicas();
     }
 
     /** Waits for the remaining replicas after the client has its reply, and stores hints for those that time out. */
     private Behavior<Replicas.Event> awaitingRemainingReplicas() {
         if (setup.storeHint().isEmpty() || unresponsive().isEmpty()) {
-            return finish();
+            return hint();
         }
         return Behaviors.receive(Replicas.Event.class)
                 .onMessage(Answered.class, answered -> {
@@ -202,6 +206,9 @@ final class WriteCoordinator {
 
     private Behavior<Replicas.Event> hint() {
         setup.storeHint().ifPresent(unresponsive()::forEach);
+        if (isWritten && setup.replicas().node().settings().hints().coversRejections()) {
+            setup.storeHint().ifPresent(refused.keySet()::forEach);
+        }
         return finish();
     }
 

@@ -2,6 +2,7 @@ package io.ringsim.node;
 
 import io.ringsim.metadata.MetadataMessage;
 import io.ringsim.metadata.MetadataRequest;
+import io.ringsim.probe.Probe;
 import io.ringsim.ring.NodeId;
 import io.ringsim.schema.SchemaOutcome;
 import java.time.Duration;
@@ -51,6 +52,7 @@ final class BarrierWait {
                     .filter(node -> !isConfirmedBy(node))
                     .forEach(node -> setup.send(node, new MetadataMessage.Await(epoch, open.planned())));
             setup.timers().startSingleTimer(Resend.INSTANCE, RESEND_INTERVAL);
+            Probe.BARRIER_RESENT.reachIf(resends > 0);
             resends++;
             review();
         }
@@ -84,6 +86,7 @@ final class BarrierWait {
         if (waiting.isEmpty()) {
             end(open, new SchemaOutcome.Changed(setup.local().schema(), new TreeSet<>()));
         } else if (!down.isEmpty()) {
+            Probe.BARRIER_FAILED.reach();
             end(
                     open,
                     new SchemaOutcome.Refused("a node that must send or receive data is down: " + down

@@ -2,6 +2,7 @@ package io.ringsim.node;
 
 import io.ringsim.metadata.ClusterMetadata;
 import io.ringsim.metadata.SavedMetadata;
+import io.ringsim.probe.Probe;
 import io.ringsim.ring.Endpoint;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Status;
@@ -169,6 +170,7 @@ final class MembershipRecords {
     /** Returns the entry with the changes that this node should propose. */
     private ClusterMetadata corrected(ClusterMetadata entry) {
         if (hasInterruptedChange(entry)) {
+            Probe.CHANGE_INTERRUPTED.reach();
             return entry.with(entry.topology().withAborted(self));
         }
         if (!state().isVoter(self)) {
@@ -184,6 +186,7 @@ final class MembershipRecords {
         }
         for (var joiner : entry.topology().placements()) {
             if (joiner.status().isBootstrapping() && downJoiners.getOrDefault(joiner.node(), false)) {
+                Probe.JOIN_ABORTED.reach();
                 next = next.with(next.topology().withAborted(joiner.node()));
             }
         }

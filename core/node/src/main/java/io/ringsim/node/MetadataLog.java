@@ -28,6 +28,7 @@ import io.ringsim.metadata.Voter;
 import io.ringsim.network.Inbox;
 import io.ringsim.network.Network;
 import io.ringsim.paxos.PaxosState;
+import io.ringsim.probe.Probe;
 import io.ringsim.ring.Endpoint;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.RingView;
@@ -129,6 +130,7 @@ final class MetadataLog {
     private final Setup setup;
     private final NodeId self;
     private final LocalNodeState local;
+    private final PaxosState<ClusterMetadata> loadedVote;
     private final MetadataProposer proposer;
     private final MembershipRecords records;
     private final TopologyFollower topology;
@@ -164,12 +166,14 @@ final class MetadataLog {
         this.local = setup.local();
         this.saved = local.record().metadata();
         this.servedEpoch = saved.epoch();
+        this.loadedVote = saved.vote();
         this.proposer = new MetadataProposer(setup, this::learn);
         this.records = new MembershipRecords(setup, proposer);
         this.topology = new TopologyFollower(setup);
         this.discards = new RangeDiscards(setup);
         this.barrier = new BarrierWait(setup, topology);
         this.forks = new ForkDetector(setup, proposer, this::onMembership);
+        Probe.VOTE_RESTORED.reachIf(loadedVote.promised().isPresent());
         setup.owner().onStep(MetadataStep.LOADED, saved);
         setup.network()
                 .attach(
@@ -290,6 +294,7 @@ final class MetadataLog {
         if (request.epoch() < state().epoch()) {
             sendIfLater(proposer, request.epoch());
         } else if (request.epoch() > state().epoch()) {
+            Probe.VOTE_POSTPONED.reach();
             postponed.put(proposer, request);
             fetchFrom(proposer);
         } else if (state().isVoter(self)) {
@@ -305,7 +310,9 @@ final class MetadataLog {
             return;
         }
         var ballot = request instanceof Propose propose ? propose.proposal().ballot() : ((Prepare) request).ballot();
+        Probe.VOTE_REPEATED.reachIf(vote.promised().isPresent() && vote.equals(loadedVote));
         if (!vote.allows(ballot)) {
+            Probe.BALLOT_REJECTED.reach();
             setup.send(proposer, new Reject(ballot, vote.promised().orElseThrow()));
         } else if (request instanceof Propose propose) {
             saveVote(vote.accept(propose.proposal()), proposer, new Accept(ballot));
@@ -318,6 +325,7 @@ final class MetadataLog {
     private void saveVote(PaxosState<ClusterMetadata> vote, NodeId proposer, FromVoter answer) {
         local.set(state().with(vote));
         unsavedVotes.add(() -> setup.send(proposer, answer));
+        Probe.VOTE_CAST.reach();
         save();
     }
 
@@ -328,8 +336,12 @@ final class MetadataLog {
         if (entry.epoch() <= before.epoch()) {
             return;
         }
+        Probe.EPOCHS_SKIPPED.reachIf(before.epoch() > 0 && entry.epoch() > before.epoch() + 1);
+        Probe.VOTERS_CHANGED.reachIf(before.committed().isPresent()
+                && !before.committed().get().voters().equals(entry.voters()));
         topology.updateStage(entry);
         local.set(before.learned(entry, local.record().generation()));
+        Probe.ENTRY_LEARNED.reach();
         setup.owner().onStep(MetadataStep.LEARNED, state());
         if (topology.isEnabled()) {
             before.committed().ifPresent(last -> discards.onLearned(last, entry));
@@ -362,12 +374,14 @@ final class MetadataLog {
         var written = requireNonNull(saving);
         saving = null;
         if (result instanceof Maintenance.Failed failed) {
+            Probe.METADATA_SAVE_FAILED.reach();
             retryLater("save", failed.reason());
             return;
         }
         saved = written;
         setup.owner().onStep(MetadataStep.SAVED, saved);
         savingVotes.forEach(Runnable::run);
+        Probe.VOTE_SENT.reachIf(!savingVotes.isEmpty());
         proceed();
     }
 
@@ -407,6 +421,7 @@ final class MetadataLog {
             onServed(entry);
             return;
         }
+        Probe.SCHEMA_SAVED.reach();
         defining = entry;
         var replyTo = setup.context().messageAdapter(LocalStore.ApplyOutcome.class, TablesDefined::new);
         var dropped = local.schema().droppedIn(entry.schema());
@@ -462,6 +477,7 @@ final class MetadataLog {
     void onMembership(Membership.Event received) {
         var event = forks.filter(received);
         if (event instanceof Membership.DiscoveryCompleted && isBehind()) {
+            Probe.STARTUP_BEHIND.reach();
             isDiscoveryHeld = true;
             setup.timers().startSingleTimer(Timer.CATCH_UP_TIMED_OUT, CATCH_UP_TIMEOUT);
         } else {

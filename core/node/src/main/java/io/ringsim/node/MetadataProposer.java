@@ -18,6 +18,7 @@ import io.ringsim.metadata.MetadataRequest;
 import io.ringsim.operation.OperationKind;
 import io.ringsim.paxos.Ballot;
 import io.ringsim.paxos.Proposal;
+import io.ringsim.probe.Probe;
 import io.ringsim.ring.NodeId;
 import io.ringsim.runtime.Clock;
 import io.ringsim.runtime.Randomness;
@@ -183,6 +184,7 @@ final class MetadataProposer {
                     if (isChanged) {
                         publish(entry, request.replyTo());
                     } else if (!applies.test(entry)) {
+                        Probe.SCHEMA_CHANGE_OUTDATED.reach();
                         push(
                                 entry,
                                 List.of(self),
@@ -262,6 +264,7 @@ final class MetadataProposer {
                 end(() -> task.failed().accept(unknownOutcome(base, 0)));
                 return;
             }
+            Probe.PROPOSAL_SUPERSEDED.reach();
             proposedEpoch = 0;
         }
         if (local.record().stage() == NodeRecord.Stage.REMOVED) {
@@ -331,6 +334,8 @@ final class MetadataProposer {
         if (entry.history().includes(changeId)) {
             proposedEpoch = entry.epoch();
         }
+        Probe.ENTRY_PROPOSED.reach();
+        Probe.PROPOSAL_ADOPTED.reachIf(proposedEpoch != entry.epoch());
         ask(open.base(), new Propose(open.base().history().newest(), new Proposal<>(ballot, Optional.of(entry))));
     }
 
@@ -375,6 +380,7 @@ final class MetadataProposer {
             startRound();
 
         } else if (open != null) {
+            Probe.PROPOSAL_RESENT.reach();
             resend(open);
         }
     }
@@ -386,6 +392,8 @@ final class MetadataProposer {
                 phase == null ? List.<NodeId>of() : List.copyOf(phase.answers().keySet());
         var unavailable = unavailable(answered);
         var outcome = proposedEpoch > 0 ? unknownOutcome(newest().orElseThrow(), answered.size()) : unavailable;
+        Probe.PROPOSAL_TIMED_OUT.reachIf(proposedEpoch > 0);
+        Probe.MAJORITY_UNAVAILABLE.reachIf(proposedEpoch == 0);
         var queued = tasks.stream().skip(1).toList();
         queued.forEach(any -> tasks.removeLast());
         end(() -> task.failed().accept(outcome));

@@ -4,6 +4,7 @@ import akka.actor.typed.javadsl.Behaviors;
 import io.ringsim.metadata.ClusterMetadata;
 import io.ringsim.metadata.RingTopology;
 import io.ringsim.metadata.SavedMetadata;
+import io.ringsim.probe.Probe;
 import io.ringsim.ring.Endpoint;
 import io.ringsim.ring.KeyspaceRanges;
 import io.ringsim.ring.NodeId;
@@ -53,6 +54,7 @@ final class RangeDiscards {
         this.self = setup.settings().node();
         this.local = setup.local();
         begin(local.record().metadata().discarding());
+        Probe.DISCARD_RESUMED.reachIf(isRejecting);
     }
 
     /** Returns whether the store rejects requests for some ranges. */
@@ -168,6 +170,7 @@ final class RangeDiscards {
             if (!isRejecting) {
                 setup.timers().startSingleTimer(PauseEnded.INSTANCE, PAUSE_MAX);
             }
+            Probe.DISCARD_STARTED.reach();
             begin(gained);
         }
     }
@@ -226,6 +229,7 @@ final class RangeDiscards {
             setup.context().scheduleOnce(RETRY_DELAY, setup.context().getSelf(), new Retry(done.ranges()));
         } else if (event instanceof Discarded done) {
             if (done.result() instanceof Maintenance.Done freed && freed.bytes() > 0) {
+                Probe.OLD_COPY_DISCARDED.reach();
                 setup.context()
                         .getLog()
                         .info("{} discarded its old copy of the ranges that it gains: {} bytes", self, freed.bytes());

@@ -61,7 +61,8 @@ public record Drain(NodeId node) implements Request {
             return steps.sleep(
                     ANNOUNCE_DELAY,
                     now,
-                    known -> steps.runMaintenance(Maintenance.Flush::new, written -> drained(steps)));
+                    known -> steps.runMaintenance(
+                            replyTo -> new Maintenance.Flush(replyTo, true), written -> drained(steps)));
         });
     }
 

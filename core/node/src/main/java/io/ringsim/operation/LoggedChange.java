@@ -11,6 +11,7 @@ import io.ringsim.operation.Operation.Command;
 import io.ringsim.operation.Operation.Completed;
 import io.ringsim.operation.Operation.Failed;
 import io.ringsim.operation.Operation.PersistState;
+import io.ringsim.probe.Probe;
 import io.ringsim.ring.Endpoint;
 import io.ringsim.ring.Location;
 import io.ringsim.ring.NodeId;
@@ -212,6 +213,7 @@ public final class LoggedChange {
                                         + (request instanceof Move ? "; restart the node" : "; run it again")
                                         + ". Cause: " + failure.reason());
                     }
+                    Probe.CHANGE_RETRIED.reach();
                     steps.report("Waiting for a majority to record the change of " + node);
                     return steps.sleep(RETRY_DELAY, later, known -> propose(proposal, known, attempt + 1, isUndecided));
                 });
@@ -236,12 +238,14 @@ public final class LoggedChange {
 
     /** Streams the data and finishes a change that has just been started. */
     Behavior<Command> run(RingKnowledge now, Streams streams) {
+        Probe.CHANGE_RECORDED.reach();
         operation.progress().set(new Progress(now, List.of()));
         return awaitReplicas(now, later -> stream(later, streams, List.of()));
     }
 
     /** Continues a change whose operation has failed. */
     Behavior<Command> resume(RingKnowledge now, Streams streams) {
+        Probe.CHANGE_RESUMED.reach();
         var earlier = Optional.ofNullable(operation.progress().get())
                 .filter(any -> operation.isResumable())
                 .orElse(new Progress(now, List.of()));
@@ -277,6 +281,7 @@ public final class LoggedChange {
         var change = new PlannedChange(request, (RangeMovement) plan, now);
         var missing = remaining(change.movement().transfers(), done);
         change.movement().warnings().forEach(steps::report);
+        steps.reportMissing(change.movement().missing());
         return awaitBarrier(
                 now, now, missing, later -> stream(later, streams, stillValid(done, now, later)), confirmed -> {
                     steps.report(streams.step());
@@ -311,6 +316,7 @@ public final class LoggedChange {
                 finished.sessions().stream().anyMatch(session -> session.cause() == FailureCause.CANCELLED);
         if (finished.succeeded() || (hasRingChanged(change.plannedFrom(), now) && !isCancelled)) {
             finished.sessions().stream().filter(SessionResult::completed).forEach(sessions::add);
+            Probe.CHANGE_STREAMED.reachIf(finished.succeeded());
             return finish(now, change, streams, done);
         }
         sessions.addAll(finished.sessions());
@@ -381,6 +387,7 @@ public final class LoggedChange {
                     : failed(node
                             + " is the only voter of the cluster metadata; start another member, and run it again");
         };
+        Probe.READS_SWITCHED.reach();
         return propose(
                 new Proposal(ifPlannedFor(planned, this::finished), this::isFinished, next, notChosen, false), now);
     }
@@ -475,6 +482,7 @@ public final class LoggedChange {
         var then = planned.view().ring();
         var ring = now.view().ring();
         int changes = topology(now).version() - topology(planned).version();
+        Probe.CHANGE_REPLANNED.reachIf(changes > 0);
         if (!isStarted(now)
                 || !now.keyspaces().containsAll(planned.keyspaces())
                 || ReplicaChange.differingNodes(then, ring).size() < changes) {
@@ -505,6 +513,7 @@ public final class LoggedChange {
 
     /** Undoes the change, and fails the operation. */
     private Behavior<Command> abort(RingKnowledge now, String reason) {
+        Probe.CHANGE_ABORTED.reach();
         Next ended = later -> failed(reason);
         return propose(
                 new Proposal(

@@ -135,9 +135,15 @@ public interface Operation {
      * Reports that the operation has reached a step.
      *
      * @param text the description of the step, worded like Cassandra's log line
+     * @param missing the data that a logged topology change will not stream, if the step reports that; immutable
      */
     @API(status = API.Status.EXPERIMENTAL)
-    record Step(String text) implements Event {}
+    record Step(String text, List<MissingData> missing) implements Event {
+        /** Creates a step that reports no missing data. */
+        public Step(String text) {
+            this(text, List.of());
+        }
+    }
 
     /**
      * Asks the node to persist its membership state, so that the state survives a restart.

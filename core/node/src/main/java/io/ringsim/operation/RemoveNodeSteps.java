@@ -19,6 +19,7 @@ import io.ringsim.ring.movement.Transfer;
 import io.ringsim.spi.Membership.Announce;
 import io.ringsim.spi.Membership.AnnounceRemoval;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -38,8 +39,8 @@ import java.util.stream.Stream;
  * <p>If the metadata log holds the topology, a {@link LoggedChange} starts before the third step and finishes before the last.
  *
  * <p>If a gaining node dies, the removal waits until it is forced. If the coordinator stops, the dead node stays
- * REMOVING and any member can remove it again. Data that could not be fetched does not block the removal, and is listed
- * in the outcome.
+ * REMOVING and any member can remove it again. Data for which the plan has no source does not block the removal, and is listed
+ * in the outcome. Any other missing data fails a logged removal; as in Cassandra, it does not fail a gossiped one.
  *
  * <p>If two nodes announce the same removal at the same time, one announcement prevails on all nodes. The other
  * coordinator then waits for that removal and completes with it.
@@ -156,6 +157,7 @@ final class RemoveNodeSteps {
             return steps.failed(refusal.reason());
         }
         var change = new PlannedChange(request, (RangeMovement) plan, now);
+        steps.reportMissing(change.movement().missing());
         if (!done.isEmpty()
                 && logged.remaining(change.movement().transfers(), done).isEmpty()) {
             var missing = Stream.concat(earlier.missing().stream(), change.movement().missing().stream())
@@ -259,6 +261,12 @@ final class RemoveNodeSteps {
         if (now.topology().isEmpty()) {
             return announceRemoved(now, generation, restoring);
         }
+        var unplanned = new ArrayList<>(restoring.missing());
+        unplanned.removeAll(restoring.change().movement().missing());
+        if (!unplanned.isEmpty()) {
+            return steps.failed(unplanned.get(0) + ". " + dead
+                    + " stays REMOVING; run the removal again. If it keeps failing, force it while it runs");
+        }
         forceWith(generation, restoring);
         var planned = restoring.change().plannedFrom();
         var transfers = restoring.change().movement().transfers();
@@ -271,12 +279,14 @@ final class RemoveNodeSteps {
 
     /** Completes a forced removal. */
     private Behavior<Command> removed(RingKnowledge now, int generation, RemovalProgress restoring) {
-        return now.topology().isEmpty()
-                ? announceRemoved(now, generation, restoring)
-                : logged.remove(
-                        now,
-                        later -> removed(later, generation, restoring),
-                        later -> announceRemoved(later, generation, restoring));
+        if (now.topology().isEmpty()) {
+            return announceRemoved(now, generation, restoring);
+        }
+        steps.reportMissing(restoring.missing(now));
+        return logged.remove(
+                now,
+                later -> removed(later, generation, restoring),
+                later -> announceRemoved(later, generation, restoring));
     }
 
     /** Gossips the node as REMOVED, with a generation higher than any gossiped for it so far. */

@@ -73,6 +73,12 @@ public record RepairOptions(
                 keyspaces, datacenters, isPrimaryOnly, parallelism, true, hosts, start, end, isIncremental);
     }
 
+    /** {@return a copy that repairs only the given keyspaces, or all if the list is empty} */
+    public RepairOptions ofKeyspaces(List<String> names) {
+        return new RepairOptions(
+                names, datacenters, isPrimaryOnly, parallelism, isPreview, hosts, start, end, isIncremental);
+    }
+
     /**
      * Returns the reason why the options are invalid in Cassandra or unsupported in RingSim, or empty if the repair can
      * start.

@@ -13,6 +13,7 @@ import io.ringsim.operation.Operation.RingChanged;
 import io.ringsim.operation.Operation.Trees;
 import io.ringsim.operation.RepairMessage.Sync;
 import io.ringsim.operation.RepairMessage.Validate;
+import io.ringsim.probe.Probe;
 import io.ringsim.ring.KeyspaceRanges;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.TokenRange;
@@ -66,6 +67,12 @@ final class RepairSteps {
         if (!sessions.isEmpty()) {
             var session = sessions.get(0);
             var rest = sessions.subList(1, sessions.size());
+            var departed = session.replicas().stream()
+                    .filter(replica -> !now.view().ring().isMember(replica))
+                    .findFirst();
+            if (departed.isPresent()) {
+                return fail(now, "Endpoint " + departed.get() + " has left the ring", later -> next(later, rest));
+            }
             generations.clear();
             session.replicas()
                     .forEach(replica -> generations.put(replica, now.view().generation(replica)));
@@ -163,6 +170,7 @@ final class RepairSteps {
     }
 
     private Behavior<Command> fail(RingKnowledge now, String reason, Function<RingKnowledge, Behavior<Command>> after) {
+        Probe.REPAIR_FAILED.reach();
         steps.report("Repair session failed: " + reason);
         failures.add(reason);
         return after.apply(now);
@@ -182,6 +190,7 @@ final class RepairSteps {
                 if (!differing.isEmpty()) {
                     steps.report(replicas.get(i) + " and " + replicas.get(j) + " differ in " + differing.size()
                             + " ranges of keyspace " + session.keyspace());
+                    Probe.REPAIR_MISMATCH.reach();
                     mismatchedRanges += differing.size();
                     exchanges.add(bothWays(session.keyspace(), differing, replicas.get(i), replicas.get(j)));
                 }

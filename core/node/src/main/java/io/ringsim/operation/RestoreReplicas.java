@@ -149,12 +149,16 @@ final class RestoreReplicas {
     private static List<MissingData> with(
             List<MissingData> missing, List<Transfer> gained, RangeStreamer.Finished finished) {
         var all = new ArrayList<>(missing);
+        var rest = new ArrayList<>(gained);
+        finished.sessions().forEach(session -> rest.removeAll(session.done())); // a peer can have several sessions
         for (var session : finished.sessions()) {
-            var rest = gained.stream()
-                    .filter(transfer -> transfer.from().equals(session.peer()))
-                    .filter(transfer -> !session.done().contains(transfer))
-                    .toList();
-            all.addAll(MissingData.of(rest, session.failure()));
+            if (!session.failure().isEmpty()) {
+                var lost = rest.stream()
+                        .filter(transfer -> transfer.from().equals(session.peer()))
+                        .toList();
+                rest.removeAll(lost);
+                all.addAll(MissingData.of(lost, session.failure()));
+            }
         }
         return all;
     }

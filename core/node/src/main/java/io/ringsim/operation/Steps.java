@@ -25,6 +25,7 @@ import io.ringsim.ring.RingView;
 import io.ringsim.ring.Status;
 import io.ringsim.ring.Token;
 import io.ringsim.ring.TopologyRules;
+import io.ringsim.ring.movement.MissingData;
 import io.ringsim.ring.movement.MovementPlan;
 import io.ringsim.ring.movement.MovementWarning;
 import io.ringsim.ring.movement.ProgressBarrier;
@@ -93,6 +94,11 @@ final class Steps {
 
     void report(MovementWarning warning) {
         report(warning.toString());
+    }
+
+    /** Warns that the change will leave data missing, while the operator can still stop it. */
+    void reportMissing(List<MissingData> missing) {
+        missing.forEach(data -> operation.owner().tell(new Step("After this change, " + data, List.of(data))));
     }
 
     ActorContext<Command> context() {

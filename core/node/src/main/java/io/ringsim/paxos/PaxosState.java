@@ -1,6 +1,8 @@
 package io.ringsim.paxos;
 
+import java.util.Comparator;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * A replica's Paxos state for one partition, or for one entry of the metadata log. [service/paxos/PaxosState]
@@ -36,6 +38,19 @@ public record PaxosState<V>(
 
     public PaxosState<V> commit(Proposal<V> agreed) {
         return agreed.isLaterThan(committed) ? new PaxosState<>(promised, accepted, Optional.of(agreed)) : this;
+    }
+
+    /**
+     * Returns this state after adopting that of a replica from which a range was streamed. The other's commit counts only as
+     * an accepted proposal, because this replica may not have applied it.
+     */
+    public PaxosState<V> adopt(PaxosState<V> other) {
+        return new PaxosState<>(
+                Stream.concat(promised.stream(), other.promised.stream()).max(Comparator.naturalOrder()),
+                Proposal.latest(Stream.of(accepted, other.accepted, other.committed)
+                        .flatMap(Optional::stream)
+                        .toList()),
+                committed);
     }
 
     /**

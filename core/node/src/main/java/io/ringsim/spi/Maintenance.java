@@ -29,8 +29,16 @@ public interface Maintenance {
     /** Replaces the node's saved state like {@link LocalStore.SaveRecord}, and replies once it is on disk. */
     record SaveRecordAndReply(NodeRecord record, ActorRef<? super Result> replyTo) implements Command {}
 
-    /** Flushes all memtables to SSTables, like {@code nodetool flush}. */
-    record Flush(ActorRef<? super Result> replyTo) implements Command {}
+    /**
+     * Flushes all memtables to SSTables, like {@code nodetool flush}.
+     *
+     * @param isDrain whether the process is about to stop, so that every later write is fsynced before it is acknowledged
+     */
+    record Flush(ActorRef<? super Result> replyTo, boolean isDrain) implements Command {
+        public Flush(ActorRef<? super Result> replyTo) {
+            this(replyTo, false);
+        }
+    }
 
     /** Runs a major compaction of each table, like {@code nodetool compact}. */
     record Compact(ActorRef<? super Result> replyTo) implements Command {}

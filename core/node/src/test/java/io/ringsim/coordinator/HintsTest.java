@@ -156,7 +156,7 @@ class HintsTest {
     void hintDeliveryIsThrottled() {
         try (var ring = new SmallRing(1, 3)) {
             ring.requests =
-                    ring.requests.with(new HintSettings(Duration.ofHours(3), 100, Duration.ofSeconds(10), 1_000));
+                    ring.requests.with(new HintSettings(Duration.ofHours(3), 100, Duration.ofSeconds(10), 1_000, true));
             ring.members(3);
             ring.crash("n3");
             ring.runFor(MINUTE);

@@ -94,8 +94,31 @@ class RemoveNodeTest {
     }
 
     @Test
-    void aReplicaWhoseStreamFailedConfirmsAndReportsItsMissingData() {
+    void aRemovalWhoseStreamFailsStaysPendingUntilItIsRunAgain() {
         try (var ring = withoutN3(1, 2)) {
+            ring.streams.failing().add(new NodeId("n2"));
+            var outcomes = ring.remove("n1", "n3");
+            ring.runFor(RING_DELAY.plus(TWO_ROUNDS));
+
+            assertThat(outcomes)
+                    .singleElement()
+                    .isInstanceOf(Operation.Failed.class)
+                    .asString()
+                    .contains("told to fail");
+            assertThat(seen(ring, "n2")).isEqualTo("n1 n2 n3 n4 leaving n3");
+
+            ring.streams.failing().clear();
+            var again = ring.remove("n1", "n3");
+            ring.runFor(RING_DELAY.plus(TWO_ROUNDS));
+
+            assertThat(missing(again)).isEmpty();
+            assertThat(seen(ring, "n2")).isEqualTo("n1 n2 n4 leaving");
+        }
+    }
+
+    @Test
+    void inCassandraAReplicaWhoseStreamFailedConfirmsAndReportsItsMissingData() {
+        try (var ring = withoutN3(new SmallRing(1, 2).withTopologyByGossip())) {
             ring.streams.failing().add(new NodeId("n2"));
             var outcomes = ring.remove("n1", "n3");
             ring.runFor(RING_DELAY.plus(TWO_ROUNDS));

@@ -9,6 +9,7 @@ import akka.actor.typed.javadsl.Receive;
 import akka.actor.typed.javadsl.TimerScheduler;
 import io.ringsim.gossip.ListenerState;
 import io.ringsim.network.Inbox;
+import io.ringsim.probe.Probe;
 import io.ringsim.ring.Endpoint;
 import io.ringsim.ring.Location;
 import io.ringsim.ring.NodeId;
@@ -167,6 +168,7 @@ final class Gossiper extends AbstractBehavior<Gossiper.Message>
                 startGossiping(settings.interval());
                 return this;
             }
+            Probe.SHADOW_ROUND_REPEATED.reach();
             getContext().getLog().warn("{}: {}; retrying", node, shadow.failure());
             shadow.restart(gossip.nanos());
         }

@@ -10,6 +10,7 @@ import akka.actor.typed.javadsl.TimerScheduler;
 import io.ringsim.gossip.AnnouncedState;
 import io.ringsim.gossip.ListenerState;
 import io.ringsim.network.Inbox;
+import io.ringsim.probe.Probe;
 import io.ringsim.ring.Endpoint;
 import io.ringsim.ring.Location;
 import io.ringsim.ring.NodeId;
@@ -221,6 +222,7 @@ final class Member extends AbstractBehavior<Member.Message>
         if (!targets.isEmpty()) {
             targets.forEach(contact -> layer.send(row, contact, new ClusterMessage.Join(self.generation())));
             boolean isCutOff = isAlone && row.joined && !row.members.isEmpty();
+            Probe.MEMBER_ISOLATED.reachIf(isCutOff);
             timers.startSingleTimer(Signal.CONTACT, isCutOff ? settings.gossipInterval() : settings.contactRetry());
         }
         return this;
@@ -333,6 +335,7 @@ final class Member extends AbstractBehavior<Member.Message>
         if (gossip.wantsReply()) {
             var newer = row.table.newerThan(gossip.states(), gossip.buckets());
             if (!newer.isEmpty()) {
+                Probe.GOSSIP_REPAIRED.reach();
                 layer.send(row, peer, new ClusterMessage.Gossip(List.of(), newer, false));
             }
         }
@@ -349,6 +352,7 @@ final class Member extends AbstractBehavior<Member.Message>
         if (welcome.isComplete()) {
             completeDiscovery();
         } else if (!isDiscoveryComplete && !timers.isTimerActive(Signal.CONTACT)) {
+            Probe.CONTACT_POINT_STARTING.reach();
             // The contact point is starting too. Gossip delivers what it learns until the timer completes discovery.
             timers.startSingleTimer(Signal.CONTACT, settings.contactRetry());
         }
@@ -508,6 +512,7 @@ final class Member extends AbstractBehavior<Member.Message>
     private Behavior<Message> evict(int number) {
         var state = row.table.state(number);
         if (state != null && number != row.number) {
+            Probe.MEMBER_EVICTED.reach();
             forgotten.add(state);
             row.evict(number);
             layer.setTable(row, row.table.without(number));

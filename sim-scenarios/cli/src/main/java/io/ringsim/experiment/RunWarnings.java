@@ -10,9 +10,11 @@ import io.ringsim.sim.TokenAllocation;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * The signs of trouble that do not fail a run: a fault that matched nothing, an outage of the clients, and overload.
@@ -37,6 +39,7 @@ public final class RunWarnings {
     }
 
     private final Map<String, Warning> byKind = new LinkedHashMap<>();
+    private final Set<String> unmatchedFaults = new LinkedHashSet<>();
     private int runs;
 
     RunWarnings() {}
@@ -55,6 +58,7 @@ public final class RunWarnings {
                 .filter(fault -> fault.injection() == Fault.Injection.NO_MATCH)
                 .map(fault -> fault.fault() + " " + fault.detail())
                 .forEach(text -> own.put(text, new Warning(text, 0, run.seed(), 1)));
+        unmatchedFaults.addAll(own.keySet());
         run.tokenAllocation().ifPresent(any -> own.put(BALANCED, new Warning(BALANCED, 0, run.seed(), 1)));
         outage(run).ifPresent(warning -> own.put("outage", warning));
         run.resources().stream()
@@ -63,13 +67,22 @@ public final class RunWarnings {
         own.forEach((kind, warning) -> byKind.merge(kind, warning, Warning::plus));
     }
 
+    /** Random faults differ between seeds, so one fault stands for all that matched nothing in only some of them. */
     List<String> messages() {
-        return byKind.values().stream()
+        var occasional = byKind.values().stream()
+                .filter(warning -> unmatchedFaults.contains(warning.text()) && warning.runs() < runs)
+                .toList();
+        var shown = new LinkedHashSet<>(byKind.values());
+        occasional.stream().skip(1).forEach(shown::remove);
+        return shown.stream()
                 .map(warning -> warning.text()
                         + (runs == 1
                                 ? ""
                                 : " (seed " + warning.seed() + "; " + warning.runs() + " of " + runs
-                                        + " seeds have such a warning)"))
+                                        + " seeds have such a warning)")
+                        + (occasional.size() > 1 && warning.equals(occasional.get(0))
+                                ? ", and so did " + Amounts.count(occasional.size() - 1, "other fault")
+                                : ""))
                 .toList();
     }
 

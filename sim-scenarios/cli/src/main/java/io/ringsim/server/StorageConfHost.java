@@ -413,6 +413,7 @@ public final class StorageConfHost {
                 .with(AcknowledgementRule.LEVEL_OF_ALL_TARGETS)
                 .with(Profile.V0_6.requests().routing())
                 .with(HintSettings.defaults()
+                        .withoutRejections()
                         .withWindow(conf.flag(HINTED_HANDOFF) ? HintSettings.NO_WINDOW : Duration.ZERO))
                 .with(conf.flag(CONSISTENCY_CHECKS) ? ReadRepair.ALWAYS : ReadRepair.NONE);
     }

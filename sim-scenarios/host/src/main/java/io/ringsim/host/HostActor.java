@@ -607,7 +607,7 @@ final class HostActor extends AbstractBehavior<Command> {
         // ActorContext.ask would complete on a JDK thread, outside a simulation.
         getContext().spawnAnonymous(Behaviors.<Maintenance.Result>setup(context -> {
             context.setReceiveTimeout(FLUSH_TIMEOUT, new Maintenance.Failed("the flush timed out"));
-            store.get().tell(new Maintenance.Flush(context.getSelf()));
+            store.get().tell(new Maintenance.Flush(context.getSelf(), true));
             return Behaviors.receiveMessage(maintenanceResult -> {
                 host.tell(new Flushed(node, actor, maintenanceResult));
                 return Behaviors.stopped();

@@ -489,7 +489,9 @@ public final class HostKeys {
 
     private Tuning tuning() {
         var profile = profile();
-        var tuning = defaults(profile).with(engine().withStreamsSurvivingSchemaChanges(profile == Profile.RINGSIM));
+        var tuning = defaults(profile)
+                .with(engine().withStreamsSurvivingSchemaChanges(profile == Profile.RINGSIM)
+                        .withProtectedPaxosState(profile == Profile.RINGSIM));
         for (var setting : SettingTable.ofRealNodes()) {
             tuning = read(setting, tuning, profile);
             if (setting.equals(SettingTable.STREAM_THROUGHPUT)) {

@@ -21,6 +21,7 @@ import io.ringsim.host.cluster.ClusterFormation;
 import io.ringsim.host.cluster.LinesFile;
 import io.ringsim.operation.Operation;
 import io.ringsim.operation.Request;
+import io.ringsim.probe.Probe;
 import io.ringsim.spi.BlockingIo;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -243,6 +244,7 @@ final class HostSupervisor extends AbstractBehavior<Object> {
     }
 
     private Behavior<Object> onRejoin() {
+        Probe.HOST_REJOINED.reach();
         host.ifPresent(getContext()::stop);
         host = Optional.empty();
         return this;

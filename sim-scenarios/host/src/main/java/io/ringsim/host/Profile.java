@@ -138,7 +138,9 @@ public enum Profile {
     /** {@return the rules and default settings of client requests, such as the hint window and read repair} */
     public CoordinatorSettings requests() {
         var routing = ReadRouting.defaults(ReadRouting.Speculation.UNBOUNDED);
-        var modern = CoordinatorSettings.defaults().with(routing);
+        var modern = CoordinatorSettings.defaults()
+                .with(routing)
+                .with(HintSettings.defaults().withoutRejections());
         return switch (this) {
             case V0_6 ->
                 modern.with(AcknowledgementRule.LEVEL_OF_ALL_TARGETS)

@@ -3,6 +3,7 @@ package io.ringsim.host;
 import com.typesafe.config.Config;
 import io.ringsim.host.HostSettings.Tuning;
 import io.ringsim.input.MalformedText;
+import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 import java.util.function.Function;
@@ -39,6 +40,7 @@ public final class Setting<T> {
     private final String name;
     private final SettingType<T> type;
     private final String description;
+    private final List<String> samples;
     private final Function<Tuning, T> getter;
     private final BiFunction<Tuning, T, Tuning> wither;
     private final BiConsumer<Profile, T> check;
@@ -52,12 +54,14 @@ public final class Setting<T> {
             String name,
             SettingType<T> type,
             String description,
+            List<String> samples,
             Function<Tuning, T> getter,
             BiFunction<Tuning, T, Tuning> wither,
             BiConsumer<Profile, T> check) {
         this.name = name;
         this.type = type;
         this.description = description;
+        this.samples = List.copyOf(samples);
         this.getter = getter;
         this.wither = wither;
         this.check = check;
@@ -76,6 +80,14 @@ public final class Setting<T> {
     /** Returns the description for the reference pages, which add the defaults. */
     public String description() {
         return description;
+    }
+
+    /**
+     * Returns the values that a seed may choose instead of the default, in the syntax of scenario files. A repeated value
+     * is more likely. The limits are so small that a ring with a few KiB of data reaches them.
+     */
+    public List<String> samples() {
+        return samples;
     }
 
     /** Returns the JSON Schema of a value, or the name of a definition in the schema of scenario files. */

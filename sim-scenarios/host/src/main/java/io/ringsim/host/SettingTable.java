@@ -33,6 +33,7 @@ import org.apiguardian.api.API;
  *
  * <p>A setting has its name in {@code cassandra.yaml} if Cassandra has it. Its default is the value that its getter
  * finds in the settings of a {@link Profile}. Settings are applied in the order of their declarations.
+ * Each also lists its {@link Setting#samples}, so that the {@code chaos} suite tests a new setting from the start.
  */
 @API(status = API.Status.INTERNAL)
 public final class SettingTable {
@@ -42,6 +43,7 @@ public final class SettingTable {
             "stream_throughput_outbound",
             RATE,
             "The streaming throttle of each node.",
+            List.of("512B/s", "1KiB/s", "4KiB/s"),
             tuning -> limits(tuning).outbound(),
             (tuning, rate) -> with(
                     tuning,
@@ -52,6 +54,7 @@ public final class SettingTable {
             "inter_dc_stream_throughput_outbound",
             RATE,
             "The throttle for streams to other datacenters. On a host, it follows the streaming throttle unless it is set.",
+            List.of("1KiB/s", "4KiB/s"),
             tuning -> limits(tuning).interDc(),
             (tuning, rate) -> with(
                     tuning,
@@ -62,6 +65,7 @@ public final class SettingTable {
             "stream_entire_sstables",
             FLAG,
             "Whether an SSTable is sent entirely if one receiver requests all of its ranges.",
+            List.of("false"),
             tuning -> tuning.engine().streamEntireSSTables(),
             (tuning, entire) -> tuning.with(tuning.engine().withEntireSSTables(entire)),
             SettingTable::checkEntireSSTables);
@@ -70,6 +74,7 @@ public final class SettingTable {
             "entire_sstable_stream_throughput_outbound",
             RATE_OR_SHARED,
             "The separate throttle for entire SSTables. With `shared`, they count against the streaming throttle.",
+            List.of("2KiB/s", "8KiB/s"),
             tuning -> limits(tuning).entire().map(Throughput::outbound),
             (tuning, rate) -> withEntire(tuning, rate, limits(tuning).entire().map(Throughput::interDc)),
             SettingTable::checkEntireLimit);
@@ -78,6 +83,7 @@ public final class SettingTable {
             "entire_sstable_inter_dc_stream_throughput_outbound",
             RATE_OR_SHARED,
             "The throttle for entire SSTables to other datacenters.",
+            List.of("2KiB/s", "8KiB/s"),
             tuning -> limits(tuning).entire().map(Throughput::interDc),
             (tuning, rate) -> withEntire(tuning, ENTIRE_THROUGHPUT.get(tuning), rate),
             SettingTable::checkEntireLimit);
@@ -86,6 +92,7 @@ public final class SettingTable {
             "max_streaming_retries",
             count(0, 1_000),
             "How often a session may request a file again. Profiles 3.11 and later never retry, and accept only 0.",
+            List.of("0", "1", "10"),
             tuning -> tuning.streaming().maxStreamingRetries(),
             (tuning, retries) -> tuning.with(tuning.streaming().withRetries(retries)),
             (profile, retries) -> checkRetries(profile));
@@ -94,6 +101,7 @@ public final class SettingTable {
             "resume_streaming_retries",
             FLAG,
             "Whether a retried file resumes at the offset where it failed. Cassandra has no such setting.",
+            List.of("true"),
             tuning -> tuning.streaming().resumeRetries(),
             (tuning, resume) -> tuning.with(tuning.streaming().withResumedRetries(resume)),
             (profile, resume) -> checkRetries(profile));
@@ -102,6 +110,7 @@ public final class SettingTable {
             "streaming_connections_per_host",
             count(1, 100),
             "The number of stream sessions with each peer.",
+            List.of("2", "3"),
             tuning -> tuning.streaming().streamingConnectionsPerHost(),
             (tuning, sessions) -> tuning.with(tuning.streaming().withConnectionsPerHost(sessions)));
 
@@ -109,6 +118,7 @@ public final class SettingTable {
             "streaming_socket_timeout",
             TIME,
             "The timeout after which a session with a silent peer fails. `0s` disables it.",
+            List.of("15s", "1m"),
             tuning -> tuning.streaming().socketTimeout(),
             (tuning, timeout) -> tuning.with(tuning.streaming().withSocketTimeout(timeout)));
 
@@ -116,6 +126,7 @@ public final class SettingTable {
             "ring_delay",
             TIME,
             "How long a removal waits to verify that the node is dead. In the Cassandra profiles, a node also waits this long before it streams, and the eviction and quarantine of a silent joining node scale with it, down to 10s.",
+            List.of("10s", "15s"),
             tuning -> tuning.operations().ringDelay(),
             (tuning, delay) -> tuning.with(tuning.operations().withRingDelay(delay)));
 
@@ -123,6 +134,7 @@ public final class SettingTable {
             "replace_delay",
             TIME,
             "How long a replacement with a new name waits to verify that the replaced node is dead.",
+            List.of("10s", "20s"),
             tuning -> tuning.operations().replaceDelay(),
             (tuning, delay) -> tuning.with(tuning.operations().withReplaceDelay(delay)));
 
@@ -130,6 +142,7 @@ public final class SettingTable {
             "consistent_range_movement",
             FLAG,
             "Whether a joining node streams each range from the replica that loses it.",
+            List.of("false", "true", "true"),
             tuning -> tuning.operations().consistentRangeMovement(),
             (tuning, strict) -> tuning.with(tuning.operations().withConsistentRangeMovement(strict)));
 
@@ -137,6 +150,7 @@ public final class SettingTable {
             "write_request_timeout",
             TIMEOUT,
             "How long a coordinator waits for the replicas of a write.",
+            List.of("200ms", "1s", "4s"),
             tuning -> tuning.requests().writeRequestTimeout(),
             (tuning, timeout) -> tuning.with(tuning.requests().withWriteTimeout(timeout)));
 
@@ -144,6 +158,7 @@ public final class SettingTable {
             "read_request_timeout",
             TIMEOUT,
             "How long a coordinator waits for the replicas of a read.",
+            List.of("200ms", "1s"),
             tuning -> tuning.requests().readRequestTimeout(),
             (tuning, timeout) -> tuning.with(tuning.requests().withReadTimeout(timeout)));
 
@@ -151,6 +166,7 @@ public final class SettingTable {
             "range_request_timeout",
             TIMEOUT,
             "How long a coordinator waits for the replicas of one page of a range read.",
+            List.of("4s", "6s"),
             tuning -> tuning.requests().rangeRequestTimeout(),
             (tuning, timeout) -> tuning.with(tuning.requests().withRangeTimeout(timeout)));
 
@@ -158,6 +174,7 @@ public final class SettingTable {
             "max_hint_window",
             TIME,
             "How long hints are stored for a node that is down. `0s` disables hints.",
+            List.of("0s", "30m", "1h"),
             tuning -> tuning.requests().hints().window(),
             (tuning, window) ->
                     tuning.with(tuning.requests().with(tuning.requests().hints().withWindow(window))));
@@ -166,6 +183,7 @@ public final class SettingTable {
             "hinted_handoff_throttle",
             RATE,
             "The throttle for hint delivery. Each node divides it by the number of other nodes.",
+            List.of("2KiB/s", "16KiB/s"),
             tuning -> tuning.requests().hints().bytesPerSecond(),
             (tuning, rate) ->
                     tuning.with(tuning.requests().with(tuning.requests().hints().withThrottle(rate))));
@@ -174,6 +192,7 @@ public final class SettingTable {
             "read_repair_chance",
             FRACTION,
             "The probability that a read also compares the replicas that it did not need. Except in profile 0.6, only those in the coordinator's datacenter are compared.",
+            List.of("0%", "0%", "10%", "100%"),
             tuning -> tuning.requests().readRepair().probability(),
             (tuning, probability) -> tuning.with(
                     tuning.requests().with(tuning.requests().readRepair().withProbability(probability))));
@@ -182,6 +201,7 @@ public final class SettingTable {
             "speculative_retry",
             SettingType.SPECULATIVE_RETRY,
             "When a read asks one more replica: at a percentile of the table's latency (`99p`), after a time (`50ms`), `MIN(99p,50ms)`, `MAX(99p,50ms)`, `ALWAYS` or `NONE`. A table that CQL creates has its own option.",
+            List.of("NONE", "ALWAYS", "50p", "1ms"),
             tuning -> routing(tuning).speculativeRetry(),
             (tuning, policy) -> with(tuning, routing(tuning).with(policy)),
             (profile, policy) -> checkSpeculation(profile));
@@ -190,6 +210,7 @@ public final class SettingTable {
             "dynamic_snitch",
             FLAG,
             "Whether reads avoid replicas that have recently been slow.",
+            List.of("false"),
             tuning -> routing(tuning).dynamicSnitch(),
             (tuning, isEnabled) -> with(tuning, routing(tuning).withDynamicSnitch(isEnabled)));
 
@@ -197,6 +218,7 @@ public final class SettingTable {
             "dynamic_snitch_badness_threshold",
             SettingType.RATIO,
             "How much slower the closest replica may be before reads avoid it. With 1, it may take twice as long.",
+            List.of("0", "2"),
             tuning -> routing(tuning).badnessThreshold(),
             (tuning, threshold) -> with(tuning, routing(tuning).withBadnessThreshold(threshold)));
 
@@ -204,6 +226,7 @@ public final class SettingTable {
             "dynamic_snitch_reset_interval",
             TIMEOUT,
             "The interval at which the dynamic snitch forgets all latencies, so that reads try a slow replica again.",
+            List.of("5s", "30s"),
             tuning -> routing(tuning).resetInterval(),
             (tuning, interval) -> with(tuning, routing(tuning).withResetInterval(interval)));
 
@@ -211,6 +234,7 @@ public final class SettingTable {
             "commitlog_sync",
             SYNC_MODE,
             "When the commit log is fsynced. With `periodic(10s)`, a crash loses the writes since the last fsync. `batch` and `group(15ms)` fsync before they acknowledge.",
+            List.of("batch", "batch", "batch", "group(15ms)", "periodic(1s)"),
             tuning -> tuning.engine().sync(),
             (tuning, mode) -> tuning.with(tuning.engine().with(mode)));
 
@@ -218,6 +242,7 @@ public final class SettingTable {
             "compaction_throughput",
             RATE,
             "The throttle for compaction and cleanup on each node.",
+            List.of("4KiB/s", "64KiB/s"),
             tuning -> tuning.engine().compaction().throughput(),
             (tuning, rate) -> withCompaction(tuning, tiers(tuning), rate));
 
@@ -225,6 +250,7 @@ public final class SettingTable {
             "storage.memtable",
             size(1, Long.MAX_VALUE),
             "The size of a table's memtable that triggers a flush.",
+            List.of("1KiB", "2KiB", "4KiB", "8KiB", "16KiB"),
             tuning -> tuning.engine().memtables().bytes(),
             SettingTable::withMemtable);
 
@@ -232,6 +258,7 @@ public final class SettingTable {
             "storage.commitlog_segment",
             size(4 << 10, 1 << 30),
             "The size of a commit log segment. A mutation may take up to half of it.",
+            List.of("4KiB", "8KiB", "16KiB", "32KiB", "64KiB"),
             tuning -> (long) tuning.engine().commitLog().segmentSize(),
             (tuning, bytes) ->
                     tuning.with(tuning.engine().with(tuning.engine().commitLog().withSegmentSize(bytes.intValue()))));
@@ -240,6 +267,7 @@ public final class SettingTable {
             "storage.commitlog_append_delay",
             TIME,
             "The time that each write waits between the commit log and the memtable. With a delay, a flush can find running writes, and waits for them.",
+            List.of("1ms", "20ms"),
             tuning -> tuning.engine().commitLog().appendDelay(),
             (tuning, delay) ->
                     tuning.with(tuning.engine().with(tuning.engine().commitLog().withAppendDelay(delay))));
@@ -248,6 +276,7 @@ public final class SettingTable {
             "storage.min_threshold",
             count(2, 32),
             "The number of similar SSTables that triggers a compaction.",
+            List.of("2", "3"),
             tuning -> tiers(tuning).minThreshold(),
             (tuning, sstables) -> withTiers(tuning, sstables, tiers(tuning).minSSTableSize()));
 
@@ -287,19 +316,21 @@ public final class SettingTable {
             String name,
             SettingType<T> type,
             String description,
+            List<String> samples,
             Function<Tuning, T> getter,
             BiFunction<Tuning, T, Tuning> wither) {
-        return add(name, type, description, getter, wither, (profile, value) -> {});
+        return add(name, type, description, samples, getter, wither, (profile, value) -> {});
     }
 
     private static <T> Setting<T> add(
             String name,
             SettingType<T> type,
             String description,
+            List<String> samples,
             Function<Tuning, T> getter,
             BiFunction<Tuning, T, Tuning> wither,
             BiConsumer<Profile, T> check) {
-        var setting = new Setting<>(name, type, description, getter, wither, check);
+        var setting = new Setting<>(name, type, description, samples, getter, wither, check);
         ALL.add(setting);
         return setting;
     }

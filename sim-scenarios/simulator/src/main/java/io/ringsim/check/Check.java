@@ -24,6 +24,7 @@ public enum Check {
     BYTES_ARE_CONSERVED("bytes are conserved", "table replica", "no size-only table has data"),
     ONLY_REPLICAS_HOLD_DATA(
             "only replicas hold data", "table replica", "no member was cleaned up after the last range movement"),
+    INDEXES_ARE_COMPLETE("indexes list every row", "indexed table replica", "no table has an index"),
     FILES_ARE_INTACT("only faults corrupt files", "disk", "size-only tables have no files"),
     FILES_ARE_READABLE("nodes can read their files", "disk", "size-only tables have no files"),
 
@@ -34,6 +35,10 @@ public enum Check {
     SOURCES_ARE_STRICT(
             "bootstrap streams from the displaced replica", "range", "no bootstrap took a range from a replica"),
 
+    SOURCES_ARE_ENOUGH(
+            "a dead node's ranges stream from enough replicas",
+            "range",
+            "no replacement or removal completed with all its sources"),
     READS_ARE_CONSISTENT(Scope.CLIENTS, "client reads are consistent with writes", "response", "no request succeeded"),
     REQUESTS_SUCCEED(
             Scope.CLIENTS, "requests succeed on healthy replicas", "request", "no request was sent to healthy nodes"),
@@ -69,6 +74,7 @@ public enum Check {
     SCHEMAS_AGREE("all nodes have the same schema", "node", "the ring has no running member"),
     ONE_ENTRY_PER_EPOCH("each epoch has one metadata entry", "update", "no node has started"),
     EPOCH_NEVER_GOES_BACK("a node's epoch never goes backwards", "update", "no node has started"),
+    VOTES_ARE_DURABLE("metadata votes are fsynced before they are sent", "vote", "no metadata entry was proposed"),
     VOTERS_ARE_MEMBERS("metadata voters are members", "voter", "the ring has no running member"),
     HOSTS_FORM_ONE_RING(Scope.HOSTS, "the hosts form one ring", "host", "no host has joined a ring"),
     HOSTS_ARE_READY(Scope.HOSTS, "healthy hosts are ready", "host", "no host runs"),

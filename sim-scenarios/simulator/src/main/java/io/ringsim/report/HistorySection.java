@@ -37,20 +37,35 @@ final class HistorySection {
                         .text(failure.map(Entry::detail).orElseGet(history.location()::describe)),
                 element("div", "wide").add(HistoryChart.of(history)),
                 HistoryChart.legend(),
-                element("div", "events")
-                        .add(HtmlParts.table(
-                                caption,
-                                List.of("#Time", "Node", "Event", "Value", "#Timestamp", "Holds", "Detail"),
-                                shown.stream().map(HistorySection::row).toList())),
+                table(
+                        "The events that explain the failure: " + KeyHistory.LEGEND,
+                        events.stream()
+                                .filter(event -> event.focus().isPresent())
+                                .toList()),
+                element("details")
+                        .add(
+                                element("summary").text(caption),
+                                element("div", "events").add(table(caption, shown))),
                 element("p", "replay")
                         .text("All " + Amounts.count(events.size(), "event") + " as text: ")
-                        .add(element("code").text(command)));
+                        .add(element("code").text(command + " --all")));
+    }
+
+    private static Element table(String caption, List<Entry> events) {
+        return HtmlParts.table(
+                caption,
+                List.of("#Time", "Node", "Event", "Value", "#Timestamp", "Holds", "Detail"),
+                events.stream().map(HistorySection::row).toList());
     }
 
     private static Element row(Entry event) {
-        return element("tr", event.event().toString())
+        return element(
+                        "tr",
+                        event.event() + event.focus().map(focus -> " " + focus).orElse(""))
                 .add(
-                        HtmlParts.number(Amounts.timestamp(event.at())),
+                        HtmlParts.number(
+                                event.focus().map(focus -> focus.sign() + " ").orElse("")
+                                        + Amounts.timestamp(event.at())),
                         cell(event.node().map(NodeId::value).orElse("")),
                         cell(event.event()),
                         cell(event.value()),

@@ -1,5 +1,6 @@
 package io.ringsim.scenario;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
@@ -20,6 +21,16 @@ public interface Condition {
     }
 
     boolean holds(Observations run);
+
+    /** Returns a time before which the condition cannot be true. */
+    default Duration earliest() {
+        return Duration.ZERO;
+    }
+
+    /** Returns the time at which a step that still waits for the condition is left out, or empty if it never is. */
+    default Optional<Duration> deadline() {
+        return Optional.empty();
+    }
 
     /** Returns whether the condition will become true without any further step, for example once gossip has spread. */
     default boolean isImminent(Observations run) {

@@ -32,6 +32,8 @@ public enum Impact {
     CORRUPTION,
     /** Messages of the streaming protocol on the links are lost, late or repeated. */
     STREAM_MESSAGES,
+    /** Messages of one type of request, such as writes or metadata proposals, are lost or late on the links. */
+    REQUEST_MESSAGES,
     /** Messages of the membership protocol on the links are lost, or late by {@link Fault#delay}. */
     MEMBERSHIP_MESSAGES
 }

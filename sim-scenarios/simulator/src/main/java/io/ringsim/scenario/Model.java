@@ -7,6 +7,7 @@ import io.ringsim.host.SettingTable;
 import io.ringsim.network.simulated.Latency;
 import io.ringsim.ring.Location;
 import io.ringsim.ring.NodeId;
+import io.ringsim.runtime.SchedulingPolicy;
 import io.ringsim.sim.RingSettings;
 import io.ringsim.sim.ServiceCosts;
 import io.ringsim.streaming.StreamingSettings;
@@ -24,8 +25,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param tuning the values of the {@link SettingTable}
  * @param gcGrace the minimum time for which the tables with rows keep tombstones
- * @param hasRandomStorage whether the storage settings of the tuning are yet to be generated from the seed
  * @param overrides the exceptions from the CPU, disk and network settings; a later one takes precedence
+ * @param scheduling the order in which the actors run that are ready at the same instant
  */
 public record Model(
         Tuning tuning,
@@ -35,9 +36,10 @@ public record Model(
         Disk disk,
         ServiceCosts costs,
         Duration gcGrace,
-        boolean hasRandomStorage,
+
         ModelPlugins plugins,
-        List<ModelOverride> overrides) {
+        List<ModelOverride> overrides,
+        SchedulingPolicy scheduling) {
     /**
      * The network between the nodes.
      *
@@ -82,10 +84,19 @@ public record Model(
                 : streaming.withThroughput(limits.outbound(), limits.interDc());
     }
 
-    /** Returns a copy with the given tuning, whose storage settings are final. */
+    /** Returns a copy with the given tuning. */
     public Model with(Tuning other) {
         return new Model(
-                other, gossipInterval, phiConvictThreshold, network, disk, costs, gcGrace, false, plugins, overrides);
+                other,
+                gossipInterval,
+                phiConvictThreshold,
+                network,
+                disk,
+                costs,
+                gcGrace,
+                plugins,
+                overrides,
+                scheduling);
     }
 
     public Model with(Network other) {
@@ -97,9 +108,9 @@ public record Model(
                 disk,
                 costs,
                 gcGrace,
-                hasRandomStorage,
                 plugins,
-                overrides);
+                overrides,
+                scheduling);
     }
 
     public Model with(Disk other) {
@@ -111,9 +122,9 @@ public record Model(
                 other,
                 costs,
                 gcGrace,
-                hasRandomStorage,
                 plugins,
-                overrides);
+                overrides,
+                scheduling);
     }
 
     public Model with(ModelPlugins other) {
@@ -125,9 +136,9 @@ public record Model(
                 disk,
                 costs,
                 gcGrace,
-                hasRandomStorage,
                 other,
-                overrides);
+                overrides,
+                scheduling);
     }
 
     public Model with(ServiceCosts other) {
@@ -139,9 +150,14 @@ public record Model(
                 disk,
                 other,
                 gcGrace,
-                hasRandomStorage,
                 plugins,
-                overrides);
+                overrides,
+                scheduling);
+    }
+
+    public Model with(SchedulingPolicy other) {
+        return new Model(
+                tuning, gossipInterval, phiConvictThreshold, network, disk, costs, gcGrace, plugins, overrides, other);
     }
 
     /** Returns the model with the overrides that apply to a node. A node without a location has none. */
@@ -197,8 +213,8 @@ public record Model(
                 new Disk(new Rate(disk.readBytesPerSecond()), new Rate(disk.writeBytesPerSecond()), disk.capacity()),
                 settings.costs(),
                 TableOptions.defaults().gcGrace(),
-                false,
                 ModelPlugins.NONE,
-                List.of());
+                List.of(),
+                SchedulingPolicy.SEEDED);
     }
 }

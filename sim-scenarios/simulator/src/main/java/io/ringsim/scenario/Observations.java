@@ -2,6 +2,7 @@ package io.ringsim.scenario;
 
 import io.ringsim.check.CheckResult;
 import io.ringsim.node.Mode;
+import io.ringsim.probe.Probe;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.TokenRing;
 import io.ringsim.sim.RingClients;
@@ -58,6 +59,9 @@ public interface Observations {
 
     /** Returns whether the node has sent or received any streamed data. */
     boolean hasStreamed(NodeId node);
+
+    /** Returns whether the node has reached the probe at the current instant. */
+    boolean isAt(NodeId node, Probe probe);
 
     /** Returns the operation that removes the node from the ring, if there is one. */
     Optional<RunningOperation> removalOf(NodeId node);

@@ -31,6 +31,7 @@ import java.util.stream.Stream;
  * @param operations the settings for random operations, which are added to the timeline
  * @param faults the settings for random faults, which are generated after the operations
  * @param invariants the plug-ins that are checked in addition to the built-in invariants
+ * @param drawn the keys whose values the seed chooses; until it has, the scenario has placeholders for them
  * @param alternatives the profiles after the first, if the seed chooses among several; see {@link #withProfileFor}
  */
 public record Scenario(
@@ -50,6 +51,7 @@ public record Scenario(
         List<Expectation> expect,
         Limits limits,
         List<CustomInvariant> invariants,
+        List<String> drawn,
         List<Alternative> alternatives) {
     /** A constant rather than the current time, so that runs are reproducible by default. */
     public static final long DEFAULT_SEED = 42;
@@ -60,6 +62,7 @@ public record Scenario(
     public Scenario {
         tags = List.copyOf(tags);
         invariants = List.copyOf(invariants);
+        drawn = List.copyOf(drawn);
         alternatives = List.copyOf(alternatives);
         keyspaces = List.copyOf(keyspaces);
         workloads = List.copyOf(workloads);
@@ -76,14 +79,19 @@ public record Scenario(
     /** Returns the scenario with a single profile: the one whose index is the seed modulo the number of profiles. */
     public Scenario withProfileFor(long runSeed) {
         int index = Math.floorMod(runSeed, alternatives.size() + 1);
-        return index == 0 ? withAlternatives(List.of()) : with(alternatives.get(index - 1), List.of());
+        return index == 0 ? withAlternatives(List.of()) : with(alternatives.get(index - 1), drawn, List.of());
     }
 
     public Scenario withAlternatives(List<Alternative> others) {
-        return with(new Alternative(profile, membership, model), others);
+        return with(new Alternative(profile, membership, model), drawn, others);
     }
 
-    private Scenario with(Alternative first, List<Alternative> others) {
+    /** Returns the scenario in which the seed chooses the values of these keys. */
+    public Scenario withDrawn(List<String> keys) {
+        return with(new Alternative(profile, membership, model), keys, alternatives);
+    }
+
+    private Scenario with(Alternative first, List<String> keys, List<Alternative> others) {
         return new Scenario(
                 name,
                 description,
@@ -101,6 +109,7 @@ public record Scenario(
                 expect,
                 limits,
                 invariants,
+                keys,
                 others);
     }
 
@@ -138,7 +147,7 @@ public record Scenario(
 
     /** Returns the scenario with the given model and only its first profile, because each profile has its own model. */
     public Scenario with(Model other) {
-        return with(new Alternative(profile, membership, other), List.of());
+        return with(new Alternative(profile, membership, other), drawn, List.of());
     }
 
     /** Returns the scenario with these random operations and faults, which are generated from the seed. */
@@ -174,6 +183,7 @@ public record Scenario(
                 expect,
                 limits,
                 invariants,
+                drawn,
                 alternatives);
     }
 

@@ -50,6 +50,7 @@ public final class ScenarioSymbols {
     private final Set<String> inInvalidSteps = new HashSet<>();
     private boolean hasClients;
     private List<Workload> workloads = List.of();
+    private List<String> drawn = List.of();
 
     public ScenarioSymbols(Problems problems) {
         this.problems = problems;
@@ -57,6 +58,15 @@ public final class ScenarioSymbols {
 
     public Problems problems() {
         return problems;
+    }
+
+    public void drawn(List<String> keys) {
+        drawn = List.copyOf(keys);
+    }
+
+    /** Returns whether the seed chooses the value of a key, so that a placeholder will do. */
+    public boolean isDrawn(String key) {
+        return drawn.contains(key);
     }
 
     public RingSpec ring() {

@@ -26,13 +26,15 @@ public record Statement(Kind kind, TableId table, boolean ownsKeyspace, NodeId n
         ALTER,
         DROP,
         TRUNCATE,
+        CREATE_INDEX,
+        DROP_INDEX,
         WRITE,
         DELETE,
         READ;
 
         /** Returns the name used in scenario files. */
         public String word() {
-            return name().toLowerCase(Locale.ROOT);
+            return name().toLowerCase(Locale.ROOT).replace('_', '-');
         }
 
         public boolean changesRows() {

@@ -71,6 +71,11 @@ public record Step(Start start, Action action, Optional<Duration> retry, Optiona
         default Optional<Condition> guard() {
             return Optional.empty();
         }
+
+        /** Returns a time before which the trigger cannot fire, without regard to other steps. */
+        default Duration earliest() {
+            return guard().map(Condition::earliest).orElse(Duration.ZERO);
+        }
     }
 
     /** A trigger that depends on another step. */
@@ -98,7 +103,12 @@ public record Step(Start start, Action action, Optional<Duration> retry, Optiona
     public record With(String step, Duration delay, Optional<Condition> guard) implements Relative {}
 
     /** Triggers a step at a fixed virtual time. */
-    public record At(Duration time) implements Start {}
+    public record At(Duration time) implements Start {
+        @Override
+        public Duration earliest() {
+            return time;
+        }
+    }
 
     /** Triggers a step once the condition has been true and the delay has passed. */
     public record When(Condition condition, Duration delay) implements Start {

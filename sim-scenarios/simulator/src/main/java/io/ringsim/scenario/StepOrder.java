@@ -44,7 +44,7 @@ public final class StepOrder {
                 var start = steps.get(i).start();
                 var awaited = awaitedBy(i).filter(range -> range.isIn(resolved));
                 if (!(start instanceof Step.Relative relative)) {
-                    earliest.put(i, start instanceof Step.At at ? at.time() : Duration.ZERO);
+                    earliest.put(i, start.earliest());
                 } else if (awaited.isPresent()) {
                     earliest.put(
                             i,

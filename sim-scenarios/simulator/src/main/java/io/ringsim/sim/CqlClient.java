@@ -1,6 +1,7 @@
 package io.ringsim.sim;
 
 import io.ringsim.client.ConsistencyLevel;
+import io.ringsim.workload.CqlRequest;
 import java.util.function.Consumer;
 import org.apiguardian.api.API;
 
@@ -8,11 +9,12 @@ import org.apiguardian.api.API;
 @API(status = API.Status.INTERNAL)
 public sealed interface CqlClient permits CqlSocket, DirectCqlClient {
     /**
-     * Sends a statement without paging.
+     * Sends a statement.
      *
      * @param timestamp the default write timestamp in microseconds, which a driver supplies too
      */
-    void send(String cql, ConsistencyLevel level, long timestamp, Consumer<CqlReply> callback);
+    void send(
+            String cql, ConsistencyLevel level, long timestamp, CqlRequest.Paging paging, Consumer<CqlReply> callback);
 
     /** Closes the connection. The statements without a reply fail with the given reason. */
     void close(String reason);

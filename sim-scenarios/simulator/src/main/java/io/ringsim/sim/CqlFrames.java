@@ -2,10 +2,12 @@ package io.ringsim.sim;
 
 import akka.util.ByteString;
 import io.ringsim.data.Bytes;
+import io.ringsim.workload.CqlRequest;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The client's side of native protocol v4, for unprepared statements on tables whose columns have simple types. It
@@ -22,6 +24,8 @@ final class CqlFrames {
     private static final int QUERY = 0x07;
     private static final int RESULT = 0x08;
 
+    private static final int WITH_PAGE_SIZE = 0x04;
+    private static final int WITH_PAGING_STATE = 0x08;
     private static final int WITH_TIMESTAMP = 0x20;
     private static final int ROWS = 2;
     private static final int ONE_TABLE = 0x01;
@@ -37,11 +41,15 @@ final class CqlFrames {
         return frame(stream, STARTUP, body);
     }
 
-    /** Returns a request without paging. As with drivers, the client supplies the write timestamp, in microseconds. */
-    static ByteString query(int stream, String cql, int consistency, long timestamp) {
+    /** Returns a request. As with drivers, the client supplies the write timestamp, in microseconds. */
+    static ByteString query(int stream, String cql, int consistency, long timestamp, CqlRequest.Paging paging) {
         var text = cql.getBytes(StandardCharsets.UTF_8);
-        var body = ByteBuffer.allocate(text.length + 16).putInt(text.length).put(text);
-        body.putShort((short) consistency).put((byte) WITH_TIMESTAMP).putLong(timestamp);
+        int size = text.length + paging.state().map(Bytes::size).orElse(0);
+        var body = ByteBuffer.allocate(size + 24).putInt(text.length).put(text).putShort((short) consistency);
+        body.put((byte) (WITH_TIMESTAMP | WITH_PAGE_SIZE | (paging.state().isPresent() ? WITH_PAGING_STATE : 0)));
+        body.putInt(paging.size());
+        paging.state().ifPresent(state -> body.putInt(state.size()).put(state.toBuffer()));
+        body.putLong(timestamp);
         return frame(stream, QUERY, body);
     }
 
@@ -76,14 +84,11 @@ final class CqlFrames {
 
     private static CqlReply rows(ByteBuffer body) {
         int flags = body.getInt();
-        if ((flags & HAS_MORE_PAGES) != 0) {
-            return CqlReply.failed(
-                    CqlReply.Status.UNKNOWN,
-                    "failure",
-                    "the result is paged, although the client did not ask for pages");
-        }
+        int count = body.getInt();
+        var next =
+                (flags & HAS_MORE_PAGES) == 0 ? Optional.<Bytes>empty() : Optional.of(Bytes.read(body, body.getInt()));
         var columns = new ArrayList<String>();
-        for (int left = body.getInt(); left > 0; left--) {
+        while (columns.size() < count) {
             if (columns.isEmpty() || (flags & ONE_TABLE) == 0) {
                 string(body); // the keyspace
                 string(body); // the table
@@ -97,7 +102,7 @@ final class CqlFrames {
                     .map(column -> Bytes.read(body, Math.max(0, body.getInt())))
                     .toList());
         }
-        return CqlReply.of(columns, rows);
+        return CqlReply.of(columns, new CqlRequest.Page(rows, next));
     }
 
     private static String string(ByteBuffer body) {

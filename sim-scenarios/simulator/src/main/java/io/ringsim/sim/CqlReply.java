@@ -1,8 +1,12 @@
 package io.ringsim.sim;
 
+import io.ringsim.client.RequestListener;
 import io.ringsim.data.Bytes;
+import io.ringsim.workload.CqlRequest;
 import io.ringsim.workload.MeasuredRequest;
+import io.ringsim.workload.TransportFailure;
 import java.util.List;
+import java.util.Optional;
 import org.apiguardian.api.API;
 
 /**
@@ -11,11 +15,12 @@ import org.apiguardian.api.API;
  * @param errorKind the kind of error in the client metrics; empty on success
  * @param error the error message; empty on success
  * @param columns the column names of a result set
- * @param rows the values of a result set; null is an empty value
+ * @param page the rows of a result set
  */
 @API(status = API.Status.INTERNAL)
-public record CqlReply(Status status, String errorKind, String error, List<String> columns, List<List<Bytes>> rows) {
-    public static final CqlReply DONE = of(List.of(), List.of());
+public record CqlReply(Status status, String errorKind, String error, List<String> columns, CqlRequest.Page page) {
+
+    public static final CqlReply DONE = of(List.of(), new CqlRequest.Page(List.of(), Optional.empty()));
 
     private static final int UNAVAILABLE = 0x1000;
     private static final int OVERLOADED = 0x1001;
@@ -36,12 +41,12 @@ public record CqlReply(Status status, String errorKind, String error, List<Strin
         UNKNOWN
     }
 
-    public static CqlReply of(List<String> columns, List<List<Bytes>> rows) {
-        return new CqlReply(Status.OK, "", "", columns, rows);
+    public static CqlReply of(List<String> columns, CqlRequest.Page page) {
+        return new CqlReply(Status.OK, "", "", columns, page);
     }
 
     public static CqlReply failed(Status status, String errorKind, String error) {
-        return new CqlReply(status, errorKind, error, List.of(), List.of());
+        return new CqlReply(status, errorKind, error, List.of(), DONE.page);
     }
 
     /** Returns the reply for an error code of the native protocol. */
@@ -61,5 +66,14 @@ public record CqlReply(Status status, String errorKind, String error, List<Strin
 
     static CqlReply lost(String reason) {
         return failed(Status.UNKNOWN, MeasuredRequest.CONNECTION_LOST, reason);
+    }
+
+    public List<List<Bytes>> rows() {
+        return page.rows();
+    }
+
+    /** Returns the reply as the outcome of a client request. */
+    public RequestListener.Outcome outcome() {
+        return status == Status.OK ? page : new TransportFailure(errorKind, status == Status.UNKNOWN, error);
     }
 }

@@ -13,6 +13,7 @@ import akka.stream.javadsl.Tcp;
 import akka.util.ByteString;
 import io.ringsim.client.ConsistencyLevel;
 import io.ringsim.cql.statement.ConsistencyCodes;
+import io.ringsim.workload.CqlRequest;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.LinkedHashMap;
@@ -53,10 +54,11 @@ final class CqlSocket implements CqlClient {
 
     /** Sends the statement as soon as the connection is ready. */
     @Override
-    public void send(String cql, ConsistencyLevel level, long timestamp, Consumer<CqlReply> callback) {
+    public void send(
+            String cql, ConsistencyLevel level, long timestamp, CqlRequest.Paging paging, Consumer<CqlReply> callback) {
         lastStream = lastStream % (STREAMS - 1) + 1;
-        var request =
-                new Pending(CqlFrames.query(lastStream, cql, ConsistencyCodes.codeOf(level), timestamp), callback);
+        var request = new Pending(
+                CqlFrames.query(lastStream, cql, ConsistencyCodes.codeOf(level), timestamp, paging), callback);
         pending.put(lastStream, request);
         if (isReady) {
             write(request.frame());

@@ -1,5 +1,6 @@
 package io.ringsim.sim;
 
+import akka.actor.ActorPath;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import io.ringsim.gossip.GossipState;
@@ -29,6 +30,9 @@ sealed interface Deployment permits SharedSystem, WholeHosts {
 
     /** Returns the {@link Node} actor, or empty if the process has not spawned it yet. */
     Optional<ActorRef<Node.Command>> actorOf(SimulatedNode node);
+
+    /** Returns the node whose actor is the given one or an ancestor of it. */
+    Optional<NodeId> nodeOf(ActorPath actor);
 
     /** Ends the process of a node, and releases its disk once the process no longer uses it. */
     void stop(SimulatedNode node, Shutdown shutdown);

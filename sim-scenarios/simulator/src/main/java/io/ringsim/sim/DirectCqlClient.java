@@ -6,11 +6,13 @@ import io.ringsim.cql.server.DirectSession;
 import io.ringsim.cql.system.CqlClusterInfo;
 import io.ringsim.cql.type.CqlValue;
 import io.ringsim.data.Bytes;
+import io.ringsim.workload.CqlRequest;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /** Executes CQL on a node that has no CQL server, as an application with an embedded ring does. */
 final class DirectCqlClient implements CqlClient {
@@ -20,23 +22,29 @@ final class DirectCqlClient implements CqlClient {
     private final SimulatedNode node;
     private final List<Consumer<CqlReply>> pending = new ArrayList<>();
 
+    /** The session with the current process of the node. */
+    private @Nullable DirectSession session;
+
     DirectCqlClient(SimulatedRing ring, SimulatedNode node) {
         this.ring = ring;
         this.node = node;
     }
 
     @Override
-    public void send(String cql, ConsistencyLevel level, long timestamp, Consumer<CqlReply> callback) {
+    public void send(
+            String cql, ConsistencyLevel level, long timestamp, CqlRequest.Paging paging, Consumer<CqlReply> callback) {
         var state = ring.peek(node).filter(any -> node.acceptsClients());
         if (state.isEmpty()) {
             callback.accept(CqlReply.notSent("cannot connect"));
             return;
         }
         pending.add(callback);
-        var unused = new DirectSession(ring.system(), node.process(), CLUSTER, state.get())
-                .execute(
-                        cql,
-                        new DirectSession.Parameters(List.of(), level, timestamp, Integer.MAX_VALUE, Optional.empty()))
+        if (session == null) {
+            session = new DirectSession(ring.system(), node.process(), CLUSTER, state.get());
+        }
+        session.updateState(state.get());
+        var unused = session.execute(
+                        cql, new DirectSession.Parameters(List.of(), level, timestamp, paging.size(), paging.state()))
                 .whenComplete((page, failure) -> {
                     if (pending.remove(callback)) {
                         callback.accept(failure == null ? reply(page) : reply(failure));
@@ -45,13 +53,12 @@ final class DirectCqlClient implements CqlClient {
     }
 
     private static CqlReply reply(DirectSession.Page page) {
-        return CqlReply.of(
-                page.columns(),
-                page.rows().stream()
-                        .map(row -> row.stream()
-                                .map(value -> value instanceof CqlValue.Scalar scalar ? scalar.bytes() : Bytes.EMPTY)
-                                .toList())
-                        .toList());
+        var rows = page.rows().stream()
+                .map(row -> row.stream()
+                        .map(value -> value instanceof CqlValue.Scalar scalar ? scalar.bytes() : Bytes.EMPTY)
+                        .toList())
+                .toList();
+        return CqlReply.of(page.columns(), new CqlRequest.Page(rows, page.next()));
     }
 
     private static CqlReply reply(Throwable failure) {
@@ -65,6 +72,7 @@ final class DirectCqlClient implements CqlClient {
     public void close(String reason) {
         var failed = List.copyOf(pending);
         pending.clear();
+        session = null;
         failed.forEach(callback -> callback.accept(CqlReply.lost(reason)));
     }
 

@@ -75,6 +75,12 @@ public interface NodeDisk {
     @API(status = API.Status.INTERNAL)
     Optional<DataLocation.Finding> foreignData(TableId table, Coverage owned);
 
+    /** {@return a partition that an index of the table does not list under one of its values} */
+    @API(status = API.Status.INTERNAL)
+    default Optional<DataLocation.Finding> unindexedData(TableId table) {
+        return Optional.empty();
+    }
+
     /** {@return a description of the first file found corrupt on reading, or empty if there is none} */
     Optional<String> damage();
 

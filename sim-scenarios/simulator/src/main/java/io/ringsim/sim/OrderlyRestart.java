@@ -34,8 +34,10 @@ final class OrderlyRestart {
 
     /** Returns why the node cannot be restarted now, or empty if it can. */
     static Optional<String> refusal(SimulatedNode node) {
-        return node.operation()
+        return node.sharingProcess().stream()
+                .flatMap(any -> any.operation().filter(other -> any.equals(node) || !other.isRestart()).stream())
                 .filter(other -> !other.isDone())
+                .findFirst()
                 .map(other -> other + " is still running")
                 .or(() -> node.ownsTokens() ? Optional.empty() : Optional.of(node + " is not a member of the ring"));
     }
@@ -69,6 +71,7 @@ final class OrderlyRestart {
         report("stopped for " + Amounts.duration(downtime));
         if (node.isRunning()) { // unless the restart of another node of its host came first
             ring.stopProcess(node, Shutdown.ORDERLY);
+            ring.failOperations(node, "was stopped for a restart of its host", other -> !other.isRestart());
         }
         int starts = node.starts();
         after(downtime, () -> {

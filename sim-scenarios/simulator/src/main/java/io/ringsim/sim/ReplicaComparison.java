@@ -158,7 +158,8 @@ final class ReplicaComparison {
     static Set<List<Object>> liveData(SimulatedRing ring, Partition partition) {
         long now = ring.simulation().clock().instant().getEpochSecond();
         var live = new LinkedHashSet<List<Object>>();
-        for (var row : partition.rows()) {
+        for (var row : Stream.concat(Stream.of(partition.staticRow()), partition.rows().stream())
+                .toList()) {
             var cells = row.cells().stream().filter(cell -> cell.isLive(now)).toList();
             cells.forEach(cell -> live.add(List.of(row.clustering(), cell)));
             if (cells.isEmpty() && row.isLive(now)) {

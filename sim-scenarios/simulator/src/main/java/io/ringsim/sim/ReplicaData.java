@@ -6,6 +6,7 @@ import io.ringsim.check.DataLocation;
 import io.ringsim.check.Violation;
 import io.ringsim.client.ConsistencyLevel;
 import io.ringsim.data.Amounts;
+import io.ringsim.data.Partition;
 import io.ringsim.operation.Replace;
 import io.ringsim.ring.NaiveReplicas;
 import io.ringsim.ring.NodeId;
@@ -87,7 +88,7 @@ final class ReplicaData {
      * @see WriteExemptions#fromDelivery
      */
     CheckResult missed(TokenRing members, Optional<Duration> firstFault, boolean hasOnlyCrashes) {
-        var exemptions = new WriteExemptions(ring, clients, members);
+        var exemptions = new WriteExemptions(ring, clients, members, this::contains);
         return lacking(
                 members,
                 (write, replica) -> Optional.of(new Requirement(
@@ -97,7 +98,7 @@ final class ReplicaData {
 
     /** Finds replicas that lack a write that they acknowledged. */
     CheckResult dropped(TokenRing members) {
-        var exemptions = new WriteExemptions(ring, clients, members);
+        var exemptions = new WriteExemptions(ring, clients, members, this::contains);
         return lacking(
                 members,
                 (write, replica) -> clients.isAcknowledgedBy(write, replica)
@@ -108,7 +109,7 @@ final class ReplicaData {
 
     /** Finds replicas that lack a write that was acknowledged before a repair of one of the key's replicas. */
     CheckResult missedByRepairs(TokenRing members) {
-        var exemptions = new WriteExemptions(ring, clients, members);
+        var exemptions = new WriteExemptions(ring, clients, members, this::contains);
         var repairs =
                 ring.operations().stream().filter(RunningOperation::hasRepaired).toList();
         return lacking(
@@ -128,7 +129,7 @@ final class ReplicaData {
      * be judged.
      */
     CheckResult torn(TokenRing members) {
-        var exemptions = new WriteExemptions(ring, clients, members);
+        var exemptions = new WriteExemptions(ring, clients, members, this::contains);
         var tally = new CheckTally();
         for (var attempt : history.attempts()) {
             if (attempt.request() instanceof Write write && !write.together().isEmpty()) {
@@ -141,7 +142,7 @@ final class ReplicaData {
                 long there = parts.stream()
                         .filter(part -> isSomewhere(members, part))
                         .count();
-                var exemption = exemptions.fromAtomicity(attempt);
+                var exemption = exemptions.fromAtomicity(attempt, parts);
                 exemption.ifPresentOrElse(tally::skip, () -> tally.examined(1));
                 if (there > 0 && there < parts.size()) {
                     var violation = Violation.at(
@@ -356,19 +357,25 @@ final class ReplicaData {
 
     private Optional<StoredData> readFromDisk(NodeId replica, int key) {
         var table = clients.table();
-        long now = ring.simulation().clock().instant().getEpochSecond();
         return ring.node(replica)
                 .disk()
                 .read(table.table(), table.keys().get(key))
-                .map(partition -> {
-                    var marks = TableRequests.marks(partition, now);
-                    long oldest = marks.stream()
-                            .flatMap(mark -> Stream.ofNullable(writes.get(mark)))
-                            .mapToLong(write -> write.version().timestamp())
-                            .min()
-                            .orElse(Long.MAX_VALUE);
-                    return new StoredData(table.number(partition, now), marks, oldest);
-                });
+                .map(this::stored);
+    }
+
+    private boolean contains(Partition copy, Write write) {
+        return !lacks(stored(copy), write);
+    }
+
+    private StoredData stored(Partition partition) {
+        long now = ring.simulation().clock().instant().getEpochSecond();
+        var marks = TableRequests.marks(partition, now);
+        long oldest = marks.stream()
+                .flatMap(mark -> Stream.ofNullable(writes.get(mark)))
+                .mapToLong(write -> write.version().timestamp())
+                .min()
+                .orElse(Long.MAX_VALUE);
+        return new StoredData(clients.table().number(partition, now), marks, oldest);
     }
 
     private List<NodeId> replicas(TokenRing members, int key) {

@@ -3,7 +3,10 @@ package io.ringsim.sim;
 import akka.actor.typed.ActorRef;
 import io.ringsim.check.DataLocation;
 import io.ringsim.check.Violation;
+import io.ringsim.client.RequestListener;
 import io.ringsim.data.Amounts;
+import io.ringsim.data.Key;
+import io.ringsim.data.Partition;
 import io.ringsim.host.HostSettings.Tuning;
 import io.ringsim.node.Node;
 import io.ringsim.ring.NodeId;
@@ -11,6 +14,7 @@ import io.ringsim.ring.TokenRing;
 import io.ringsim.workload.Anomaly;
 import io.ringsim.workload.Attempt;
 import io.ringsim.workload.Clients;
+import io.ringsim.workload.CqlRequest;
 import io.ringsim.workload.History;
 import io.ringsim.workload.NodeTimelines;
 import io.ringsim.workload.RequestObserver;
@@ -51,8 +55,10 @@ public final class RingClients {
     private final Map<Anomaly, DataLocation> locations = new HashMap<>();
     private Consumer<Clients.Event> listener = event -> {};
     private final SortedMap<NodeId, List<Gap>> gaps = new TreeMap<>();
-    /** The intervals before crashes in which a node acknowledged writes that it may not have synced. */
-    private final SortedMap<NodeId, List<Gap>> unsynced = new TreeMap<>();
+    private final List<PowerLoss> powerLosses = new ArrayList<>();
+
+    /** The time at which a change last reported that it would not stream each key. */
+    private final SortedMap<Key, Duration> reportedMissing = new TreeMap<>();
 
     private final SortedMap<NodeId, Duration> ringChangeSeen = new TreeMap<>();
     private @Nullable ActorRef<Clients.Command> actor;
@@ -63,6 +69,14 @@ public final class RingClients {
             return until.compareTo(attempt.began()) >= 0 && from.compareTo(attempt.ended()) <= 0;
         }
     }
+
+    /**
+     * A power loss under periodic commit log sync.
+     *
+     * @param from the time from which the node's writes may not have been synced
+     * @param copies the node's data just before the power loss, for the keys that could be inspected
+     */
+    record PowerLoss(NodeId node, Duration from, Duration at, SortedMap<Key, Partition> copies) {}
 
     private boolean isStopped;
     private boolean isDone;
@@ -203,15 +217,28 @@ public final class RingClients {
 
     /** Returns whether no node was unresponsive, or received a write that it lost in a crash, up to the given time. */
     boolean wereAllHealthyUntil(Duration time) {
-        return Stream.concat(gaps.values().stream(), unsynced.values().stream())
-                .flatMap(List::stream)
-                .noneMatch(gap -> gap.from().compareTo(time) <= 0);
+        return gaps.values().stream()
+                        .flatMap(List::stream)
+                        .noneMatch(gap -> gap.from().compareTo(time) <= 0)
+                && powerLosses.stream().noneMatch(loss -> loss.from().compareTo(time) <= 0);
     }
 
-    /** Returns whether a crash may have cost the node a write that it received in the given interval. */
-    boolean mayHaveLostUnsynced(NodeId node, Duration from, Duration until) {
-        return unsynced.getOrDefault(node, List.of()).stream()
-                .anyMatch(gap -> gap.until().compareTo(from) >= 0 && gap.from().compareTo(until) <= 0);
+    /** Returns whether the node's process has ended since the given time. */
+    boolean hasStoppedSince(NodeId node, Duration time) {
+        return gaps.getOrDefault(node, List.of()).stream()
+                .anyMatch(gap -> gap.from().equals(gap.until()) && gap.until().compareTo(time) >= 0);
+    }
+
+    /** Returns the power losses that may have cost the node a write that it received in the given interval. */
+    Stream<PowerLoss> powerLosses(NodeId node, Duration from, Duration until) {
+        return powerLosses.stream()
+                .filter(loss -> loss.node().equals(node)
+                        && loss.at().compareTo(from) >= 0
+                        && loss.from().compareTo(until) <= 0);
+    }
+
+    boolean wasReportedMissing(Key key, Duration since) {
+        return reportedMissing.containsKey(key) && reportedMissing.get(key).compareTo(since) >= 0;
     }
 
     /**
@@ -227,6 +254,11 @@ public final class RingClients {
     /** Returns all token rings that any node has seen, oldest first. */
     List<TokenRing> rings() {
         return views.rings();
+    }
+
+    /** Returns the index in {@link #rings} of the ring at a time. */
+    int ringAt(Duration time) {
+        return views.ringAt(time);
     }
 
     /** Returns the time at which the node last learned of a change of members or tokens. */
@@ -248,6 +280,19 @@ public final class RingClients {
 
     RequestObserver.Pending onRequest(NodeId coordinator, Node.Command command, boolean isFinalRead) {
         return observer.onRequest(coordinator, command, isFinalRead);
+    }
+
+    RequestObserver.Pending send(NodeId coordinator, CqlRequest statement, ActorRef<RequestListener.Outcome> replyTo) {
+        var pending = observer.onStatement(coordinator, statement);
+        ring.node(coordinator)
+                .cql()
+                .send(
+                        statement.cql(),
+                        statement.level(),
+                        0,
+                        statement.paging(),
+                        reply -> replyTo.tell(reply.outcome()));
+        return pending;
     }
 
     /** {@return the states that the nodes have had since the first workload started} */
@@ -292,9 +337,13 @@ public final class RingClients {
         ringChangeSeen.put(node, now);
     }
 
-    /** Records that the node crashed, and may have lost the writes that it received in the given interval. */
-    void recordUnsynced(NodeId node, Duration from, Duration until) {
-        unsynced.computeIfAbsent(node, any -> new ArrayList<>()).add(new Gap(from, until));
+    void recordPowerLoss(NodeId node, Duration unsyncedFrom, SortedMap<Key, Partition> copies) {
+        powerLosses.add(new PowerLoss(node, unsyncedFrom, ring.now(), copies));
+    }
+
+    void recordMissing(Clients.TolerateLoss loss) {
+        loss.suspects().keySet().forEach(key -> reportedMissing.put(key, ring.now()));
+        tolerate(loss);
     }
 
     void tolerate(Clients.TolerateLoss loss) {

@@ -48,7 +48,11 @@ public record RingDesign(
     private static final int ROW_OVERHEAD = 60;
 
     private static final double COMPRESSED = 0.6;
-    private static final int SEEDS = 3;
+
+    /** The number of initial members that are seeds. */
+    @API(status = API.Status.INTERNAL)
+    public static final int SEEDS = 3;
+
     private static final int ROW_SSTABLES = 3;
 
     /** An initial member of the ring. Immutable. */

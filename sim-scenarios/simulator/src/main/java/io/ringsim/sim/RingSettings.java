@@ -65,7 +65,8 @@ public record RingSettings(
                 new Tuning(
                         EngineSettings.simulated()
                                 .withEntireSSTables(profile.streamsEntireSSTables())
-                                .withStreamsSurvivingSchemaChanges(profile == Profile.RINGSIM),
+                                .withStreamsSurvivingSchemaChanges(profile == Profile.RINGSIM)
+                                .withProtectedPaxosState(profile == Profile.RINGSIM),
                         profile.streaming(),
                         profile.operations(),
                         profile.requests()),

@@ -24,6 +24,10 @@ final class RingViewHistory {
 
     private final VersionedView initial;
     private final List<TokenRing> rings = new ArrayList<>();
+
+    /** The time at which each ring but the first was first seen. */
+    private final List<Duration> changeTimes = new ArrayList<>();
+
     private final SortedMap<NodeId, VersionedView> known = new TreeMap<>();
 
     /** The views that each node has taken from the metadata log, oldest first. */
@@ -41,7 +45,7 @@ final class RingViewHistory {
      *
      * @return whether the node's members or tokens changed
      */
-    boolean record(NodeId node, RingView view) {
+    boolean record(Duration now, NodeId node, RingView view) {
         var before = known.get(node);
         if (before != null && before.view().equals(view)) {
             return false;
@@ -52,6 +56,7 @@ final class RingViewHistory {
         }
         if (changes == rings.size()) {
             rings.add(view.ring());
+            changeTimes.add(now);
         }
         known.put(node, new VersionedView(view, changes));
         return before == null || !before.view().ring().equals(view.ring());
@@ -81,6 +86,11 @@ final class RingViewHistory {
     /** Returns all token rings that any node has seen, oldest first. */
     List<TokenRing> rings() {
         return List.copyOf(rings);
+    }
+
+    /** Returns the index in {@link #rings} of the newest ring that a node had seen before a time. */
+    int ringAt(Duration time) {
+        return (int) changeTimes.stream().filter(at -> at.compareTo(time) < 0).count();
     }
 
     /** Returns the newest token ring that any node has seen. */

@@ -2,9 +2,11 @@ package io.ringsim.sim;
 
 import akka.actor.typed.Behavior;
 import io.ringsim.check.DataLocation;
+import io.ringsim.data.Candidates;
 import io.ringsim.data.Key;
 import io.ringsim.data.Partition;
 import io.ringsim.data.PartitionQuery;
+import io.ringsim.data.RangeQuery;
 import io.ringsim.data.TableId;
 import io.ringsim.data.TableMetadata;
 import io.ringsim.ring.NodeId;
@@ -38,7 +40,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 import java.util.function.LongUnaryOperator;
 
 /**
@@ -256,16 +262,52 @@ final class RowsNodeDisk implements NodeDisk {
                         key));
     }
 
+    @Override
+    public Optional<DataLocation.Finding> unindexedData(TableId table) {
+        var partitions = new ArrayList<Partition>();
+        scan(table, partitions::add);
+        return ofServed(table, engine -> unindexed(engine.table(table), partitions));
+    }
+
+    private Optional<DataLocation.Finding> unindexed(TableStore store, List<Partition> partitions) throws IOException {
+        var all = RangeQuery.all(store.table().id(), shared.partitioner(), Integer.MAX_VALUE);
+        for (var index : store.table().indexed()) {
+            var unlisted = new TreeMap<Long, SortedSet<Key>>();
+            for (var partition : partitions) {
+                LongConsumer add = term ->
+                        unlisted.computeIfAbsent(term, any -> new TreeSet<>()).add(partition.key());
+                index.termsOf(partition.key(), partition.staticRow(), add);
+                partition.rows().forEach(row -> index.termsOf(partition.key(), row, add));
+            }
+            for (var term : unlisted.entrySet()) {
+                var keys = term.getValue();
+                store.read(all.among(new Candidates.Indexed(index, term.getKey())), Tracing.NONE)
+                        .partitions()
+                        .forEach(listed -> keys.remove(listed.key()));
+                if (!keys.isEmpty()) {
+                    return Optional.of(DataLocation.Finding.of(
+                            "has a value of " + index.column().toUtf8() + " in key " + Clients.name(keys.first())
+                                    + ", which its index " + index.name() + " does not list",
+                            keys.first()));
+                }
+            }
+        }
+        return Optional.empty();
+    }
+
     DiskFaultHistory faultHistory() {
         return faultHistory;
     }
 
-    /** Inspects a table. Returns empty if the table is quarantined or turns out to be corrupt. */
+    /** Inspects a table. Returns empty if the table is missing, quarantined or turns out to be corrupt. */
     private <T> Optional<T> ofServed(TableId table, EngineAction<Optional<T>> inspect) {
         EngineAction<Optional<T>> unlessCorrupt = engine -> {
-            var store = engine.table(table);
+            var served = engine.tables()
+                    .find(table)
+                    .filter(store -> store.quarantined().isEmpty()
+                            && !store.availability().isDropped());
             try {
-                return store.quarantined().isPresent() ? Optional.empty() : inspect.at(engine);
+                return served.isEmpty() ? Optional.empty() : inspect.at(engine);
             } catch (CorruptFile corrupt) {
                 return Optional.empty();
             }

@@ -1,5 +1,6 @@
 package io.ringsim.sim;
 
+import io.ringsim.operation.Alter;
 import io.ringsim.operation.Operation;
 import io.ringsim.operation.Operation.Completed;
 import io.ringsim.operation.Operation.Outcome;
@@ -310,5 +311,13 @@ public final class RunningOperation {
     void end(Outcome result, Duration now) {
         outcome = result;
         ended = now;
+    }
+
+    /** {@return whether the operation can affect a keyspace, which a change of another keyspace's replication cannot} */
+    @API(status = API.Status.INTERNAL)
+    public boolean concerns(String keyspace) {
+        return request.filter(any -> any instanceof Alter alter
+                        && !alter.keyspace().orElse(keyspace).equals(keyspace))
+                .isEmpty();
     }
 }

@@ -2,6 +2,7 @@ package io.ringsim.sim;
 
 import static java.util.Objects.requireNonNull;
 
+import akka.actor.ActorPath;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.ActorContext;
@@ -36,7 +37,9 @@ import io.ringsim.spi.RangeStreamer;
 import io.ringsim.streaming.Streamer;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Supplier;
@@ -56,6 +59,9 @@ final class SharedSystem implements Deployment, Subsystems {
     private final SimulatedNetwork network;
     private final List<NodeId> seeds;
     private final Subsystems subsystems;
+
+    /** The nodes by the names of their actors, for every start. */
+    private final Map<String, NodeId> nodesByActor = new HashMap<>();
 
     /**
      * The view from which every node starts. It must be one instance: a view caches its transitions, so a ring change
@@ -156,6 +162,12 @@ final class SharedSystem implements Deployment, Subsystems {
         return Optional.of(node.process());
     }
 
+    @Override
+    public Optional<NodeId> nodeOf(ActorPath actor) {
+        var node = nodesByActor.get(actor.name());
+        return node != null || actor.parent().equals(actor) ? Optional.ofNullable(node) : nodeOf(actor.parent());
+    }
+
     /** An orderly shutdown needs no time, because the node has been drained. */
     @Override
     public void stop(SimulatedNode node, Shutdown shutdown) {
@@ -187,6 +199,7 @@ final class SharedSystem implements Deployment, Subsystems {
 
     @Override
     public Launch launch(ActorContext<?> node, NodeId self) {
+        nodesByActor.put(node.getSelf().path().name(), self);
         var machine = ring.node(self);
         boolean isGossip = settings.membership() == MembershipKind.GOSSIP;
         var protocol = isGossip

@@ -96,6 +96,7 @@ public final class SimulatedNode {
     private boolean isEvicted;
     private boolean hasLostDisk;
     private Duration clockAhead = Duration.ZERO;
+    private Optional<Duration> clockSetAt = Optional.empty();
     private StartupLog startupLog = StartupLog.discarding();
 
     SimulatedNode(
@@ -372,10 +373,18 @@ public final class SimulatedNode {
     }
 
     private void skewClock(Duration ahead) {
-        sharingProcess().forEach(node -> node.clockAhead = ahead);
+        for (var node : sharingProcess()) {
+            node.clockAhead = ahead;
+            node.clockSetAt = Optional.of(ring.now());
+        }
         if (process != null) {
             ring.deployment().setClock(this);
         }
+    }
+
+    boolean hadRightClockSince(Duration time) {
+        return clockAhead.isZero()
+                && clockSetAt.filter(set -> set.compareTo(time) >= 0).isEmpty();
     }
 
     /** Returns the offset of the node's wall clock. */

@@ -30,12 +30,14 @@ import io.ringsim.operation.Operation.Outcome;
 import io.ringsim.operation.Operation.PersistState;
 import io.ringsim.operation.OperationKind.Effect;
 import io.ringsim.operation.Request;
+import io.ringsim.probe.Probe;
 import io.ringsim.ring.Keyspace;
 import io.ringsim.ring.Location;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Token;
 import io.ringsim.ring.TokenAllocator;
 import io.ringsim.ring.TokenRing;
+import io.ringsim.runtime.Probes;
 import io.ringsim.runtime.Simulation;
 import io.ringsim.runtime.SimulationSettings;
 import io.ringsim.schema.KeyspaceDefinition;
@@ -62,6 +64,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CancellationException;
+import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -566,6 +569,16 @@ public final class SimulatedRing implements AutoCloseable {
     }
 
     /**
+     * Sets the observer of the probes that the nodes reach. It must not run the ring.
+     *
+     * @param observer receives the probe and its node, which is empty for code that belongs to no node
+     */
+    @API(status = API.Status.INTERNAL)
+    public void observeProbes(BiConsumer<Probe, Optional<NodeId>> observer) {
+        Probes.observe(simulation, (probe, actor) -> observer.accept((Probe) probe, actor.flatMap(deployment::nodeOf)));
+    }
+
+    /**
      * {@return whether no bytes are missing} Otherwise the node's streams report their progress as soon as that many more
      * bytes have passed.
      *
@@ -640,13 +653,18 @@ public final class SimulatedRing implements AutoCloseable {
 
     /** Ends the process of a node, and fails its operations with the given reason. */
     private void endProcess(SimulatedNode first, Shutdown shutdown, String reason) {
+        if (shutdown == Shutdown.POWER_LOSS) {
+            first.sharingProcess().forEach(node -> workloads.crashed(node.id()));
+        }
         stopProcess(first, shutdown);
+        failOperations(first, reason, any -> true);
+    }
+
+    /** Fails the matching operations of all nodes in a process that has ended. */
+    void failOperations(SimulatedNode first, String reason, Predicate<RunningOperation> filter) {
         for (var node : first.sharingProcess()) {
-            if (shutdown == Shutdown.POWER_LOSS) {
-                workloads.crashed(node.id());
-            }
             for (var operation : List.copyOf(unfinished.keySet())) {
-                if (node.equals(unfinished.get(operation))) {
+                if (node.equals(unfinished.get(operation)) && filter.test(operation)) {
                     operation.markInterrupted();
                     end(operation, new Failed(node + " " + reason, List.of()));
                 }
@@ -1323,6 +1341,12 @@ public final class SimulatedRing implements AutoCloseable {
     @API(status = API.Status.INTERNAL)
     public List<Key> keys(TableId table) {
         return keysOf(table::equals);
+    }
+
+    /** {@return the tables of the workloads that have been started, including those that their clients create} */
+    @API(status = API.Status.INTERNAL)
+    public List<TableId> workloadTables() {
+        return workloads.tables();
     }
 
     private List<Key> keysOf(Predicate<TableId> tables) {

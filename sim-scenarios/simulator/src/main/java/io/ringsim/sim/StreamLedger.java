@@ -107,7 +107,7 @@ public final class StreamLedger {
     }
 
     /** Returns the nodes that have streamed the range of a token to a node, in the order of their sessions. */
-    List<NodeId> sources(String keyspace, Token token, NodeId node) {
+    public List<NodeId> sources(String keyspace, Token token, NodeId node) {
         return entries.stream()
                 .flatMap(entry -> entry.result().done().stream())
                 .filter(transfer -> transfer.to().equals(node)

@@ -1,5 +1,6 @@
 package io.ringsim.sim;
 
+import akka.actor.ActorPath;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import io.ringsim.host.HostSettings;
@@ -146,6 +147,16 @@ final class WholeHosts implements Deployment {
     @Override
     public Optional<ActorRef<Node.Command>> actorOf(SimulatedNode node) {
         return hostOf(node).actorOf(node.id());
+    }
+
+    @Override
+    public Optional<NodeId> nodeOf(ActorPath actor) {
+        return ring.nodes().stream()
+                .filter(node -> node.isRunning()
+                        && actorOf(node).filter(own -> own.path().equals(actor)).isPresent())
+                .map(SimulatedNode::id)
+                .findFirst()
+                .or(() -> actor.parent().equals(actor) ? Optional.empty() : nodeOf(actor.parent()));
     }
 
     @Override

@@ -4,10 +4,12 @@ import io.ringsim.check.DataLocation;
 import io.ringsim.data.Key;
 import io.ringsim.data.Partition;
 import io.ringsim.data.TableId;
+import io.ringsim.data.TableMetadata;
 import io.ringsim.node.Node;
 import io.ringsim.operation.Bootstrap;
 import io.ringsim.operation.Cleanup;
 import io.ringsim.operation.Operation;
+import io.ringsim.operation.OperationKind.Effect;
 import io.ringsim.operation.Rebuild;
 import io.ringsim.ring.Keyspace;
 import io.ringsim.ring.NaiveReplicas;
@@ -26,7 +28,6 @@ import io.ringsim.workload.Workload;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.SortedMap;
@@ -35,7 +36,7 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.stream.IntStream;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -55,8 +56,6 @@ final class Workloads {
     private final List<RingClients> running = new ArrayList<>();
     private final RingViewHistory views;
     private final NodeTimelines timelines = new NodeTimelines();
-    /** The nodes that have lost data of their own, and not merely missed writes. */
-    private final NavigableSet<NodeId> damaged = new TreeSet<>();
 
     private final SortedMap<NodeId, Duration> lastPaused = new TreeMap<>();
     private String lastRebuild = "";
@@ -116,6 +115,8 @@ final class Workloads {
                         (replica, key, since) -> value(clients, replica, key, since),
                         key -> agreed(clients, key),
                         clients::onRequest,
+                        clients::send,
+                        since -> ring.nodes().stream().allMatch(node -> node.hadRightClockSince(since)),
                         random,
                         ring.simulation().now().minus(ring.now()),
                         watcher),
@@ -129,8 +130,14 @@ final class Workloads {
     /** Returns the keys that the clients of all workloads use in the given tables. */
     List<Key> keys(Predicate<TableId> tables) {
         return running.stream()
-                .filter(clients -> tables.test(clients.table().table()))
-                .flatMap(this::keysOf)
+                .flatMap(clients -> keysOf(clients).filter(key -> tables.test(tableOf(clients, key))))
+                .toList();
+    }
+
+    List<TableId> tables() {
+        return running.stream()
+                .flatMap(clients -> keysOf(clients).map(key -> tableOf(clients, key)))
+                .distinct()
                 .toList();
     }
 
@@ -140,6 +147,10 @@ final class Workloads {
 
     TokenRing latestMembers() {
         return views.latest();
+    }
+
+    private TableId tableOf(RingClients clients, Key key) {
+        return Clients.tableOf(key, clients.workload(), ring.design().partitioner());
     }
 
     private Stream<Key> keysOf(RingClients clients) {
@@ -160,7 +171,7 @@ final class Workloads {
                 .findFirst()
                 .orElseThrow();
         var replicas = table.replication().replicas(views.latest(), key.token());
-        var location = DataLocation.of(table.table(), key, views.latest(), replicas);
+        var location = DataLocation.of(tableOf(clients, key), key, views.latest(), replicas);
         for (var replica : replicas) {
             location = location.sentBy(ring.streams().sources(table.table().keyspace(), key.token(), replica), replica);
         }
@@ -168,8 +179,7 @@ final class Workloads {
     }
 
     /**
-     * Returns the merged data of a key if every quorum read is certain to find it: a quorum of the replicas has it. A
-     * replica that has lost data must be among them, because it updates its counter shard from its own copy.
+     * Returns the merged data of a key if every quorum read is certain to find it: a quorum of the replicas has it.
      */
     private Optional<Partition> agreed(RingClients clients, Key key) {
         var replicas = NaiveReplicas.of(clients.table().replication(), views.latest(), key.token());
@@ -179,26 +189,52 @@ final class Workloads {
             return Optional.empty();
         }
         var held = replicas.stream()
-                .flatMap(replica ->
-                        ring.node(replica).disk().read(clients.table().table(), key).stream())
+                .flatMap(replica -> copy(clients, replica, key).stream())
                 .toList();
         if (held.isEmpty() || held.size() < replicas.size()) {
             return Optional.empty();
         }
-        var table = ring.design().rowMetadata().stream()
-                .filter(any -> any.id().equals(clients.table().table()))
-                .findFirst()
-                .orElseThrow();
+        var table = metadata(clients, replicas.get(0), key).orElseThrow();
+
         var merged =
                 held.stream().reduce((one, other) -> one.merge(other, table)).orElseThrow();
         var newest = ReplicaComparison.liveData(ring, merged);
-        var behind = IntStream.range(0, replicas.size())
-                .filter(i -> !ReplicaComparison.liveData(ring, held.get(i)).equals(newest))
-                .mapToObj(replicas::get)
-                .toList();
-        return 2 * behind.size() < replicas.size() && behind.stream().noneMatch(damaged::contains)
-                ? Optional.of(merged)
-                : Optional.empty();
+        long behind = held.stream()
+                .filter(copy -> !ReplicaComparison.liveData(ring, copy).equals(newest))
+                .count();
+        return 2 * behind < replicas.size() ? Optional.of(merged) : Optional.empty();
+    }
+
+    /** Returns the key's table as a running node knows it. */
+    private Optional<TableMetadata> metadata(RingClients clients, NodeId node, Key key) {
+        return ring.peek(ring.node(node))
+                .flatMap(state -> state.schema().table(tableOf(clients, key)))
+                .map(table -> table.metadata());
+    }
+
+    /** Returns the data that a running node has for a key; empty if it cannot be inspected. */
+    private Optional<Partition> copy(RingClients clients, NodeId node, Key key) {
+        return metadata(clients, node, key)
+                .flatMap(table -> ring.node(node).disk().read(table.id(), key));
+    }
+
+    /** Returns whether the key's other replicas are a quorum in other processes, and each has everything that a node has. */
+    private boolean isOnAllOthers(RingClients clients, NodeId node, Partition own) {
+        var table = metadata(clients, node, own.key()).orElseThrow();
+        var others = new ArrayList<>(NaiveReplicas.of(
+                clients.table().replication(), views.latest(), own.key().token()));
+        others.remove(node);
+        var datacenter = ring.node(node).location().datacenter();
+        long near = others.stream()
+                .filter(other -> ring.node(other).location().datacenter().equals(datacenter))
+                .count();
+        return others.size() > 1
+                && near != 1
+                && others.stream()
+                        .allMatch(other -> !ring.node(node).sharingProcess().contains(ring.node(other))
+                                && copy(clients, other, own.key())
+                                        .filter(held -> held.merge(own, table).equals(held.merge(held, table)))
+                                        .isPresent());
     }
 
     private OptionalLong value(RingClients clients, NodeId replica, int key, Duration since) {
@@ -239,7 +275,7 @@ final class Workloads {
             views.recordLogged(ring.now(), state);
             var before = views.latest();
             if (Role.of(state.mode()) == Role.SERVING
-                    && views.record(state.node(), state.knowledge().view())) {
+                    && views.record(ring.now(), state.node(), state.knowledge().view())) {
                 running.forEach(clients -> clients.ringChangeSeen(state.node(), ring.now()));
                 var after = views.latest();
                 if (!after.equals(before)) {
@@ -329,7 +365,7 @@ final class Workloads {
 
     /**
      * Tolerates the loss of recent writes under periodic commit log sync. A periodic fsync is late by at most half a
-     * period, unless a disk fault or a pause holds it up.
+     * period, unless a disk fault or a pause holds it up. Call this while the node still runs.
      */
     void crashed(NodeId node) {
 
@@ -338,36 +374,58 @@ final class Workloads {
             var period = periodic.period();
             var unsafe = ring.now().minus(disk.faultHistory().oldestUnsynced(period.plus(period.dividedBy(2))));
             var reason = node + " crashed, and it fsyncs its commit log only every " + period.toMillis() + " ms";
-            damaged.add(node);
             ring.recordLoss(node, unsafe, false);
-            running.forEach(clients -> clients.recordUnsynced(node, unsafe, ring.now()));
-            tolerate(losses -> Optional.of(losses.ofUnsyncedWrites(node, unsafe, reason)));
+            for (var clients : running) {
+                var copies = new TreeMap<Key, Partition>();
+                keysOf(clients).forEach(key -> copy(clients, node, key).ifPresent(held -> copies.put(key, held)));
+                clients.recordPowerLoss(node, unsafe, copies);
+                keysOf(clients)
+                        .collect(Collectors.partitioningBy(
+                                key -> copies.containsKey(key) && isOnAllOthers(clients, node, copies.get(key))))
+                        .forEach((isSafe, keys) ->
+                                clients.tolerate(losses(clients).ofUnsyncedWrites(node, keys, isSafe, unsafe, reason)));
+            }
         }
     }
 
     /** Tolerates the loss of the writes that a node had on the disk that it has lost. */
     void diskLost(NodeId node) {
-        damaged.add(node);
-        tolerate(losses -> Optional.of(losses.ofEmptyReplica(node, views.latest(), node + " lost its disk")));
+        tolerate(losses -> Optional.of(
+                losses.ofEmptyReplica(node, views.latest(), losses.streamsFromQuorums(), node + " lost its disk")));
     }
 
-    /** Tolerates the gaps that a rebuilding node inherits from its sources, once it streams. */
+    /** Tolerates the data that a change reports as missing, and the gaps that a rebuild copies into ranges that were empty. */
     void onProgress(Node.OperationProgressed progress) {
+        if (progress.event() instanceof Operation.Step step) {
+            for (var missing : step.missing()) {
+                running.stream()
+                        .filter(clients -> clients.table().table().keyspace().equals(missing.keyspace()))
+                        .forEach(clients -> clients.recordMissing(losses(clients)
+                                .ofMissingData(
+                                        missing,
+                                        views.latest(),
+                                        progress.request().dead())));
+            }
+        }
         if (progress.request() instanceof Rebuild
                 && progress.event() instanceof Operation.Streaming streaming
                 && streaming.event() instanceof RangeStreamer.Prepared prepared
-                && !prepared.plan().equals(lastRebuild)) {
+                && !prepared.plan().equals(lastRebuild)
+                && ring.operations().stream().anyMatch(gain -> gain.isBegun() && gain.has(Effect.SKIPS_STREAMING))) {
             lastRebuild = prepared.plan();
             var reason = "rebuild " + progress.node() + " copies each range from only one replica";
-            tolerate(losses -> Optional.of(losses.ofEmptyReplica(progress.node(), views.latest(), reason)));
+            tolerate(losses -> Optional.of(losses.ofEmptyReplica(progress.node(), views.latest(), false, reason)));
         }
     }
 
     private void tolerate(Function<PossibleLosses, Optional<Clients.TolerateLoss>> loss) {
         for (var clients : running) {
-            loss.apply(new PossibleLosses(
-                            ring, clients.table().replication(), keysOf(clients).toList()))
-                    .ifPresent(clients::tolerate);
+            loss.apply(losses(clients)).ifPresent(clients::tolerate);
         }
+    }
+
+    private PossibleLosses losses(RingClients clients) {
+        return new PossibleLosses(
+                ring, clients.table().replication(), keysOf(clients).toList());
     }
 }

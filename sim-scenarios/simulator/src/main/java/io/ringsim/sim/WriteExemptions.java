@@ -1,19 +1,27 @@
 package io.ringsim.sim;
 
+import io.ringsim.client.ConsistencyLevel;
 import io.ringsim.coordinator.CoordinatorSettings;
+import io.ringsim.data.Key;
+import io.ringsim.data.Partition;
 import io.ringsim.operation.Cleanup;
 import io.ringsim.operation.Decommission;
+import io.ringsim.operation.OperationKind.Effect;
 import io.ringsim.operation.Replace;
 import io.ringsim.ring.NaiveReplicas;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.TokenRing;
 import io.ringsim.workload.Attempt;
+import io.ringsim.workload.WorkloadRequest;
+import io.ringsim.workload.WorkloadRequest.Write;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.BiPredicate;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Decides why one replica may legitimately lack one acknowledged write. Each method returns the reason, or empty if the
@@ -36,15 +44,25 @@ final class WriteExemptions {
     /** Whether a coordinator can complete a write on an obsolete ring, which it can only if the ring comes from gossip. */
     private final boolean mayBeStale;
 
+    private final BiPredicate<Partition, Write> contains;
     private final List<NaiveReplicas> placements;
     private final Map<Integer, List<List<NodeId>>> replicaHistories = new TreeMap<>();
 
-    WriteExemptions(SimulatedRing ring, RingClients clients, TokenRing members) {
+    /**
+     * Creates the exemptions of a workload that has stopped.
+     *
+     * @param contains tests whether a replica's copy of a key has a write
+     */
+    WriteExemptions(
+            SimulatedRing ring, RingClients clients, TokenRing members, BiPredicate<Partition, Write> contains) {
+        this.contains = contains;
         this.ring = ring;
         this.clients = clients;
         this.members = members;
         this.moves = ring.operations().stream()
-                .filter(operation -> operation.isBegun() && operation.movesRanges())
+                .filter(operation -> operation.isBegun()
+                        && operation.movesRanges()
+                        && operation.concerns(clients.table().table().keyspace()))
                 .toList();
         this.lastMove = lastEnd(moves::contains);
         this.refills = UnfinishedRefills.of(ring);
@@ -61,11 +79,11 @@ final class WriteExemptions {
     Optional<String> fromDelivery(
             Attempt write, NodeId replica, Optional<Duration> firstFault, boolean hasOnlyCrashes) {
         var hinted = hintedAt(write);
-        if (disk(replica).wasFull(ago(write.began()), ago(hinted))) {
+        if (!ring.settings().requests().hints().coversRejections()
+                && disk(replica).wasFull(ago(write.began()), ago(hinted))) {
             return Optional.of("the disk of " + replica + " was full, and a rejected write gets no hint");
         }
-        var received = clients.isAcknowledgedBy(write, replica) ? write.ended() : ring.now();
-        if (clients.mayHaveLostUnsynced(replica, write.began(), received)) {
+        if (mayHaveLost(replica, write)) {
             return Optional.of(unsynced(replica));
         }
         var window = ring.settings().requests().hints().window();
@@ -83,8 +101,7 @@ final class WriteExemptions {
         boolean wereMovesUndisturbed = !isAtOrBefore(firstFault, lastMove);
         boolean survivesDecommission = hasOnlyCrashes
                 && isAfter(write, lastEnd(move -> moves.contains(move) && !move.is(Decommission.class)))
-                && ring.nodes().stream()
-                        .noneMatch(node -> clients.mayHaveLostUnsynced(node.id(), write.began(), ring.now()));
+                && ring.nodes().stream().noneMatch(node -> hadPowerLoss(node.id(), write.began(), ring.now()));
         boolean isKnown = write.wasKnownReplica(replica);
         if (isAfter(write, lastMove)) {
             if (mayBeStale
@@ -97,16 +114,68 @@ final class WriteExemptions {
             // as in Cassandra, the first node to learn of a removal streams at once
             return Optional.of(unknown(write, replica));
         } else if (!(isBeforeFaults || wereMovesUndisturbed || (isKnown && survivesDecommission))) {
-            if (!isKnown || !wasAlwaysReplica(write, replica)) {
-                return Optional.of(replica + " streamed the key from a replica that may have missed writes");
+            boolean hasStreamed = !isKnown || !wasReplicaSince(write, replica);
+            var gap = hasStreamed ? gapOfSource(write, replica) : Optional.<String>empty();
+            if (gap.isPresent()) {
+                return gap;
             }
             if (hasLeft(write.coordinator(), write)) {
                 return Optional.of(write.coordinator() + " left the ring during faults, and may have lost its hints");
             }
         }
-        return isBeforeFaults || clients.wasResponsiveSince(write.coordinator(), write.began()) || isHintOnDisk(write)
+        return isBeforeFaults || !clients.hasStoppedSince(write.coordinator(), write.began()) || isHintOnDisk(write)
                 ? Optional.empty()
                 : Optional.of(write.coordinator() + " stopped before its hints were durable");
+    }
+
+    /**
+     * Returns why a node that streamed the key need not have received the write. If the ring comes from the metadata log, the
+     * source had the write, or the node got a copy of the source's hint.
+     */
+    private Optional<String> gapOfSource(Attempt write, NodeId replica) {
+        if (mayBeStale) {
+            return Optional.of(replica + " streamed the key from a replica that may have missed writes");
+        }
+        if (clients.wasReportedMissing(key(write.request()), write.began())
+                || !isAfter(write, lastEnd(move -> moves.contains(move) && move.has(Effect.SKIPS_STREAMING)))) {
+            return Optional.of(replica + " gained the key without streaming it from enough replicas");
+        }
+        return replicaHistory(write).stream()
+                .flatMap(List::stream)
+                .distinct()
+                .flatMap(source -> mayHaveLost(source, write)
+                        ? Stream.of(unsynced(source))
+                        : !isAfter(write, lastReplacement(source)) && !isOnQuorum(write)
+                                ? Stream.of("the disk of " + source + " was replaced, and no quorum had the write")
+                                : Stream.empty())
+                .findFirst();
+    }
+
+    private static boolean isOnQuorum(Attempt write) {
+        var level = write.request().level();
+        return level == ConsistencyLevel.QUORUM
+                || level == ConsistencyLevel.EACH_QUORUM
+                || level == ConsistencyLevel.ALL;
+    }
+
+    /** Returns whether the node had the write when it lost power, and may not have synced it. */
+    private boolean mayHaveLost(NodeId node, Attempt write) {
+        var received = clients.isAcknowledgedBy(write, node) ? write.ended() : ring.now();
+        return mayHaveLost(node, (Write) write.request(), write.began(), received);
+    }
+
+    private boolean mayHaveLost(NodeId node, Write write, Duration receivedFrom, Duration receivedUntil) {
+        return clients.powerLosses(node, receivedFrom, receivedUntil)
+                .map(loss -> loss.copies().get(key(write)))
+                .anyMatch(copy -> copy == null || contains.test(copy, write));
+    }
+
+    private boolean hadPowerLoss(NodeId node, Duration from, Duration until) {
+        return clients.powerLosses(node, from, until).findAny().isPresent();
+    }
+
+    private Key key(WorkloadRequest request) {
+        return clients.table().keys().get(request.key());
     }
 
     /** Returns whether the coordinator had time to store a hint, and is still a member with the same disk. */
@@ -114,7 +183,7 @@ final class WriteExemptions {
         var node = ring.node(write.coordinator());
         var hinted = hintedAt(write);
         return clients.wasResponsive(node.id(), write.began(), hinted)
-                && !clients.mayHaveLostUnsynced(node.id(), write.began(), hinted)
+                && !hadPowerLoss(node.id(), write.began(), hinted)
                 && !disk(node.id()).hadFault(ago(hinted))
                 && node.isRunning()
                 && !hasLeft(node.id(), write)
@@ -160,7 +229,7 @@ final class WriteExemptions {
 
     /** Returns why a replica may have lost a write that it acknowledged. */
     Optional<String> fromDurability(Attempt write, NodeId replica) {
-        if (clients.mayHaveLostUnsynced(replica, write.began(), write.ended())) {
+        if (mayHaveLost(replica, write)) {
             return Optional.of(unsynced(replica));
         }
         if (!isAfter(write, lastReplacement(replica))) {
@@ -169,7 +238,7 @@ final class WriteExemptions {
         var cleaned = lastEnd(operation -> operation.isBegun()
                 && operation.is(Cleanup.class)
                 && operation.node().equals(replica));
-        var token = clients.table().keys().get(write.request().key()).token();
+        var token = key(write.request()).token();
         boolean isDiscarded = ring.node(replica)
                 .discards()
                 .discardedSince(write.began(), clients.table().table().keyspace(), token);
@@ -187,18 +256,34 @@ final class WriteExemptions {
                         || (mayBeStale && repair.started().compareTo(clients.knowsTheRingSince(repair.node())) <= 0))) {
             return Optional.of("the replicas of the key changed after the repair began");
         }
-        if (clients.mayHaveLostUnsynced(
-                replica, repair.started(), repair.ended().orElseThrow())) {
+        if (!write.replicas().isEmpty() && write.replicas().stream().allMatch(node -> hasDiedSince(write, node))) {
+            return Optional.of("every replica that acknowledged the write died for good");
+        }
+        if (mayHaveLost(
+                replica,
+                (Write) write.request(),
+                repair.started(),
+                repair.ended().orElseThrow())) {
             return Optional.of(unsynced(replica));
         }
+        boolean isKept = write.replicas().stream()
+                .anyMatch(node -> clients.isAcknowledgedBy(write, node)
+                        && wasAlwaysReplica(write, node)
+                        && !mayHaveLost(node, write));
         return write.replicas().stream()
-                .filter(node -> clients.mayHaveLostUnsynced(node, write.began(), write.ended()))
+                .filter(node -> !isKept && mayHaveLost(node, write))
                 .findFirst()
                 .map(WriteExemptions::unsynced);
     }
 
+    private boolean hasDiedSince(Attempt write, NodeId node) {
+        return !isAfter(
+                write,
+                lastEnd(operation -> operation.isBegun() && operation.dead().equals(Optional.of(node))));
+    }
+
     /** Returns why the batchlog need not have completed a batch. Its copies are on any two peers of the coordinator. */
-    Optional<String> fromAtomicity(Attempt batch) {
+    Optional<String> fromAtomicity(Attempt batch, List<Write> parts) {
         var departed =
                 lastEnd(move -> moves.contains(move) && (move.dead().isPresent() || move.is(Decommission.class)));
         if (!isAfter(batch, departed)) {
@@ -208,7 +293,8 @@ final class WriteExemptions {
             if (hadHintsDisabled(node, batch.began(), ring.now())) {
                 return Optional.of("hinted handoff was disabled");
             }
-            if (clients.mayHaveLostUnsynced(node.id(), batch.began(), ring.now())) {
+            if (hadPowerLoss(node.id(), batch.began(), hintedAt(batch))
+                    || parts.stream().anyMatch(part -> mayHaveLost(node.id(), part, batch.began(), ring.now()))) {
                 return Optional.of(unsynced(node.id()));
             }
             if (!node.isRunning()
@@ -224,6 +310,14 @@ final class WriteExemptions {
     private boolean wasAlwaysReplica(Attempt write, NodeId node) {
         return lastReplacement(node).isNegative()
                 && replicaHistory(write).stream().allMatch(replicas -> replicas.contains(node));
+    }
+
+    /** Returns whether the node has replicated the write's key ever since the write began, on the same disk. */
+    private boolean wasReplicaSince(Attempt write, NodeId node) {
+        return isAfter(write, lastReplacement(node))
+                && replicaHistory(write).stream()
+                        .skip(clients.ringAt(write.began()))
+                        .allMatch(replicas -> replicas.contains(node));
     }
 
     /** Returns the replicas of the write's key in each ring of the run. */

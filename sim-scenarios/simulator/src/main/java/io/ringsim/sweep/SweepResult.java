@@ -1,6 +1,6 @@
 package io.ringsim.sweep;
 
-import io.ringsim.runtime.SweepCoverage;
+import io.ringsim.probe.Probe;
 import io.ringsim.scenario.Expectation;
 import io.ringsim.scenario.log.RequestCounts;
 import io.ringsim.scenario.log.RunResult;
@@ -10,9 +10,12 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
 
 /** The totals of one scenario over many seeds. Keeps a few numbers per run, not the run's result. Not thread-safe. */
 public final class SweepResult {
@@ -20,7 +23,7 @@ public final class SweepResult {
     private final Map<FailurePattern, Failures> failures = new LinkedHashMap<>();
     private final Map<String, RequestCounts> requests = new LinkedHashMap<>();
     private final Map<String, CheckCoverage> checks = new LinkedHashMap<>();
-    private final SweepCoverage<CoveragePoint> coverage = new SweepCoverage<>();
+    private final Set<String> reached = new HashSet<>();
     private final Map<String, List<Long>> times = new LinkedHashMap<>();
     private final List<Long> streamed = new ArrayList<>();
     private final List<Long> retries = new ArrayList<>();
@@ -53,9 +56,7 @@ public final class SweepResult {
         }
         run.invariants().forEach(check -> checks.merge(check.name(), CheckCoverage.of(check), CheckCoverage::plus));
         hasFaults |= !run.faults().isEmpty();
-        for (var point : CoveragePoint.values()) {
-            coverage.add(point, point.isReachedBy(run));
-        }
+        reached.addAll(run.probes().keySet());
         addTimes(run, times);
         run.clients().ifPresent(clients -> {
             clients.requests().forEach(counts -> requests.merge(counts.kind(), counts, RequestCounts::plus));
@@ -97,9 +98,11 @@ public final class SweepResult {
         return List.copyOf(checks.values());
     }
 
-    /** Returns the coverage points that no run reached. The list is empty if no run had a fault. */
-    public List<CoveragePoint> uncovered() {
-        return hasFaults ? coverage.uncovered() : List.of();
+    /** Returns the probes that no run reached, in order of declaration. The list is empty if no run had a fault. */
+    public List<Probe> unreached() {
+        return Stream.of(Probe.values())
+                .filter(probe -> hasFaults && !reached.contains(probe.toString()))
+                .toList();
     }
 
     /**

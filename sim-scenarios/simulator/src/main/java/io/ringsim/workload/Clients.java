@@ -11,6 +11,7 @@ import akka.actor.typed.javadsl.Receive;
 import akka.actor.typed.javadsl.TimerScheduler;
 import io.ringsim.data.Key;
 import io.ringsim.data.Partition;
+import io.ringsim.data.TableId;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Partitioner;
 import io.ringsim.ring.ReplicationStrategy;
@@ -28,6 +29,7 @@ import java.util.SortedMap;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.IntFunction;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -52,6 +54,7 @@ public final class Clients extends AbstractBehavior<Clients.Command> {
      * @param laterViews returns the views since a time on which a coordinator may have planned its requests again
      * @param agreed returns the newest data of a key from the disks, if every quorum read is certain to find it
      * @param observer is called for every request to a coordinator
+     * @param wereClocksRightSince tests whether no node has had a skewed clock since a time
      * @param begin the clock time that is time zero of the history
      * @param watcher the subscriber to the clients' events
      */
@@ -66,6 +69,8 @@ public final class Clients extends AbstractBehavior<Clients.Command> {
             ReplicaDisks disks,
             Function<Key, Optional<Partition>> agreed,
             RequestObserver observer,
+            CqlRequest.Sender statements,
+            Predicate<Duration> wereClocksRightSince,
             Randomness random,
             Duration begin,
             ActorRef<? super Event> watcher) {
@@ -94,8 +99,16 @@ public final class Clients extends AbstractBehavior<Clients.Command> {
      * Tolerates the loss of the writes to some keys that some nodes acknowledged in an interval.
      *
      * @param suspects for each affected key, the nodes whose copies may be gone
+     * @param sparesQuorums whether a quorum read must still see every write that a quorum has acknowledged
+     * @param sparesPaxos whether conditional writes must stay linearizable
      */
-    public record TolerateLoss(SortedMap<Key, List<NodeId>> suspects, Duration from, Duration until, String reason)
+    public record TolerateLoss(
+            SortedMap<Key, List<NodeId>> suspects,
+            Duration from,
+            Duration until,
+            boolean sparesQuorums,
+            boolean sparesPaxos,
+            String reason)
             implements Command {
         private boolean affects(Key key, Attempt proof) {
             return proof.ended().compareTo(from) >= 0
@@ -194,6 +207,10 @@ public final class Clients extends AbstractBehavior<Clients.Command> {
             var random = setup.random().fork("queues");
             startSideClients(new QueueWorkload(workload, partitioner, random, clock), random);
         }
+        if (workload.mix().statements() > 0) {
+            var random = setup.random().fork("statements");
+            startSideClients(new StatementWorkload(setup, random, this::now), random);
+        }
         timers.startTimerWithFixedDelay(Count.INSTANCE, COUNTING);
     }
 
@@ -202,7 +219,7 @@ public final class Clients extends AbstractBehavior<Clients.Command> {
         return Behaviors.setup(context -> Behaviors.withTimers(timers -> new Clients(context, timers, setup)));
     }
 
-    /** Returns the keys of the counter and queue clients of a workload, which are not among its main keys. */
+    /** Returns the keys of the counter, queue and statement clients of a workload, which are not among its main keys. */
     public static List<Key> sideKeys(Workload workload, Partitioner partitioner) {
         var keys = new ArrayList<Key>();
         if (workload.mix().adds() > 0) {
@@ -211,7 +228,17 @@ public final class Clients extends AbstractBehavior<Clients.Command> {
         if (workload.mix().queues() > 0) {
             keys.addAll(QueueWorkload.keys(workload, partitioner));
         }
+        if (workload.mix().statements() > 0) {
+            keys.addAll(StatementWorkload.tablesByKey(workload, partitioner).keySet());
+        }
         return keys;
+    }
+
+    /** Returns the table of one of a workload's keys. */
+    public static TableId tableOf(Key key, Workload workload, Partitioner partitioner) {
+        return workload.mix().statements() > 0
+                ? StatementWorkload.tablesByKey(workload, partitioner).getOrDefault(key, workload.table())
+                : workload.table();
     }
 
     /** Returns the name of a key in messages: its text if that is printable ASCII, else {@code 0x} and its bytes. */
@@ -299,12 +326,16 @@ public final class Clients extends AbstractBehavior<Clients.Command> {
     private Behavior<Command> onTolerateLoss(TolerateLoss loss) {
         for (int index = 0; index < table.keys().size(); index++) {
             var key = table.keys().get(index);
-            checker.tolerateLoss(index, proof -> loss.affects(key, proof), loss.reason());
+            if (loss.suspects().containsKey(key)) {
+                checker.tolerateLoss(
+                        index,
+                        new Register.Loss(proof -> loss.affects(key, proof), loss.sparesQuorums(), loss.reason()));
+            }
         }
         var keys = sideKeys(setup.workload(), setup.ring().partitioner()).stream()
                 .filter(key -> loss.suspects().containsKey(key))
                 .toList();
-        sideClients.forEach(client -> client.tell(new SideClients.TolerateLoss(keys, loss.reason())));
+        sideClients.forEach(client -> client.tell(new SideClients.TolerateLoss(keys, loss)));
         return this;
     }
 

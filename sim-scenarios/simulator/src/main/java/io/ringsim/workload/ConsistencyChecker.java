@@ -11,7 +11,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.Predicate;
 
 /**
  * Records all attempts of a workload's clients, and finds reads that contradict earlier acknowledged writes or reads.
@@ -105,16 +104,12 @@ final class ConsistencyChecker {
         unread.add(keys.get(key));
     }
 
-    /**
-     * Tolerates the loss of a key's writes.
-     *
-     * @param isAffected tests the successful attempt that guarantees a version
-     */
-    void tolerateLoss(int key, Predicate<Attempt> isAffected, String reason) {
-        registers.get(key).tolerateLoss(isAffected, reason);
+    /** Tolerates the loss of a key's writes. */
+    void tolerateLoss(int key, Register.Loss loss) {
+        registers.get(key).tolerate(loss);
         open.forEach((number, attempt) -> {
             if (attempt.request().key() == key) {
-                floors.computeIfPresent(number, (any, floor) -> floor.afterLoss(isAffected, reason));
+                floors.computeIfPresent(number, (any, floor) -> floor.after(loss));
             }
         });
     }

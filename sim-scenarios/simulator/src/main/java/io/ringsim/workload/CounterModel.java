@@ -1,5 +1,7 @@
 package io.ringsim.workload;
 
+import io.ringsim.data.Row;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -13,6 +15,14 @@ final class CounterModel {
     /** Returns the number of acknowledged increments, the lower bound for a read that starts now. */
     long counted() {
         return counted;
+    }
+
+    /** Returns the sum of the shards in the rows of one counter. */
+    static long sum(List<Row> rows) {
+        return rows.stream()
+                .flatMap(row -> row.cells().stream())
+                .mapToLong(shard -> shard.value().longAt(0))
+                .sum();
     }
 
     void count() {

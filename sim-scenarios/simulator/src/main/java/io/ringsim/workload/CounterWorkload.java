@@ -28,9 +28,6 @@ final class CounterWorkload implements SideWorkload {
     private static final Bytes COUNTER = Bytes.utf8("counter");
     private static final Bytes COLUMN = Bytes.utf8("value");
 
-    static final List<RequestType> TYPES =
-            List.of(RequestType.CONDITIONAL, RequestType.COUNTER, RequestType.SERIAL_READ, RequestType.READ);
-
     private final Workload workload;
     private final Key key;
     private final Randomness random;
@@ -45,6 +42,13 @@ final class CounterWorkload implements SideWorkload {
         this.key = key(workload, partitioner);
         this.random = random;
         this.register = new SerialWorkload(workload.table(), key, random, contacts);
+    }
+
+    /** Returns the types of the requests. CQL sees no counter column in the workload's table. */
+    static List<RequestType> types(Workload workload) {
+        return workload.transport() == Workload.Transport.CQL
+                ? List.of(RequestType.CONDITIONAL, RequestType.SERIAL_READ)
+                : List.of(RequestType.CONDITIONAL, RequestType.COUNTER, RequestType.SERIAL_READ, RequestType.READ);
     }
 
     static Key key(Workload workload, Partitioner partitioner) {
@@ -63,7 +67,7 @@ final class CounterWorkload implements SideWorkload {
 
     @Override
     public RequestType nextType() {
-        return random.pick(TYPES);
+        return random.pick(types(workload));
     }
 
     @Override
@@ -124,11 +128,8 @@ final class CounterWorkload implements SideWorkload {
 
     /** Returns the sum of the counter's shards. */
     private static long sum(Partition partition) {
-        return partition.rows().stream()
+        return CounterModel.sum(partition.rows().stream()
                 .filter(row -> row.clustering().equals(COUNTER))
-                .flatMap(row -> row.cells().stream())
-                .filter(cell -> cell.column().equals(COLUMN))
-                .mapToLong(cell -> cell.value().longAt(0))
-                .sum();
+                .toList());
     }
 }

@@ -7,6 +7,7 @@ import io.ringsim.ring.Token;
 import io.ringsim.runtime.Randomness;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.LinkedHashSet;
 import java.util.List;
 import org.apiguardian.api.API;
 
@@ -63,7 +64,8 @@ public record KeyChoice(int count, Spread spread) {
             }
             return keys;
         }
-        var shuffled = new ArrayList<>(tokens);
+        var shuffled =
+                new ArrayList<>(new LinkedHashSet<>(tokens)); // a joining node can get the token of one that has left
         random.shuffle(shuffled);
         for (var token : shuffled.subList(0, Math.min(count, shuffled.size()))) {
             var key = partitioner

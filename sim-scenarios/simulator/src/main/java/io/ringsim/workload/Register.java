@@ -29,11 +29,30 @@ final class Register {
      *
      * @param proof the acknowledged write, or the read that returned the version
      * @param possibleLosses the number of those replicas that may have lost the version since
+     * @param quorumLosses the number of those losses after which fewer than a quorum may have it
      * @param toleranceReason the reason why they may have lost it
      */
-    record Guaranteed(Version version, Attempt proof, int possibleLosses, String toleranceReason) {
+    record Guaranteed(Version version, Attempt proof, int possibleLosses, int quorumLosses, String toleranceReason) {
         private Guaranteed withPossibleLoss(String reason) {
-            return new Guaranteed(version, proof, possibleLosses + 1, reason);
+            return new Guaranteed(version, proof, possibleLosses + 1, quorumLosses + 1, reason);
+        }
+
+        private Guaranteed after(Loss loss) {
+            int more = loss.sparesQuorums() ? 0 : 1;
+            return new Guaranteed(version, proof, possibleLosses + 1, quorumLosses + more, loss.reason());
+        }
+    }
+
+    /**
+     * An event that may cost one replica its copy of the key.
+     *
+     * @param isAffected tests the successful attempt that guarantees a version
+     * @param sparesQuorums whether a version that a quorum had is still on a quorum
+     */
+    record Loss(Predicate<Attempt> isAffected, boolean sparesQuorums, String reason) {
+        /** After a loss that spared the quorums, the guarantee also rests on replicas that are not in its proof. */
+        private boolean affects(Guaranteed known) {
+            return isAffected.test(known.proof()) || known.possibleLosses() > known.quorumLosses();
         }
     }
 
@@ -45,10 +64,8 @@ final class Register {
      */
     record Floor(@Nullable Guaranteed firm, @Nullable Guaranteed weak) {
         /** Returns the floor of a read that is still open when a loss occurs. */
-        Floor afterLoss(Predicate<Attempt> isAffected, String reason) {
-            return firm != null && weak != null && isAffected.test(firm.proof())
-                    ? new Floor(null, weak.withPossibleLoss(reason))
-                    : this;
+        Floor after(Loss loss) {
+            return firm != null && weak != null && loss.affects(firm) ? new Floor(null, weak.after(loss)) : this;
         }
     }
 
@@ -110,7 +127,7 @@ final class Register {
         var reach = reach(proof);
         var before = guaranteed.get(reach);
         if (before == null || before.possibleLosses() > 0 || version.compareTo(before.version()) > 0) {
-            guaranteed.put(reach, new Guaranteed(version, proof, 0, ""));
+            guaranteed.put(reach, new Guaranteed(version, proof, 0, 0, ""));
         }
     }
 
@@ -136,7 +153,10 @@ final class Register {
                                 STALE_VIEW.formatted(known.proof().coordinator())));
             } else if (common > 0) {
                 weak = later(weak, known);
-                firm = common > known.possibleLosses() ? later(firm, known) : firm;
+                boolean areQuorums = overlap.isQuorum(entry.getKey()) && overlap.isQuorum(reach(read));
+                firm = common > (areQuorums ? known.quorumLosses() : known.possibleLosses())
+                        ? later(firm, known)
+                        : firm;
             }
         }
         return new Floor(firm, weak);
@@ -147,9 +167,8 @@ final class Register {
     }
 
     /** Tolerates the loss of the guaranteed versions whose proof is affected. */
-    void tolerateLoss(Predicate<Attempt> isAffected, String reason) {
-        guaranteed.replaceAll(
-                (reach, known) -> isAffected.test(known.proof()) ? known.withPossibleLoss(reason) : known);
+    void tolerate(Loss loss) {
+        guaranteed.replaceAll((reach, known) -> loss.affects(known) ? known.after(loss) : known);
     }
 
     /**

@@ -44,6 +44,11 @@ final class ReplicaOverlap {
         return most;
     }
 
+    /** Returns whether the request needs a majority, also of one datacenter, and more than one replica. */
+    boolean isQuorum(Reach reach) {
+        return count(reach) > 1 && of(reach, reach) > 0;
+    }
+
     /** Returns the number of replicas that must respond. A write at ANY may exist only as a hint, so it counts as 0. */
     private int count(Reach reach) {
         return reach.level() == ConsistencyLevel.ANY

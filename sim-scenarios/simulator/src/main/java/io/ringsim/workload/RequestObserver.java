@@ -18,6 +18,11 @@ public interface RequestObserver {
      */
     Pending onRequest(NodeId coordinator, Node.Command command, boolean isFinalRead);
 
+    /** Called when a client sends a CQL statement. */
+    default Pending onStatement(NodeId coordinator, CqlRequest statement) {
+        return Pending.NONE;
+    }
+
     /** A request that is waiting for its response. */
     @FunctionalInterface
     interface Pending {

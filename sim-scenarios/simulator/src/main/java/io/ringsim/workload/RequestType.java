@@ -19,7 +19,7 @@ public enum RequestType {
     SCAN("scan"),
     /** A read at SERIAL. */
     SERIAL_READ("serial read"),
-    /** A CREATE, ALTER, DROP or TRUNCATE statement of the timeline. */
+    /** A CREATE, ALTER, DROP or TRUNCATE statement. */
     SCHEMA("schema change");
 
     private final String words;

@@ -1,18 +1,14 @@
 package io.ringsim.workload;
 
-import io.ringsim.client.CasRequest;
 import io.ringsim.client.ConditionalOutcome.Decided;
 import io.ringsim.client.ConsistencyLevel;
 import io.ringsim.client.ReadOutcome;
 import io.ringsim.client.RequestListener;
 import io.ringsim.client.WriteOutcome;
 import io.ringsim.data.Bytes;
-import io.ringsim.data.Cell;
 import io.ringsim.data.Key;
-import io.ringsim.data.Mutation;
 import io.ringsim.data.Partition;
 import io.ringsim.data.PartitionQuery;
-import io.ringsim.data.Row;
 import io.ringsim.data.TableId;
 import io.ringsim.node.ClientCommand;
 import io.ringsim.runtime.Randomness;
@@ -70,15 +66,12 @@ final class SerialWorkload {
     Ask write(String name) {
         int ownRow = row;
         var query = query();
-        var clustering = clustering();
+
         long expected = register.value(random.withProbability(OUTDATED) ? 1 : 0);
         long next = ++writes;
         var described = name + ", writing " + next + " in place of " + CasRegister.text(expected);
         var write = register.write(described, expected, next, ringChanges().getMin());
-        CasRequest update = (current, timestamp) -> value(current, clustering) == expected
-                ? Optional.of(Mutation.of(
-                        table, Partition.of(key, Row.of(clustering, Cell.live(COLUMN, timestamp, Bytes.ofLong(next))))))
-                : Optional.empty();
+        var update = new CompareAndSet(table, key, clustering(), expected, next);
         return new Ask(
                 replyTo -> new ClientCommand.WriteIf(
                         query, update, ConsistencyLevel.SERIAL, ConsistencyLevel.QUORUM, replyTo),
@@ -86,7 +79,7 @@ final class SerialWorkload {
                 outcome -> check(ownRow, described, () -> onOutcome(write, outcome)));
     }
 
-    /** Only a write timeout is indeterminate. A coordinator reports every other failure before it has proposed. */
+    /** A coordinator reports every failure except a write timeout before it has proposed. */
     private Optional<CasRegister.Contradiction> onOutcome(CasRegister.Request write, RequestListener.Outcome outcome) {
         if (outcome instanceof Decided decided) {
             int changes = ringChanges().getMax();
@@ -98,7 +91,9 @@ final class SerialWorkload {
             register.timedOut(write);
             return Optional.empty();
         }
-        return register.rejected(write);
+        return outcome instanceof TransportFailure failure && failure.mayHaveEffect()
+                ? Optional.empty()
+                : register.rejected(write);
     }
 
     private Step check(int ownRow, String name, Supplier<Optional<CasRegister.Contradiction>> check) {
@@ -142,7 +137,7 @@ final class SerialWorkload {
         return value(partition, clustering());
     }
 
-    private static long value(Partition partition, Bytes clustering) {
+    static long value(Partition partition, Bytes clustering) {
         return partition.rows().stream()
                 .filter(any -> any.clustering().equals(clustering))
                 .flatMap(found -> found.cell(COLUMN).stream())

@@ -38,7 +38,7 @@ final class SideClients extends AbstractBehavior<SideClients.Command> {
     }
 
     /** Tolerates lost writes to the keys until their replicas agree again. */
-    record TolerateLoss(List<Key> keys, String reason) implements Command {}
+    record TolerateLoss(List<Key> keys, Clients.TolerateLoss loss) implements Command {}
 
     private record Arrived(int client) implements Command {}
 
@@ -117,7 +117,7 @@ final class SideClients extends AbstractBehavior<SideClients.Command> {
                 .onMessage(TimedOut.class, this::onTimedOut)
                 .onMessage(Disconnected.class, closed -> onDisconnected(closed.node()))
                 .onMessage(TolerateLoss.class, forget -> {
-                    forget.keys().forEach(key -> tolerated.tolerateLoss(key, forget.reason()));
+                    forget.keys().forEach(key -> tolerated.tolerateLoss(key, forget.loss()));
                     return this;
                 })
                 .onMessageEquals(Finish.INSTANCE, () -> {
@@ -161,8 +161,8 @@ final class SideClients extends AbstractBehavior<SideClients.Command> {
     private void endExemptions() {
         for (var key : tolerated.exemptKeys()) {
             setup.agreed().apply(key).ifPresent(held -> {
-                var reason = tolerated.end(key, now());
-                work.resume(held, now()).ifPresent(violation -> report(violation, reason));
+                var exemption = tolerated.end(key, now());
+                work.resume(held, now()).ifPresent(violation -> report(violation, exemption.reason(violation.kind())));
             });
         }
     }
@@ -181,12 +181,9 @@ final class SideClients extends AbstractBehavior<SideClients.Command> {
             self.tell(new Answered(client, own.getSelf(), outcome));
             return Behaviors.same();
         }));
-        var command = ask.request().apply(replyTo);
         open.put(
-                client,
-                new Open(active, key, ask, route, replyTo, setup.observer().onRequest(contact.node(), command, false)));
+                client, new Open(active, key, ask, route, replyTo, ask.request().send(setup, contact, replyTo)));
         session.addInFlight(route, 1);
-        contact.actor().tell(command);
         timers.startSingleTimer(client, new TimedOut(client), setup.workload().timeout());
         return this;
     }
@@ -206,7 +203,11 @@ final class SideClients extends AbstractBehavior<SideClients.Command> {
                     violation,
                     isInvented
                             ? ""
-                            : tolerated.of(violation.key(), request.route().coordinator(), began));
+                            : tolerated.of(
+                                    violation.key(),
+                                    violation.kind(),
+                                    request.route().coordinator(),
+                                    began));
         }
         close(request, Optional.of(answered.outcome()));
         return step instanceof SideWorkload.Ask nextPage

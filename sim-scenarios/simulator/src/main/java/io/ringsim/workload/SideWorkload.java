@@ -48,6 +48,13 @@ interface SideWorkload {
      */
     Optional<Violation> resume(Partition held, Duration now);
 
+    /** Sends a request, and returns the callback of its observer. */
+    @FunctionalInterface
+    interface Sender {
+        RequestObserver.Pending send(
+                Clients.Setup setup, Contact coordinator, ActorRef<RequestListener.Outcome> replyTo);
+    }
+
     /** The next step after a response: another request, or the result of the check. */
     sealed interface Step {}
 
@@ -58,11 +65,27 @@ interface SideWorkload {
      * @param onFailure is called with the response if the request fails; neither is called if no response arrives
      */
     record Ask(
-            Function<ActorRef<RequestListener.Outcome>, Node.Command> request,
+            Sender request,
             Function<RequestListener.Outcome, Step> then,
             Function<RequestListener.Outcome, Step> onFailure)
             implements Step {
-        /** Creates a request whose failure contradicts nothing. */
+        /** Creates a request that is a command to the coordinator. */
+        Ask(
+                Function<ActorRef<RequestListener.Outcome>, Node.Command> request,
+                Function<RequestListener.Outcome, Step> then,
+                Function<RequestListener.Outcome, Step> onFailure) {
+            this(
+                    (setup, contact, replyTo) -> {
+                        var command = request.apply(replyTo);
+                        var pending = setup.observer().onRequest(contact.node(), command, false);
+                        contact.actor().tell(command);
+                        return pending;
+                    },
+                    then,
+                    onFailure);
+        }
+
+        /** Creates a command whose failure contradicts nothing. */
         Ask(
                 Function<ActorRef<RequestListener.Outcome>, Node.Command> request,
                 Function<RequestListener.Outcome, Step> then) {

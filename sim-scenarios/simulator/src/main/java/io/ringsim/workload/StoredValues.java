@@ -1,6 +1,7 @@
 package io.ringsim.workload;
 
 import io.ringsim.data.Amounts;
+import io.ringsim.data.Bytes;
 import io.ringsim.data.Cell;
 import io.ringsim.data.Partition;
 import io.ringsim.data.Row;
@@ -52,6 +53,7 @@ public final class StoredValues {
         partition
                 .rangeTombstones()
                 .forEach(range -> items.add(tombstone(range.deletion().markedForDeleteAt())));
+        partition.staticRow().cells().forEach(cell -> items.add(cqlItem("", cell)));
         for (var row : partition.rows()) {
             String name = row.clustering().toUtf8();
             if (!row.deletion().isLive()) {
@@ -61,7 +63,12 @@ public final class StoredValues {
                                 ? new Item(Kind.DEQUEUED, "", suffix(name, QueueWorkload.ROW), timestamp)
                                 : tombstone(timestamp));
             }
-            row.cells(TableRequests.COLUMN).forEach(cell -> items.add(item(row, name, cell)));
+            for (var cell : row.cells()) {
+                items.add(
+                        cell.column().equals(TableRequests.COLUMN)
+                                ? item(row, name, cell)
+                                : cqlItem(row.clustering().isEmpty() ? "" : number(row.clustering()) + ".", cell));
+            }
         }
         return new StoredValues(items.stream());
     }
@@ -88,6 +95,22 @@ public final class StoredValues {
         return new Item(Kind.OTHER, name + " " + value, 0, timestamp);
     }
 
+    /** Describes a cell of a {@link StatementWorkload}: {@code 3.tags[1]=2}, after the {@code id} of its row. */
+    private static Item cqlItem(String row, Cell cell) {
+        int size = cell.value().size();
+        if (size == Long.BYTES && cell.isElement()) {
+            return new Item(Kind.SHARD, cell.element().toUtf8(), cell.value().longAt(0), cell.timestamp());
+        }
+        var name = row + cell.column().toUtf8() + (cell.isElement() ? "[" + number(cell.element()) + "]" : "");
+        var value = size == 0 ? "null" : number(cell.value());
+        return new Item(
+                Kind.OTHER, name + "=" + value + (cell.isExpiring() ? " TTL " + cell.ttl() : ""), 0, cell.timestamp());
+    }
+
+    private static String number(Bytes bytes) {
+        return bytes.size() == Integer.BYTES ? Integer.toString(bytes.toBuffer().getInt()) : "0x" + bytes.toHex();
+    }
+
     private static Item tombstone(long timestamp) {
         return new Item(Kind.TOMBSTONE, "", 0, timestamp);
     }
@@ -104,6 +127,11 @@ public final class StoredValues {
     public StoredValues without(StoredValues other) {
         var others = new LinkedHashSet<>(other.items);
         return new StoredValues(items.stream().filter(item -> !others.contains(item)));
+    }
+
+    /** Returns the write timestamps of all values and deletions. */
+    List<Long> timestamps() {
+        return items.stream().map(Item::timestamp).toList();
     }
 
     /** Returns only the deletions. */

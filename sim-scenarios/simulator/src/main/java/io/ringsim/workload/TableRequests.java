@@ -30,6 +30,7 @@ import io.ringsim.workload.WorkloadRequest.Write;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.NavigableSet;
 import java.util.Objects;
@@ -54,8 +55,7 @@ public record TableRequests(TableId table, ReplicationStrategy replication, List
     static final List<Bytes> NAMES = List.of(Bytes.utf8("a"), Bytes.utf8("b"), Bytes.utf8("c"));
     private static final Slice ALL_NAMES =
             new Slice(Position.before(NAMES.get(0)), Position.after(NAMES.get(NAMES.size() - 1)));
-    private static final String NAMES_IN_CQL =
-            " AND column1 >= " + blob(NAMES.get(0)) + " AND column1 <= " + blob(NAMES.get(NAMES.size() - 1));
+
     static final Bytes COLUMN = Bytes.utf8("value");
     static final String MARK = "write ";
     private static final int WAYS_TO_DELETE = 4;
@@ -288,7 +288,8 @@ public record TableRequests(TableId table, ReplicationStrategy replication, List
             statements.add(delete.apply(update.deletion().markedForDeleteAt()));
         }
         update.rangeTombstones()
-                .forEach(range -> statements.add(delete.apply(range.deletion().markedForDeleteAt()) + NAMES_IN_CQL));
+                .forEach(range -> statements.add(
+                        delete.apply(range.deletion().markedForDeleteAt()) + " AND " + cql(List.of(range.slice()))));
         for (var row : update.rows()) {
             var name = blob(row.clustering());
             var cell = row.cell(COLUMN);
@@ -301,26 +302,57 @@ public record TableRequests(TableId table, ReplicationStrategy replication, List
         return statements;
     }
 
-    /** Returns the CQL statement that reads the value rows of a query's key. */
+    /** Returns the CQL statement of a partition read. */
     public static String cql(PartitionQuery read) {
-        return "SELECT column1, value FROM " + quoted(read.table()) + " WHERE key = "
-                + blob(read.key().bytes()) + NAMES_IN_CQL;
+        return select(read.table(), read.slices()) + " AND key = "
+                + blob(read.key().bytes()) + (read.reversed() ? " ORDER BY column1 DESC" : "") + " LIMIT "
+                + read.limit();
     }
 
-    /** Returns the partition with the rows that {@link #cql(PartitionQuery)} has returned. */
-    public static Partition partition(Key key, List<List<Bytes>> rows) {
-        return Partition.of(
-                key,
-                rows.stream()
-                        .map(row -> Row.of(row.get(0), Cell.live(COLUMN, 0, row.get(1))))
-                        .toList());
+    /** Returns the CQL statement that reads all pages of a range, which must not wrap around. */
+    public static String cql(RangeQuery read) {
+        return select(read.table(), read.slices()) + bound(">", read.range().left())
+                + bound("<=", read.range().right()) + " ALLOW FILTERING";
     }
 
-    private static String quoted(TableId table) {
+    private static String select(TableId table, List<Slice> slices) {
+        return "SELECT key, column1, value FROM " + quoted(table) + " WHERE " + cql(slices);
+    }
+
+    /** Returns the restriction to one inclusive slice, or to several single rows. */
+    private static String cql(List<Slice> slices) {
+        var firsts =
+                slices.stream().map(slice -> blob(slice.from().clustering())).toList();
+        return slices.size() > 1
+                ? "column1 IN (" + String.join(", ", firsts) + ")"
+                : "column1 >= " + firsts.get(0) + " AND column1 <= "
+                        + blob(slices.get(0).to().clustering());
+    }
+
+    private static String bound(String operator, Token token) {
+        var literal = token instanceof Token.StringToken
+                ? "'" + token.toString().replace("'", "''") + "'"
+                : (token instanceof Token.BytesToken ? "0x" : "") + token;
+        return token.isMinimum() ? "" : " AND token(key) " + operator + " " + literal;
+    }
+
+    /** Returns the partitions with the rows that the CQL statement of a read has returned, in token order. */
+    public static List<Partition> partitions(Partitioner partitioner, List<List<Bytes>> result) {
+        var rows = new TreeMap<Key, List<Row>>();
+        result.stream()
+                .sorted(Comparator.comparing(row -> row.get(1)))
+                .forEach(row -> rows.computeIfAbsent(Key.of(partitioner, row.get(0)), any -> new ArrayList<>())
+                        .add(Row.of(row.get(1), Cell.live(COLUMN, 0, row.get(2)))));
+        return rows.entrySet().stream()
+                .map(entry -> Partition.of(entry.getKey(), entry.getValue()))
+                .toList();
+    }
+
+    static String quoted(TableId table) {
         return '"' + table.keyspace() + "\".\"" + table.table() + '"';
     }
 
-    private static String blob(Bytes bytes) {
+    static String blob(Bytes bytes) {
         return "0x" + bytes.toHex();
     }
 }

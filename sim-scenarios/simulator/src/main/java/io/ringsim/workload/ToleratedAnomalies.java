@@ -19,9 +19,18 @@ final class ToleratedAnomalies {
     /**
      * The exemption of a key.
      *
+     * @param dataReason why a write may be lost; empty if none may
+     * @param paxosReason why conditional writes need not be linearizable; empty if they must be
      * @param ended when the replicas were found to agree; empty until then
      */
-    private record Exemption(String reason, Optional<Duration> ended) {}
+    record Exemption(String dataReason, String paxosReason, Optional<Duration> ended) {
+        /** Returns why an anomaly is tolerated, or an empty string if it is not. */
+        String reason(Anomaly.Kind kind) {
+            return kind == Anomaly.Kind.NOT_LINEARIZABLE ? paxosReason : dataReason;
+        }
+    }
+
+    private static final Exemption NONE = new Exemption("", "", Optional.empty());
 
     private final ReplicationStrategy replication;
     private final SortedMap<Key, Exemption> exemptions = new TreeMap<>();
@@ -32,8 +41,18 @@ final class ToleratedAnomalies {
     }
 
     /** Records that a replica of the key may have lost acknowledged writes. */
-    void tolerateLoss(Key key, String reason) {
-        exemptions.put(key, new Exemption(reason, Optional.empty()));
+    void tolerateLoss(Key key, Clients.TolerateLoss loss) {
+        if (!loss.sparesQuorums() || !loss.sparesPaxos()) {
+            var open = Optional.ofNullable(exemptions.get(key))
+                    .filter(any -> any.ended().isEmpty())
+                    .orElse(NONE);
+            exemptions.put(
+                    key,
+                    new Exemption(
+                            loss.sparesQuorums() ? open.dataReason() : loss.reason(),
+                            loss.sparesPaxos() ? open.paxosReason() : loss.reason(),
+                            Optional.empty()));
+        }
     }
 
     /** Returns the keys whose exemption has not ended. */
@@ -44,10 +63,11 @@ final class ToleratedAnomalies {
                 .toList();
     }
 
-    /** Ends the exemption of a key for the requests that begin from now on, and returns its reason. */
-    String end(Key key, Duration now) {
-        var ended = exemptions.computeIfPresent(key, (any, open) -> new Exemption(open.reason(), Optional.of(now)));
-        return ended == null ? "" : ended.reason();
+    /** Ends the exemption of a key for the requests that begin from now on, and returns it. */
+    Exemption end(Key key, Duration now) {
+        var open = exemptions.getOrDefault(key, NONE);
+        exemptions.put(key, new Exemption(open.dataReason(), open.paxosReason(), Optional.of(now)));
+        return open;
     }
 
     /** Records the ring view of a coordinator that served a request. */
@@ -62,11 +82,11 @@ final class ToleratedAnomalies {
      *
      * @param began the time of the first request of the read or update
      */
-    String of(Key key, Contact coordinator, Duration began) {
-        var exemption = exemptions.get(key);
-        if (exemption != null
+    String of(Key key, Anomaly.Kind kind, Contact coordinator, Duration began) {
+        var exemption = exemptions.getOrDefault(key, NONE);
+        if (!exemption.reason(kind).isEmpty()
                 && exemption.ended().filter(end -> end.compareTo(began) <= 0).isEmpty()) {
-            return exemption.reason();
+            return exemption.reason(kind);
         }
         boolean isStale = newest != null
                 && coordinator.changes() < newest.changes()

@@ -76,7 +76,7 @@ public record Workload(
     public enum Transport {
         /** As messages to the node's actor, as in an application with an embedded ring. */
         DIRECT,
-        /** Over the native protocol. It needs whole hosts, and carries writes, deletes, batches and single-key reads. */
+        /** Over the native protocol. It needs whole hosts, and carries every request of a {@link Mix}. */
         CQL
     }
 
@@ -100,10 +100,19 @@ public record Workload(
      * @param adds the rate of additional counter and compare-and-set requests, as a fraction of the workload's rate
      * @param queues the rate of additional queue requests (inserts, deletes and paged reads), as a fraction of the
      *     workload's rate
+     * @param statements the rate of additional CQL statements (indexed and paged queries, TTLs, collections, static
+     *     columns, range deletions, batches and counters), as a fraction of the workload's rate
      */
-    public record Mix(double writes, double deletes, double batches, double scans, double adds, double queues) {
+    public record Mix(
+            double writes,
+            double deletes,
+            double batches,
+            double scans,
+            double adds,
+            double queues,
+            double statements) {
         /** The default: 50% writes, 5% deletes and 45% single-key reads. */
-        public static final Mix DEFAULTS = new Mix(0.5, 0.05, 0, 0, 0, 0);
+        public static final Mix DEFAULTS = new Mix(0.5, 0.05, 0, 0, 0, 0, 0);
 
         /**
          * Validates the components.
@@ -115,16 +124,10 @@ public record Workload(
                 throw new IllegalArgumentException(
                         "writes, deletes and their sum must be between 0 and 1: " + writes + ", " + deletes);
             }
-            if (batches < 0
-                    || batches > 1
-                    || scans < 0
-                    || scans > 1
-                    || adds < 0
-                    || adds > 1
-                    || queues < 0
-                    || queues > 1) {
-                throw new IllegalArgumentException("batches, scans, adds and queues must be between 0 and 1: " + batches
-                        + ", " + scans + ", " + adds + ", " + queues);
+            var shares = List.of(batches, scans, adds, queues, statements);
+            if (shares.stream().anyMatch(share -> share < 0 || share > 1)) {
+                throw new IllegalArgumentException(
+                        "batches, scans, adds, queues and statements must be between 0 and 1: " + shares);
             }
         }
     }
@@ -146,9 +149,8 @@ public record Workload(
             throw new IllegalArgumentException("invalid workload: " + clients + " clients, values of " + valueBytes
                     + " bytes, " + requests + " requests");
         }
-        if (transport == Transport.CQL && (generator.isPresent() || mix.scans() + mix.adds() + mix.queues() > 0)) {
-            throw new IllegalArgumentException(
-                    "the CQL transport carries no scans, adds, queues or generated requests");
+        if (transport == Transport.CQL && generator.isPresent()) {
+            throw new IllegalArgumentException("the CQL transport carries no generated requests");
         }
         if (writeLevels.isEmpty() || readLevels.isEmpty() || readLevels.contains(ConsistencyLevel.ANY)) {
             throw new IllegalArgumentException(
@@ -202,7 +204,7 @@ public record Workload(
      * @throws IllegalArgumentException if there is no client
      */
     public Workload with(int otherClients, RequestRate otherRate) {
-        return copy(otherClients, otherRate, keys, policy);
+        return copy(otherClients, otherRate, mix, keys, policy);
     }
 
     /**
@@ -211,12 +213,17 @@ public record Workload(
      * @param other the number and distribution of the keys
      */
     public Workload with(KeyChoice other) {
-        return copy(clients, rate, other, policy);
+        return copy(clients, rate, mix, other, policy);
     }
 
     /** {@return a copy with the given routing and retries} */
     public Workload with(ClientPolicy other) {
-        return copy(clients, rate, keys, other);
+        return copy(clients, rate, mix, keys, other);
+    }
+
+    /** {@return a copy with the given proportions of the request kinds} */
+    public Workload with(Mix other) {
+        return copy(clients, rate, other, keys, policy);
     }
 
     /**
@@ -329,7 +336,8 @@ public record Workload(
         if (isMain) {
             levels.addAll(type.isRead() ? readLevels : writeLevels);
         }
-        if ((mix.adds() > 0 && CounterWorkload.TYPES.contains(type))
+        if ((mix.adds() > 0 && CounterWorkload.types(this).contains(type))
+                || (mix.statements() > 0 && (type == RequestType.SCHEMA || StatementWorkload.TYPES.contains(type)))
                 || (mix.queues() > 0 && (type == RequestType.READ || type == RequestType.WRITE))) {
             levels.add(SideWorkload.levelOf(type));
         }
@@ -377,7 +385,7 @@ public record Workload(
                 transport);
     }
 
-    private Workload copy(int clients, RequestRate rate, KeyChoice keys, ClientPolicy policy) {
+    private Workload copy(int clients, RequestRate rate, Mix mix, KeyChoice keys, ClientPolicy policy) {
         return new Workload(
                 table,
                 clients,

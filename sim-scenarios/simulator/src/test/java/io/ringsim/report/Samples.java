@@ -95,7 +95,8 @@ final class Samples {
                 List.of(),
                 List.of(),
                 Optional.empty(),
-                Optional.empty());
+                Optional.empty(),
+                new TreeMap<>());
         var events = events(result);
         return new StoredRun(
                 result,
@@ -180,7 +181,8 @@ final class Samples {
                 List.of(),
                 List.of(),
                 Optional.empty(),
-                Optional.empty());
+                Optional.empty(),
+                new TreeMap<>());
         return new StoredRun(result, run.before(), run.recording(), run.events(), run.eventCount(), run.folder());
     }
 
@@ -242,7 +244,8 @@ final class Samples {
                 List.of(),
                 List.of(),
                 Optional.empty(),
-                Optional.empty());
+                Optional.empty(),
+                new TreeMap<>());
         var at = Duration.ofSeconds(1);
         var events = List.<RunEvent>of(
                 new RunEvent.Untyped(at, name, Optional.of(node), new TreeMap<>(Map.of(name, name, "kind_", name))),

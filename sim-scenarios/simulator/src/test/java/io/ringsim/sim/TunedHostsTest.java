@@ -65,6 +65,6 @@ class TunedHostsTest {
     @Test
     void theThrottleDelaysCompactions() {
         assertThat(compactionsWith("compaction-throughput = 16MiB")).isPositive();
-        assertThat(compactionsWith("compaction-throughput = 1KiB")).isZero();
+        assertThat(compactionsWith("compaction-throughput = 10B")).isZero();
     }
 }

@@ -47,7 +47,8 @@ class TrialExecutorTest {
                 List.of(),
                 List.of(),
                 Optional.empty(),
-                Optional.empty());
+                Optional.empty(),
+                new TreeMap<>());
     }
 
     @ParameterizedTest

@@ -186,15 +186,33 @@ class ConsistencyCheckerTest {
     @Test
     void aPermittedLossIsToleratedUntilTheValueIsReadAgain() {
         write(1, DONE);
-        checker.tolerateLoss(0, proof -> proof.replicas().contains(new NodeId("n1")), "n1 crashed");
+        checker.tolerateLoss(0, lossOn("n1", false));
         assertThat(quorumFinds(Found.NOTHING)).contains(Kind.LOST);
         assertThat(history().anomalies()).singleElement().matches(Anomaly::isTolerated);
 
         write(2, DONE);
-        checker.tolerateLoss(
-                0, proof -> proof.replicas().contains(new NodeId("n3")), "n3 crashed, which did not acknowledge it");
+        checker.tolerateLoss(0, lossOn("n3", false));
         assertThat(quorumFinds(1)).contains(Kind.LOST);
         assertThat(history().anomalies()).last().matches(anomaly -> !anomaly.isTolerated());
+    }
+
+    @Test
+    void aLossThatSparesTheQuorumsIsToleratedOnlyAfterASecondLoss() {
+        write(1, DONE);
+        checker.tolerateLoss(0, lossOn("n1", true));
+        assertThat(quorumFinds(Found.NOTHING)).contains(Kind.LOST);
+        assertThat(history().anomalies()).noneMatch(Anomaly::isTolerated);
+
+        write(2, DONE);
+        checker.tolerateLoss(0, lossOn("n1", true));
+        checker.tolerateLoss(0, lossOn("n3", false));
+        assertThat(quorumFinds(1)).contains(Kind.LOST);
+        assertThat(history().anomalies()).last().matches(Anomaly::isTolerated);
+    }
+
+    private static Register.Loss lossOn(String node, boolean sparesQuorums) {
+        return new Register.Loss(
+                proof -> proof.replicas().contains(new NodeId(node)), sparesQuorums, node + " crashed");
     }
 
     @Test

@@ -15,6 +15,7 @@ import com.tngtech.archunit.lang.ArchCondition;
 import com.tngtech.archunit.lang.ConditionEvents;
 import com.tngtech.archunit.lang.SimpleConditionEvent;
 import io.ringsim.network.WireMessage;
+import io.ringsim.probe.Probe;
 import java.lang.reflect.Method;
 import java.util.List;
 import java.util.Set;
@@ -37,6 +38,7 @@ class ArchitectureTest {
         "io.ringsim.runtime..",
         "io.ringsim.network..",
         "io.ringsim.spi..",
+        "io.ringsim.probe..",
         "io.ringsim.input..",
         "io.ringsim.client..",
         "io.ringsim.coordinator..",
@@ -124,6 +126,17 @@ class ArchitectureTest {
                 .containsExactlyInAnyOrder(
                         "sim-scenarios/cli/src/main/resources/logback.xml",
                         "sim-scenarios/junit/src/main/resources/META-INF/ringsim/META-INF/services/org.slf4j.spi.SLF4JServiceProvider");
+    }
+
+    /** A probe that no code reaches would be listed as not reached by every sweep. */
+    @Test
+    void everyProbeIsPlacedInProductCode() {
+        var unplaced = new TreeSet<>(Stream.of(Probe.values()).map(Probe::name).toList());
+        OURS.get(Probe.class).getFieldAccessesToSelf().stream()
+                .filter(access ->
+                        !access.getOriginOwner().getPackageName().matches("io.ringsim.(probe|scenario|sim|cli).*"))
+                .forEach(access -> unplaced.remove(access.getName()));
+        assertThat(unplaced).isEmpty();
     }
 
     @Test

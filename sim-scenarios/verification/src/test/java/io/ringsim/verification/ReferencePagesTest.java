@@ -10,6 +10,7 @@ import io.ringsim.cli.terminal.Shell;
 import io.ringsim.cli.terminal.Terminal;
 import io.ringsim.host.HostKeys;
 import io.ringsim.host.SettingTable;
+import io.ringsim.probe.Probe;
 import io.ringsim.scenario.run.RingRunner;
 import java.io.IOException;
 import java.util.Comparator;
@@ -32,6 +33,25 @@ class ReferencePagesTest {
         addHelp(Commands.commandLine(shell), page);
 
         Repository.assertGenerated("docs/reference/commands.md", page);
+    }
+
+    @Test
+    void theProbeReferenceListsEveryProbe() throws IOException {
+        var page = new StringBuilder("""
+            # Probes
+
+            <!-- Generated from Probe by ReferencePagesTest. -->
+
+            A probe marks a rare situation or a short window in a node. A sweep lists the probes that no seed reached, and a step can [start at a probe](../guides/find-a-bug.md#inject-a-fault-at-a-probe).
+
+            | probe | situation |
+            |---|---|
+            """);
+        for (var probe : Probe.values()) {
+            page.append("| `" + probe + "` | " + probe.description() + " |\n");
+        }
+
+        Repository.assertGenerated("docs/reference/probes.md", page);
     }
 
     private static void addHelp(CommandLine command, StringBuilder page) {

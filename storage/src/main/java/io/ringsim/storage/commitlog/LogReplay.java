@@ -1,6 +1,7 @@
 package io.ringsim.storage.commitlog;
 
 import io.ringsim.network.wire.Malformed;
+import io.ringsim.probe.Probe;
 import io.ringsim.ring.Partitioner;
 import io.ringsim.storage.disk.CorruptFile;
 import io.ringsim.storage.disk.Disk;
@@ -156,6 +157,7 @@ public final class LogReplay {
         if (wasSynced(segment, at)) {
             return corrupt(segment, at, resume, reason + ", in data that had been fsynced");
         }
+        Probe.LOG_TAIL_TORN.reach();
         torn.add(new ReplayReport.SkippedRegion(
                 segment.path(), at, segment.length() - at, reason + ", in data that was never fsynced"));
         return END;

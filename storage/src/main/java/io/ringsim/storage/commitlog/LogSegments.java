@@ -1,6 +1,7 @@
 package io.ringsim.storage.commitlog;
 
 import io.ringsim.data.TableId;
+import io.ringsim.probe.Probe;
 import io.ringsim.storage.disk.Disk;
 import java.io.IOException;
 import java.util.ArrayDeque;
@@ -112,6 +113,7 @@ final class LogSegments {
             if (segment.isClean() && !unsynced.contains(segment)) {
                 segment.close();
                 free(new File(SegmentFormat.name(segment.number()), segment.length()), segment.number());
+                Probe.SEGMENT_DISCARDED.reach();
                 live.remove(segment);
             }
         }

@@ -2,6 +2,7 @@ package io.ringsim.storage.commitlog;
 
 import io.ringsim.data.Mutation;
 import io.ringsim.network.wire.Malformed;
+import io.ringsim.probe.Probe;
 import io.ringsim.ring.Partitioner;
 import io.ringsim.storage.codec.MutationCodec;
 import java.io.IOException;
@@ -53,6 +54,9 @@ final class ReplayedWrites {
     }
 
     ReplayReport report(int segments, List<ReplayReport.SkippedRegion> torn, List<ReplayReport.SkippedRegion> corrupt) {
+        Probe.LOG_REPLAYED.reachIf(replayed > 0);
+        Probe.REPLAY_SKIPS_FLUSHED.reachIf(alreadyFlushed > 0);
+        Probe.REPLAY_SKIPS_DROPPED.reachIf(unknownTableUpdates > 0);
         return new ReplayReport(segments, bytes, replayed, alreadyFlushed, unknownTableUpdates, torn, corrupt);
     }
 }

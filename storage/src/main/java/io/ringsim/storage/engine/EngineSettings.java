@@ -20,6 +20,8 @@ import org.apiguardian.api.API;
  *     by component; Cassandra's {@code stream_entire_sstables}
  * @param streamsSurviveSchemaChanges whether a stream session continues if one of its tables is dropped, or is not
  *     yet known to the receiver; otherwise the session fails, as in Cassandra (default true)
+ * @param protectsPaxosState whether Paxos state is fsynced in every sync mode, and is streamed with its token ranges.
+ *     Cassandra's Paxos v1 does neither (default true)
  * @param limits the concurrency limits and buffer sizes
  */
 @API(status = API.Status.EXPERIMENTAL)
@@ -32,6 +34,7 @@ public record EngineSettings(
         CompactionSettings compaction,
         boolean streamEntireSSTables,
         boolean streamsSurviveSchemaChanges,
+        boolean protectsPaxosState,
         ResourceLimits limits) {
     /**
      * Validates the settings.
@@ -60,6 +63,7 @@ public record EngineSettings(
                 CompactionSettings.defaults(),
                 true,
                 true,
+                true,
                 ResourceLimits.defaults());
     }
 
@@ -75,6 +79,7 @@ public record EngineSettings(
                 16L << 20,
                 1.0 / 3,
                 CompactionSettings.defaults(),
+                true,
                 true,
                 true,
                 ResourceLimits.defaults());
@@ -129,6 +134,11 @@ public record EngineSettings(
         return edited(copy -> copy.streamsSurviveSchemaChanges = survive);
     }
 
+    /** {@return a copy that fsyncs and streams Paxos state, or does neither as in Cassandra} */
+    public EngineSettings withProtectedPaxosState(boolean isProtected) {
+        return edited(copy -> copy.protectsPaxosState = isProtected);
+    }
+
     /** {@return a copy with the given concurrency limits and buffer sizes} */
     public EngineSettings with(ResourceLimits changed) {
         return edited(copy -> copy.limits = changed);
@@ -146,6 +156,7 @@ public record EngineSettings(
                 copy.compaction,
                 copy.streamEntireSSTables,
                 copy.streamsSurviveSchemaChanges,
+                copy.protectsPaxosState,
                 copy.limits);
     }
 
@@ -159,6 +170,7 @@ public record EngineSettings(
         CompactionSettings compaction = compaction();
         boolean streamEntireSSTables = streamEntireSSTables();
         boolean streamsSurviveSchemaChanges = streamsSurviveSchemaChanges();
+        boolean protectsPaxosState = protectsPaxosState();
         ResourceLimits limits = limits();
     }
 }

@@ -1,6 +1,7 @@
 package io.ringsim.storage.engine;
 
 import io.ringsim.data.Key;
+import io.ringsim.probe.Probe;
 import io.ringsim.runtime.Clock;
 import io.ringsim.storage.commitlog.CommitLog;
 import io.ringsim.storage.commitlog.CommitLogPosition;
@@ -13,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.Consumer;
 
 /**
  * Schedules commit log fsyncs, and acknowledges writes as the {@link SyncMode} requires. At most one scheduled fsync
@@ -92,6 +94,19 @@ final class LogSync {
         start(mode instanceof SyncMode.Group group ? group.window() : Duration.ZERO);
     }
 
+    /** Acknowledges the write after an fsync in every mode. The writes that arrive during an fsync share the next one. */
+    void acknowledgeAfterSync(CommitLogPosition position, PendingWrite outcome) {
+        if (!(mode instanceof SyncMode.Periodic)) {
+            acknowledge(position, outcome);
+            return;
+        }
+        Consumer<IOException> refuse = failed -> {
+            work.failed(failed);
+            outcome.refused(failed);
+        };
+        io.run(Io.TaskQueue.LOG, () -> log.sync(position), Io.Outcome.of(durable -> outcome.acknowledged(), refuse));
+    }
+
     /**
      * Returns true if the last fsync started more than 1.5 periods ago. Writes then wait, to bound the data that a
      * power loss can lose.
@@ -123,6 +138,7 @@ final class LogSync {
     }
 
     private void onSyncFailed(IOException reason) {
+        Probe.LOG_SYNC_FAILED.reach();
         work.syncEnded();
         work.failed(reason);
         releaseAll().forEach(each -> each.outcome().refused(reason));

@@ -9,6 +9,7 @@ import io.ringsim.data.TableId;
 import io.ringsim.data.TableMetadata;
 import io.ringsim.ring.Partitioner;
 import io.ringsim.runtime.Clock;
+import io.ringsim.spi.LocalStore;
 import io.ringsim.spi.Tracing;
 import io.ringsim.storage.commitlog.CommitLog;
 import io.ringsim.storage.commitlog.CommitLogPosition;
@@ -60,6 +61,7 @@ public final class StorageEngine implements Closeable {
     private final ReplayReport replayed;
     private final Closeable lock;
     private volatile boolean stopped;
+    private volatile boolean syncsEveryWrite;
 
     private StorageEngine(
             EngineSettings settings,
@@ -235,7 +237,13 @@ public final class StorageEngine implements Closeable {
             refuse(mutation, outcome, refused);
             return;
         }
-        sync.acknowledge(position, outcome);
+        // A replica that forgot a promise in a power loss could let two conditional writes succeed.
+        if (syncsEveryWrite
+                || (protectsPaxosState() && mutation.updates().get(0).table().equals(LocalStore.PAXOS.id()))) {
+            sync.acknowledgeAfterSync(position, outcome);
+        } else {
+            sync.acknowledge(position, outcome);
+        }
         flushTriggers.afterWrite(mutation);
     }
 
@@ -359,6 +367,16 @@ public final class StorageEngine implements Closeable {
 
     public boolean streamsSurviveSchemaChanges() {
         return settings.streamsSurviveSchemaChanges();
+    }
+
+    /** Acknowledges all later writes only after an fsync, whatever the sync mode. */
+    public void syncEveryWrite() {
+        syncsEveryWrite = true;
+    }
+
+    /** Returns whether Paxos state is fsynced and streamed. */
+    public boolean protectsPaxosState() {
+        return settings.protectsPaxosState();
     }
 
     /** Returns the total size of all tables, on disk and in memtables, in bytes. */

@@ -183,7 +183,8 @@ public final class Tables {
         return freedBytes;
     }
 
-    private void create(List<TableMetadata> wanted) throws IOException {
+    /** Creates the missing tables, and updates the options and indexes of the others. Blocks on the disk. */
+    public synchronized void create(List<TableMetadata> wanted) throws IOException {
         for (var table : wanted) {
             var known = stores.get(table.id());
             if (known != null) {

@@ -2,6 +2,7 @@ package io.ringsim.storage.table;
 
 import io.ringsim.data.Key;
 import io.ringsim.data.Purge;
+import io.ringsim.probe.Probe;
 import io.ringsim.ring.TokenRange;
 import io.ringsim.storage.memtable.Memtable;
 import io.ringsim.storage.sstable.PartitionScanner;
@@ -33,6 +34,7 @@ final class CompactionTask implements Closeable {
     private final boolean isCleanup;
     private boolean wroteSomething;
     private long read;
+    private long excess;
 
     /**
      * Starts a compaction.
@@ -63,6 +65,11 @@ final class CompactionTask implements Closeable {
         return isCleanup;
     }
 
+    /** Returns the bytes that the last step read beyond its limit, to finish a partition. */
+    long excess() {
+        return excess;
+    }
+
     List<SSTableReader> inputs() {
         return inputs;
     }
@@ -81,6 +88,7 @@ final class CompactionTask implements Closeable {
             warnIfLarge(merged.key(), writer.position() - start);
             read = position();
         }
+        excess = read - until;
         return true;
     }
 
@@ -135,6 +143,7 @@ final class CompactionTask implements Closeable {
                 oldest = memtable.minTimestamp();
             }
         }
+        Probe.PURGE_LIMITED.reachIf(oldest != Long.MAX_VALUE);
         long now = store.nowSeconds();
         return new Purge(now, now - store.table().gcGrace().toSeconds(), oldest);
     }

@@ -1,5 +1,6 @@
 package io.ringsim.storage.table;
 
+import io.ringsim.probe.Probe;
 import io.ringsim.ring.TokenRange;
 import io.ringsim.storage.disk.CorruptFile;
 import io.ringsim.storage.sstable.SSTableReader;
@@ -16,7 +17,11 @@ import org.slf4j.LoggerFactory;
 /** Schedules the compactions of one table, and runs them in steps that are throttled to the compaction throughput. */
 final class Compactions {
     private static final Logger LOG = LoggerFactory.getLogger(Compactions.class);
-    private static final long STEP_BYTES = 1 << 20;
+    private static final long STEP_BYTES_MAX = 1 << 20;
+
+    /** A low throughput makes the steps smaller, because even a tiny SSTable waits for one whole step. */
+    private static final long STEPS_PER_SECOND_MIN = 64;
+
     private static final Duration CLEANUP_RETRY_DELAY = Duration.ofMillis(100);
     private static final long NANOS_PER_SECOND = 1_000_000_000;
 
@@ -104,6 +109,7 @@ final class Compactions {
             isClaimed = claim(foreign);
         }
         if (isClaimed) {
+            Probe.CLEANUP_STARTED.reachIf(!foreign.isEmpty());
             cleanOneByOne(foreign, 0, owned, 0, then);
         } else {
             then.succeeded(0L); // The table was dropped.
@@ -139,6 +145,7 @@ final class Compactions {
 
     private void start(List<SSTableReader> inputs, Optional<List<TokenRange>> owned, Io.Outcome<? super Long> then) {
         Io.Outcome<CompactionTask> begun = Io.Outcome.of(compaction -> step(compaction, then), reason -> {
+            Probe.COMPACTION_FAILED.reach();
             unclaim(inputs);
             then.failed(reason);
         });
@@ -151,12 +158,13 @@ final class Compactions {
         synchronized (this) {
             paused.add(compaction);
         }
+        Probe.COMPACTION_STARTED.reach();
         return compaction;
     }
 
     private void step(CompactionTask compaction, Io.Outcome<? super Long> then) {
         Io.Outcome<Long> advanced = Io.Outcome.of(freed -> onAdvanced(compaction, freed, then), then::failed);
-        context.io().runAfter(pause(), Io.TaskQueue.COMPACTION, () -> advance(compaction), advanced);
+        context.io().runAfter(pause(compaction), Io.TaskQueue.COMPACTION, () -> advance(compaction), advanced);
     }
 
     private void onAdvanced(CompactionTask compaction, long freed, Io.Outcome<? super Long> then) {
@@ -170,10 +178,18 @@ final class Compactions {
 
     private static final long UNFINISHED = Long.MIN_VALUE;
 
-    /** Returns the delay before each step that limits reads to the compaction throughput. */
-    private Duration pause() {
+    private long stepBytes() {
         long throughput = context.currentCompaction().throughput();
-        return throughput == 0 ? Duration.ZERO : Duration.ofNanos(STEP_BYTES * NANOS_PER_SECOND / throughput);
+        return throughput == 0
+                ? STEP_BYTES_MAX
+                : Math.min(STEP_BYTES_MAX, Math.max(1, throughput / STEPS_PER_SECOND_MIN));
+    }
+
+    /** Returns the delay before each step that limits reads to the compaction throughput. */
+    private Duration pause(CompactionTask compaction) {
+        long throughput = context.currentCompaction().throughput();
+        double bytes = (double) (stepBytes() + compaction.excess());
+        return throughput == 0 ? Duration.ZERO : Duration.ofNanos((long) (bytes * NANOS_PER_SECOND / throughput));
     }
 
     /**
@@ -189,7 +205,7 @@ final class Compactions {
         }
         boolean done = false;
         try {
-            if (store.availability().guarded(() -> compaction.step(STEP_BYTES))) {
+            if (store.availability().guarded(() -> compaction.step(stepBytes()))) {
                 return UNFINISHED;
             }
             done = true;
@@ -201,6 +217,7 @@ final class Compactions {
             throw corrupt;
         } catch (IOException failed) {
             done = true;
+            Probe.COMPACTION_FAILED.reach();
             context.work().failed(failed);
             compaction.close();
             throw failed;

@@ -2,6 +2,7 @@ package io.ringsim.storage.table;
 
 import io.ringsim.data.Partition;
 import io.ringsim.data.UnfilteredRows;
+import io.ringsim.probe.Probe;
 import io.ringsim.storage.commitlog.CommitLogPosition;
 import io.ringsim.storage.memtable.Memtable;
 import io.ringsim.storage.memtable.OpOrder;
@@ -38,6 +39,7 @@ final class Flush {
         var sealed = seal();
         due.set(false);
         store.observer().barrierIssued(sealed.barrier());
+        Probe.MEMTABLE_SWITCHED.reach();
         startLogSync(sealed);
         context.io().runAfter(sealed.barrier(), () -> write(sealed), then);
     }
@@ -88,6 +90,7 @@ final class Flush {
         try {
             return writeAll(sealed);
         } catch (IOException failed) {
+            Probe.FLUSH_FAILED.reach();
             context.work().failed(failed);
             throw failed;
         }
@@ -120,6 +123,7 @@ final class Flush {
                     : List.of(writer.finish(new SSTableOrigin(bound(memtable.from()), bound(memtable.upTo()), 0, 0)));
             store.replace(List.of(), written, memtable);
             store.observer().flushed(written);
+            Probe.MEMTABLE_FLUSHED.reach();
             context.memory().released(memtable.bytes());
             store.markClean(memtable);
             context.work().flushed(bytes(written));

@@ -7,6 +7,7 @@ import io.ringsim.data.PartitionQuery;
 import io.ringsim.data.RangePage;
 import io.ringsim.data.RangeQuery;
 import io.ringsim.data.UnfilteredRows;
+import io.ringsim.probe.Probe;
 import io.ringsim.ring.TokenRange;
 import io.ringsim.spi.Tracing;
 import io.ringsim.storage.table.RangeReads.Start;
@@ -54,6 +55,7 @@ final class IndexedReads implements Iterator<UnfilteredRows> {
         var reads = new IndexedReads(store, query, candidates, trace);
         var page = RangePage.of(reads, query, store.table(), query.nowSeconds().orElseGet(store::nowSeconds));
         if (reads.isIndexMissing) {
+            Probe.INDEX_INCOMPLETE.reach();
             trace.step("Index is not built yet; scanning the range");
             return RangeReads.read(store, query);
         }

@@ -1,6 +1,7 @@
 package io.ringsim.storage.table;
 
 import io.ringsim.data.TableMetadata;
+import io.ringsim.probe.Probe;
 import io.ringsim.ring.Partitioner;
 import io.ringsim.storage.disk.CorruptFile;
 import io.ringsim.storage.disk.Disk;
@@ -70,6 +71,7 @@ final class SSTables {
         for (var id : complete) {
             highest = Math.max(highest, id.generation() + 1);
             if (!manifest.sstables().contains(id)) {
+                Probe.ORPHAN_SSTABLE_DELETED.reach();
                 SSTableFiles.delete(disk, directory, id, List.of(Component.values()));
             }
         }

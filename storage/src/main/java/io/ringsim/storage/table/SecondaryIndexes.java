@@ -4,6 +4,7 @@ import io.ringsim.data.Candidates;
 import io.ringsim.data.Key;
 import io.ringsim.data.Partition;
 import io.ringsim.data.TableIndex;
+import io.ringsim.probe.Probe;
 import io.ringsim.storage.memtable.Memtable;
 import io.ringsim.storage.sstable.SSTableReader;
 import java.io.IOException;
@@ -86,6 +87,7 @@ final class SecondaryIndexes {
                 indexes = List.copyOf(more);
                 context.writes().issue().await(); // Earlier writes may not have seen the new index.
                 index.cover(store.view().memtables());
+                Probe.INDEX_CREATED.reach();
                 buildMissing();
             }
         }
@@ -171,6 +173,7 @@ final class SecondaryIndexes {
         try {
             return store.availability().guarded(() -> {
                 attach(index, sstable);
+                Probe.INDEX_BUILT.reach();
                 return true;
             });
         } finally {

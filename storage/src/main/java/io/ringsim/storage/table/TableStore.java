@@ -10,6 +10,7 @@ import io.ringsim.data.RangeQuery;
 import io.ringsim.data.TableIndex;
 import io.ringsim.data.TableMetadata;
 import io.ringsim.data.TableOptions;
+import io.ringsim.probe.Probe;
 import io.ringsim.ring.Partitioner;
 import io.ringsim.ring.Token;
 import io.ringsim.ring.TokenRange;
@@ -295,6 +296,7 @@ public final class TableStore {
 
     /** Rejects all new requests. Requests in progress run to completion. */
     public void beginDropping() {
+        Probe.TABLE_DROPPING.reach();
         availability.drop();
     }
 

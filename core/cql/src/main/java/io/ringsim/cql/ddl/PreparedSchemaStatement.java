@@ -14,6 +14,7 @@ import io.ringsim.cql.statement.Prepared;
 import io.ringsim.cql.statement.StatementStep;
 import io.ringsim.cql.syntax.Statement;
 import io.ringsim.node.Node;
+import io.ringsim.probe.Probe;
 import io.ringsim.schema.Schema;
 import io.ringsim.schema.SchemaOutcome;
 import java.util.Optional;
@@ -41,6 +42,7 @@ public record PreparedSchemaStatement(
         try {
             change = computeChange(from, micros, login);
         } catch (CqlError rejected) {
+            Probe.DDL_REJECTED.reach();
             return ask(from, from, micros, login, outcome -> {
                 throw rejected;
             });

@@ -26,6 +26,7 @@ import io.ringsim.cql.syntax.Statement.BatchKind;
 import io.ringsim.cql.term.Value;
 import io.ringsim.cql.term.Variables;
 import io.ringsim.data.Bytes;
+import io.ringsim.probe.Probe;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -310,6 +311,7 @@ final class RequestExecutor {
     }
 
     private static CompletionStage<PreparedCache.Entry> unprepared(Bytes id) {
+        Probe.STATEMENT_UNPREPARED.reach();
         return CompletableFuture.failedFuture(new CqlError(new Unprepared(
                 "Prepared query with ID " + id + " not found (either the query was not prepared on this host (maybe"
                         + " the host has been restarted?) or you have prepared too many queries and it has been"

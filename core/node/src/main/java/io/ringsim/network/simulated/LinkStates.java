@@ -2,8 +2,10 @@ package io.ringsim.network.simulated;
 
 import io.ringsim.network.WireMessage;
 import io.ringsim.ring.Location;
+import io.ringsim.ring.NodeId;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -49,6 +51,10 @@ final class LinkStates {
     final List<HeldLinks> holds = new ArrayList<>();
     final List<LinkRule> rules = new ArrayList<>();
     final List<MessageFilter> filters = new ArrayList<>();
+
+    /** The time at which the last delayed message that keeps its order is delivered, by sender and receiver. */
+    private final Map<List<NodeId>, Long> orderedUntil = new HashMap<>();
+
     final List<Impairment> impairments = new ArrayList<>();
     final List<Corruption> corruptions = new ArrayList<>();
 
@@ -126,15 +132,25 @@ final class LinkStates {
         return Verdict.PASS;
     }
 
-    /** Returns the deliveries of the first filter that applies to the message. */
-    List<Duration> evaluateFilters(NetworkNode from, NetworkNode to, WireMessage message) {
+    /** Returns the deliveries of a message that reaches its receiver at the given time, in nanoseconds. */
+    List<Duration> evaluateFilters(NetworkNode from, NetworkNode to, WireMessage message, long now) {
+        var deliveries = MessageFilter.PASS;
+        boolean keepsOrder = false;
         for (int i = 0; i < filters.size(); i++) {
-            var deliveries = filters.get(i).deliveries(from.node, to.node, message);
-            if (!deliveries.equals(MessageFilter.PASS)) {
-                return deliveries;
+            keepsOrder |= filters.get(i).keepsOrder(message);
+            if (deliveries.equals(MessageFilter.PASS)) { // the first filter that applies decides
+                deliveries = filters.get(i).deliveries(from.node, to.node, message);
             }
         }
-        return MessageFilter.PASS;
+        if (!keepsOrder || deliveries.size() != 1) {
+            return deliveries;
+        }
+        var link = List.of(from.node, to.node);
+        long due = Math.max(now + deliveries.get(0).toNanos(), orderedUntil.getOrDefault(link, -1L) + 1);
+        if (due > now) {
+            orderedUntil.put(link, due);
+        }
+        return List.of(Duration.ofNanos(due - now));
     }
 
     boolean loses(NetworkNode from, NetworkNode to, Link link, LinkRandom random) {

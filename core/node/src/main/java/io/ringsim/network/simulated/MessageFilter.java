@@ -8,7 +8,7 @@ import java.util.List;
 /**
  * Drops, delays or duplicates messages after they have reached the receiver, like an overloaded stage of Cassandra.
  * Unlike a {@link LinkRule}, a filter acts above TCP: a dropped message is not retransmitted, and later messages
- * overtake a delayed one.
+ * overtake a delayed one, unless the filter {@link #keepsOrder keeps their order}.
  */
 @FunctionalInterface
 public interface MessageFilter {
@@ -17,4 +17,9 @@ public interface MessageFilter {
 
     /** Returns the delay of each delivery of the message, in ascending order. An empty list drops the message. */
     List<Duration> deliveries(NodeId from, NodeId to, WireMessage message);
+
+    /** Returns whether the message must wait for the delayed messages on its link for which this is true too. */
+    default boolean keepsOrder(WireMessage message) {
+        return false;
+    }
 }

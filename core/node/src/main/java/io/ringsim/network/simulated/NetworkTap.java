@@ -91,7 +91,8 @@ public final class NetworkTap {
             }
             var wire = network.wire;
             var sent = original(from, message);
-            var deliveries = wire.links.evaluateFilters(network.networkNode(from), network.networkNode(node), sent);
+            var deliveries =
+                    wire.links.evaluateFilters(network.networkNode(from), network.networkNode(node), sent, wire.now());
             if (deliveries.isEmpty()) {
                 dropped(from, sent, "loss at the receiver");
             }

@@ -94,7 +94,7 @@ final class Wire {
         for (var bottleneck : bottlenecks) {
             latency += bottleneck.covers.test(from.node, to.node) ? bottleneck.nanosFor(datagram.wireBytes()) : 0;
         }
-        var deliveries = links.evaluateFilters(from, to, datagram);
+        var deliveries = links.evaluateFilters(from, to, datagram, now());
         return deliveries.isEmpty()
                 ? Route.LOST
                 : latency + deliveries.get(0).toNanos() + from.egress.busyFor() + to.ingress.busyFor();
@@ -222,7 +222,7 @@ final class Wire {
     @SuppressWarnings("ReferenceEquality")
     void deliver(Packet packet) {
         var flow = packet.flow;
-        var deliveries = links.evaluateFilters(flow.from, flow.to, packet.message);
+        var deliveries = links.evaluateFilters(flow.from, flow.to, packet.message, now());
         if (deliveries.isEmpty()) {
             notifyDropped(packet, "loss at the receiver");
         }

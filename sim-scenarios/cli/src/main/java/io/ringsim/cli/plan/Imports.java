@@ -87,6 +87,7 @@ final class Imports {
                 List.of(),
                 Limits.DEFAULTS,
                 List.of(),
+                List.of(),
                 List.of());
     }
 
@@ -202,6 +203,7 @@ final class Imports {
                 List.of(),
                 Limits.DEFAULTS,
                 List.of(),
+                List.of(),
                 List.of());
     }
 
@@ -248,7 +250,6 @@ final class Imports {
                 model.disk(),
                 model.costs(),
                 config.gcGrace().orElse(model.gcGrace()),
-                false,
                 setsAllocator
                         ? model.plugins()
                                 .allocatingFor(
@@ -257,7 +258,8 @@ final class Imports {
                                                 : topology.allocationFactor(),
                                         allocationKeyspace)
                         : model.plugins(),
-                model.overrides());
+                model.overrides(),
+                model.scheduling());
     }
 
     /** Returns a warning for each setting of the file that the profile cannot use. */

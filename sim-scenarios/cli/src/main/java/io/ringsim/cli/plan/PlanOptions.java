@@ -35,6 +35,7 @@ import io.ringsim.scenario.Scenario;
 import io.ringsim.scenario.Step;
 import io.ringsim.scenario.file.ScenarioReader;
 import io.ringsim.scenario.file.ScenarioWriter;
+import io.ringsim.scenario.generate.ConfigurationGenerator;
 import io.ringsim.scenario.generate.ScenarioGenerator;
 import io.ringsim.scenario.plan.TimelinePlan;
 import io.ringsim.storage.sized.Compaction;
@@ -286,7 +287,7 @@ final class PlanOptions {
     private Scenario base(LoadedRing loaded) {
         Scenario written = loaded.toScenario("plan");
         long seed = ring.seedOr(written.seed());
-        Scenario scenario = ScenarioGenerator.of(withOverrides(written.withProfileFor(seed)), seed)
+        Scenario scenario = ScenarioGenerator.of(withOverrides(ConfigurationGenerator.of(written, seed)), seed)
                 .withSeed(seed);
         return Change.withDown(
                 scenario.with(model(scenario.model())).withKeyspaces(keyspaces(loaded, scenario)),

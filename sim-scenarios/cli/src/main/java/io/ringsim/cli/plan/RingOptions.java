@@ -22,6 +22,7 @@ import io.ringsim.scenario.KeyspaceSpec;
 import io.ringsim.scenario.Scenario;
 import io.ringsim.scenario.file.Replications;
 import io.ringsim.scenario.file.ScenarioReader;
+import io.ringsim.scenario.generate.ConfigurationGenerator;
 import io.ringsim.scenario.generate.ScenarioRing;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -159,7 +160,7 @@ final class RingOptions {
         var problems = new Problems();
         Scenario written =
                 ScenarioReader.read(source, folder, List.of(), problems).requireRing();
-        Scenario scenario = written.withProfileFor(seed.orElse(written.seed()));
+        Scenario scenario = ConfigurationGenerator.of(written, seed.orElse(written.seed()));
         shell.warn(problems.warnings());
         ScenarioRing ring = ScenarioRing.of(scenario, seed.orElse(scenario.seed()));
         RingView view = RingView.of(ring.design().ring());

@@ -17,6 +17,7 @@ import io.ringsim.scenario.Scenario;
 import io.ringsim.scenario.explain.HistoryRecorder;
 import io.ringsim.scenario.explain.KeyHistory;
 import io.ringsim.scenario.explain.MetadataRecorder;
+import io.ringsim.scenario.explain.Offender;
 import io.ringsim.scenario.log.RunListener;
 import io.ringsim.scenario.log.RunResult;
 import java.nio.file.Path;
@@ -32,12 +33,16 @@ import picocli.CommandLine.Parameters;
 /** The {@code explain} command. */
 @Command(
         name = "explain",
-        description = "Shows the history of a key on every replica of a stored run, with values and write timestamps.",
+        description =
+                "Shows the events that led to the failure of a stored run, or the history of a key on every replica.",
         footer = {
             "",
             "The command replays the run, and lists where the key was sent, logged, synced, flushed, compacted, hinted,"
                     + " streamed, repaired, read and lost, between the faults and operations. For a table that models"
                     + " only sizes it shows the history of a token range.",
+            "",
+            "The text shows the events that explain the first failure, and marks the decisive one. If the failure"
+                    + " names no key, these are the faults, operations and metadata entries.",
             "",
             "Exit codes: 0 the history was printed; 2 the run has no such key or table, or nothing to explain; 4 the"
                     + " replay differs from the stored run.",
@@ -72,6 +77,9 @@ public final class ExplainCommand implements Callable<Integer> {
                     "Shows the entries of the metadata log instead of a key: schema changes, voters and departures.")
     private boolean isMetadata;
 
+    @Option(names = "--all", description = "Shows all events, as all formats except text do.")
+    private boolean showsAll;
+
     @Mixin
     private OutputOptions output = new OutputOptions();
 
@@ -88,7 +96,7 @@ public final class ExplainCommand implements Callable<Integer> {
                     "this run was interrupted, so a replay would differ",
                     "use " + stored.replay() + " to complete it");
         }
-        if (isMetadata) {
+        if (isMetadata || (key.isEmpty() && table.isEmpty() && Offender.isMissing(stored.result()))) {
             if (key.isPresent() || table.isPresent()) {
                 throw BadInput.in("--metadata", "the log belongs to no key or table", "omit --key and --table");
             }
@@ -136,38 +144,41 @@ public final class ExplainCommand implements Callable<Integer> {
         shell.out()
                 .print(
                         switch (output.format()) {
-                            case TEXT -> text(history);
+                            case TEXT ->
+                                history.scenario() + ", seed " + history.seed() + ": "
+                                        + history.location().describe() + "\n\n" + text(history.events(), true);
                             case CSV -> csv(history);
                             case JSON, NDJSON -> output.format().json(history, history.events());
                         });
     }
 
     private void print(MetadataRecorder.Log log) {
-        var text = new TextTable(">Time", ">Epoch", "Hash", "Parent", "First on", "Change");
+
         var csv = new Csv("at", "epoch", "hash", "parent", "node", "change");
         for (var entry : log.entries()) {
-            text.row(
-                    Amounts.timestamp(entry.at()),
-                    Long.toString(entry.epoch()),
-                    entry.hash(),
-                    entry.parent(),
-                    entry.node().value(),
-                    entry.change());
+
             csv.row(entry.at(), entry.epoch(), entry.hash(), entry.parent(), entry.node(), entry.change());
         }
         shell.out()
                 .print(
                         switch (output.format()) {
-                            case TEXT -> log.scenario() + ", seed " + log.seed() + ": the metadata log\n\n" + text;
+                            case TEXT ->
+                                log.scenario() + ", seed " + log.seed()
+                                        + ": the metadata log, faults and operations\n\n" + text(log.events(), false);
                             case CSV -> csv.toString();
                             case JSON, NDJSON -> output.format().json(log, log.entries());
                         });
     }
 
-    private static String text(KeyHistory history) {
-        var table = new TextTable(">Time", "Node", "Event", "Value", ">Timestamp", "Holds", "Detail");
-        for (var event : history.events()) {
+    private String text(List<KeyHistory.Entry> events, boolean hasData) {
+        var shown = events.stream()
+                .filter(event -> showsAll || event.focus().isPresent())
+                .toList();
+        var table = new TextTable(
+                "", ">Time", "Node", "Event", "Value", hasData ? ">Timestamp" : "", hasData ? "Holds" : "", "Detail");
+        for (var event : shown) {
             table.row(
+                    event.focus().map(KeyHistory.Focus::sign).orElse(""),
                     Amounts.timestamp(event.at()),
                     event.node().map(NodeId::value).orElse(""),
                     event.event().toString(),
@@ -176,12 +187,17 @@ public final class ExplainCommand implements Callable<Integer> {
                     event.holds().orElse(""),
                     event.detail());
         }
-        return history.scenario() + ", seed " + history.seed() + ": "
-                + history.location().describe() + "\n\n" + table;
+        boolean hasSigns = shown.stream()
+                .flatMap(event -> event.focus().stream())
+                .anyMatch(focus -> !focus.sign().isEmpty());
+        int omitted = events.size() - shown.size();
+        return table
+                + (hasSigns ? "\n" + KeyHistory.LEGEND + "\n" : "")
+                + (omitted == 0 ? "" : "Not shown: " + Amounts.count(omitted, "event") + ". Add --all to see them.\n");
     }
 
     private static String csv(KeyHistory history) {
-        var csv = new Csv("at", "node", "event", "value", "timestamp", "holds", "detail", "until");
+        var csv = new Csv("at", "node", "event", "value", "timestamp", "holds", "detail", "until", "focus");
         history.events()
                 .forEach(event -> csv.row(
                         event.at(),
@@ -191,7 +207,8 @@ public final class ExplainCommand implements Callable<Integer> {
                         event.timestamp(),
                         event.holds(),
                         event.detail(),
-                        event.until()));
+                        event.until(),
+                        event.focus()));
         return csv.toString();
     }
 }

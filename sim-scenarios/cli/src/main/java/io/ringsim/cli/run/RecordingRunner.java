@@ -9,6 +9,7 @@ import io.ringsim.report.RunFolder;
 import io.ringsim.report.RunFolderException;
 import io.ringsim.scenario.Scenario;
 import io.ringsim.scenario.file.ScenarioLock;
+import io.ringsim.scenario.generate.ConfigurationGenerator;
 import io.ringsim.scenario.log.RunListener;
 import io.ringsim.scenario.log.RunResult;
 import java.nio.file.Path;
@@ -22,7 +23,7 @@ import java.util.stream.Stream;
 record RecordingRunner(Shell shell, Path out, BooleanSupplier isInterrupted) {
     /** Blocks until the run has ended. No other run may be in progress if the scenario has hosts; see {@link HostLogCollector}. */
     RunResult run(VariantFolder variant, long seed, RunListener listener) {
-        var scenario = variant.scenario().withProfileFor(seed);
+        var scenario = ConfigurationGenerator.of(variant.scenario(), seed);
         try (var folder = open(variant, seed, listener);
                 var logs = new HostLogCollector(folder)) {
             try {

@@ -21,6 +21,7 @@ import io.ringsim.experiment.VariantFolder;
 import io.ringsim.experiment.VariantResult;
 import io.ringsim.input.BadInput;
 import io.ringsim.scenario.Scenario;
+import io.ringsim.scenario.generate.ConfigurationGenerator;
 import io.ringsim.scenario.log.RunResult;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -249,7 +250,7 @@ public final class RunCommand implements Callable<Integer> {
     private VariantResult runSingle(
             VariantFolder variant, RecordingRunner recorder, ProgressStyle style, Interrupt interrupt) {
         long seed = variant.scenario().seed();
-        Scenario scenario = variant.scenario().withProfileFor(seed);
+        Scenario scenario = ConfigurationGenerator.of(variant.scenario(), seed);
         shell.printErr(scenario.name() + ": seed " + seed + ", profile " + scenario.profile() + ", membership "
                 + scenario.membership());
         try (var line = new ProgressLine(shell, style, scenario, interrupt)) {

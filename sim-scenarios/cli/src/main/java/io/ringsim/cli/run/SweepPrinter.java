@@ -7,11 +7,11 @@ import io.ringsim.data.Amounts;
 import io.ringsim.experiment.ExperimentResult;
 import io.ringsim.experiment.SampleMean;
 import io.ringsim.experiment.VariantResult;
+import io.ringsim.probe.Probe;
 import io.ringsim.report.RunJson;
 import io.ringsim.scenario.log.RequestCounts;
 import io.ringsim.scenario.log.RunResult;
 import io.ringsim.sweep.CheckCoverage;
-import io.ringsim.sweep.CoveragePoint;
 import io.ringsim.sweep.FailureGroup;
 import io.ringsim.sweep.SweepResult;
 import java.time.Duration;
@@ -24,6 +24,7 @@ final class SweepPrinter {
     private static final int GROUPS_SHOWN = 20;
     private static final int OTHER_SEEDS_SHOWN = 12;
     private static final int SEEDS_LISTED = 100;
+    private static final int PROBES_SHOWN = 12;
 
     private final Shell shell;
     private final boolean isVerbose;
@@ -62,14 +63,7 @@ final class SweepPrinter {
 
     /** Prints what the seeds covered, and the percentiles over all seeds. */
     void printCoverage() {
-        var text = new StringBuilder();
-        if (!sweep.uncovered().isEmpty()) {
-            text.append("Not covered by any seed: ")
-                    .append(sweep.uncovered().stream()
-                            .map(CoveragePoint::toString)
-                            .collect(Collectors.joining("; ")))
-                    .append("\n\n");
-        }
+        var text = new StringBuilder(unreached(sweep.unreached(), isVerbose));
         if (!sweep.requests().isEmpty()) {
             text.append(requests(sweep)).append('\n');
         }
@@ -83,6 +77,27 @@ final class SweepPrinter {
                         formatPercentile(metric, 99),
                         formatPercentile(metric, 100)));
         shell.out().print(shell.terminal().fit(text.append(sweep.metrics().isEmpty() ? "" : table + "\n")));
+    }
+
+    /** Lists the probes that no run reached; all of them and with descriptions only if {@code isVerbose}. */
+    static String unreached(List<Probe> probes, boolean isVerbose) {
+        if (probes.isEmpty()) {
+            return "";
+        }
+        int all = Probe.values().length;
+        var heading = "Probes: " + (all - probes.size()) + " of " + all + " reached. Not reached:";
+        if (isVerbose) {
+            return probes.stream()
+                    .map(probe -> "\n  " + probe + ": " + probe.description())
+                    .collect(Collectors.joining("", heading, "\n\n"));
+        }
+        var more = probes.size() > PROBES_SHOWN
+                ? " and " + (probes.size() - PROBES_SHOWN) + " more, which --verbose lists"
+                : "";
+        return probes.stream()
+                .limit(PROBES_SHOWN)
+                .map(Probe::toString)
+                .collect(Collectors.joining(", ", heading + " ", more + "\n\n"));
     }
 
     private static TextTable requests(SweepResult sweep) {
@@ -186,7 +201,7 @@ final class SweepPrinter {
                 sweep.count(RunResult.Verdict.UNDECIDED),
                 sweep.failures().stream().map(this::json).toList(),
                 variant.warnings(),
-                sweep.uncovered().stream().map(CoveragePoint::toString).toList(),
+                sweep.unreached().stream().map(Probe::toString).toList(),
                 sweep.requests().stream().map(RequestsJson::of).toList(),
                 sweep.checks(),
                 sweep.metrics().stream().map(SweepPrinter::json).toList(),

@@ -45,7 +45,8 @@ class ClientTableTest {
                 List.of(),
                 List.of(),
                 Optional.empty(),
-                Optional.empty())));
+                Optional.empty(),
+                new TreeMap<>())));
     }
 
     private static RunResult.ClientsRun clients(RequestCounts... requests) {

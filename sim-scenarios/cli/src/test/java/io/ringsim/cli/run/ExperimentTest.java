@@ -92,7 +92,8 @@ class ExperimentTest {
                 List.of(),
                 List.of(),
                 Optional.empty(),
-                Optional.empty());
+                Optional.empty(),
+                new TreeMap<>());
     }
 
     private CommandResult run(String... options) {

@@ -62,8 +62,37 @@ class ExplainCommandTest {
         assertThat(history.get("location").get("key")).isEqualTo(offending.get("key"));
         assertThat(history.get("events").findValuesAsText("event"))
                 .containsSubsequence("logged", "fault", "read", "repaired", "failed");
+        assertThat(history.get("events").findValuesAsText("focus")).containsOnlyOnce("decisive");
         assertThat(history.get("events").findValuesAsText("detail"))
                 .contains("omits a tombstone that is older than gc_grace");
+    }
+
+    @Test
+    void theTextFitsAScreenEndsAtTheFailureAndMarksTheReadThatOmitsTheTombstone() {
+        String text = CommandResult.with("explain", run().toString()).out();
+        String all = CommandResult.with("explain", run().toString(), "--all").out();
+
+        assertThat(text.lines()).hasSizeLessThanOrEqualTo(25);
+        assertThat(text)
+                .containsPattern("(?m)^>.* read .*omits a tombstone")
+                .containsPattern(" failed .*\n\n> the decisive event.*\nNot shown: \\d+ events. Add --all");
+        assertThat(all).hasSizeGreaterThan(text.length()).contains(" synced ").doesNotContain("Not shown");
+    }
+
+    @Test
+    void aFailureThatNamesNoKeyIsExplainedByTheFaultsAndOperations() throws IOException {
+        Path file = Files.writeString(out.resolve("refused.yaml"), """
+                ringsim: 1
+                ring: { datacenters: { dc1: { nodes: 3, num_tokens: 1 } } }
+                keyspaces: { shop: { replication: { class: SimpleStrategy, replication_factor: 3 } } }
+                timeline: [{ at: 1s, fault: pause, node: n3, for: 1s }, { at: 5s, do: decommission, node: n2 }]
+                """);
+        CommandResult.with("run", file.toString(), "--out", out.toString());
+
+        var ran = CommandResult.with(
+                "explain", out.resolve("refused").resolve("42").toString());
+
+        assertThat(ran.out()).as(ran.err()).containsSubsequence("pause n3", "decommission refused", " failed ");
     }
 
     @Test
@@ -71,7 +100,7 @@ class ExplainCommandTest {
         CommandResult ran = CommandResult.with("explain", run().toString(), "--key", "0x6b31", "--format", "csv");
 
         assertThat(ran.out())
-                .startsWith("at,node,event,value,timestamp,holds,detail,until\n")
+                .startsWith("at,node,event,value,timestamp,holds,detail,until,focus\n")
                 .contains(",read,");
     }
 
@@ -79,7 +108,7 @@ class ExplainCommandTest {
     void listsTheEntriesOfTheMetadataLog() {
         var ran = CommandResult.with("explain", run().toString(), "--metadata");
 
-        assertThat(ran.out()).containsPattern("0s +0 +\\w+ +n. +voters \\[n1, ");
+        assertThat(ran.out()).containsPattern("0s +n. +chosen +epoch 0 +voters \\[n1, .*; hash \\w+");
     }
 
     @Test

@@ -55,7 +55,8 @@ class ReportCommandTest {
                 List.of(),
                 List.of(),
                 Optional.empty(),
-                Optional.empty());
+                Optional.empty(),
+                new TreeMap<>());
         try (var folder = RunFolder.open(directory.resolve("out"), "quiet", 7, "")) {
             folder.finish(result);
         }

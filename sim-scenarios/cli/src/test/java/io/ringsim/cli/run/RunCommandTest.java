@@ -69,7 +69,8 @@ class RunCommandTest {
                     List.of(),
                     List.of(),
                     Optional.empty(),
-                    Optional.empty());
+                    Optional.empty(),
+                    new TreeMap<>());
         }
     }
 

@@ -2,7 +2,10 @@ package io.ringsim.scenario.check;
 
 import io.ringsim.check.Check;
 import io.ringsim.check.CheckTally;
+import io.ringsim.check.DataLocation;
+import io.ringsim.check.Violation;
 import io.ringsim.node.Mode;
+import io.ringsim.node.Node;
 import io.ringsim.operation.Cleanup;
 import io.ringsim.ring.NodeId;
 import io.ringsim.scenario.Impact;
@@ -10,13 +13,14 @@ import io.ringsim.scenario.Model;
 import io.ringsim.scenario.log.RunLog;
 import io.ringsim.sim.Invariant;
 import io.ringsim.sim.RunningOperation;
+import io.ringsim.sim.SimulatedNode;
 import io.ringsim.sim.SimulatedRing;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Checks the disks of a settled ring, node by node, according to each node's cleanups and corrupted files. */
+/** Checks the disks of a ring, node by node: after cleanups, for corrupt files, and for incomplete indexes. */
 public record DiskChecks(Model model, SimulatedRing ring, RunLog log, InvariantChecks invariants) {
     /** The time after a fault within which hints arrive and all nodes agree on the ring. */
     private static final Duration AFTER_FAULT = Duration.ofMinutes(1);
@@ -99,6 +103,32 @@ public record DiskChecks(Model model, SimulatedRing ring, RunLog log, InvariantC
             tally.examined(cause.isEmpty() ? 1 : 0);
         }
         invariants.report(Check.FILES_ARE_INTACT, tally.result());
+    }
+
+    /** Checks the indexes of each running node. A query at QUORUM would hide the gap in the index of one replica. */
+    public void checkIndexes() {
+        if (ring.storesRows()) {
+            ring.nodes().forEach(node -> ring.peek(node).ifPresent(state -> checkIndexes(node, state)));
+        }
+    }
+
+    private void checkIndexes(SimulatedNode node, Node.State state) {
+        var members = state.knowledge().view().ring();
+        for (var keyspace : state.schema().keyspaces()) {
+            for (var table : state.schema().tables(keyspace.keyspace().name())) {
+                if (!table.indexes().isEmpty()) {
+                    var id = table.metadata().id();
+                    var tally = new CheckTally().examined(1);
+                    node.disk().unindexedData(id).ifPresent(gap -> {
+                        var key = gap.key().orElseThrow();
+                        var replicas = keyspace.keyspace().replication().replicas(members, key.token());
+                        tally.violation(Violation.at(
+                                DataLocation.of(id, key, members, replicas), node.id() + " " + gap.text()));
+                    });
+                    invariants.reportAlways(Check.INDEXES_ARE_COMPLETE, tally.result());
+                }
+            }
+        }
     }
 
     /** An SSTable that is streamed whole keeps its damage. */

@@ -9,10 +9,13 @@ import io.ringsim.scenario.log.RunResult.SessionRun;
 import io.ringsim.spi.RangeStreamer.FailureCause;
 import java.time.Duration;
 import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.BinaryOperator;
 
 /**
  * Finds stream sessions whose failure no injected fault explains. A retry of the operation would otherwise hide such
@@ -21,6 +24,9 @@ import java.util.Set;
 final class FailedStreams {
     /** The time that a session may take to detect a broken connection after the fault has ended. */
     private static final Duration DETECTION_DELAY = Duration.ofSeconds(30);
+
+    /** The longest retransmission timeout of TCP on Linux. */
+    private static final Duration BACKOFF_MAX = Duration.ofMinutes(2);
 
     /**
      * A failed session, and the causes that its two ends found.
@@ -40,7 +46,9 @@ final class FailedStreams {
     static List<String> withoutCause(List<Failure> failures, List<SessionRun> sessions, List<FaultRun> faults) {
         return failures.stream()
                 .filter(failure -> !failure.causes().contains(FailureCause.NO_SPACE))
-                .filter(failure -> faults.stream().noneMatch(fault -> explains(fault, failure, sessions)))
+                .filter(failure -> faults.stream()
+                        .noneMatch(fault ->
+                                isInTime(fault, failure.session(), faults) && explains(fault, failure, sessions)))
                 .map(Failure::session)
                 .map(session -> "the stream session of " + session.node() + " with " + session.peer() + " failed at "
                         + session.ended().toMillis() / 1_000.0 + "s, but no fault affected it: " + session.failure())
@@ -48,38 +56,42 @@ final class FailedStreams {
     }
 
     /**
-     * Returns whether the fault can have caused the failure, by its impact, its target and its time. Corrupt data is
+     * Returns whether the fault can have caused the failure, by its impact and its target. Corrupt data is
      * requested again, so corruption explains only a session that failed on corrupt data, or whose data channel broke.
      */
     private static boolean explains(FaultRun fault, Failure failure, List<SessionRun> sessions) {
         var session = failure.session();
         var causes = failure.causes();
         var target = fault.target();
-        return isInTime(fault, session)
-                && switch (fault.impact()) {
-                    case NONE, REORDER -> false;
-                    case STOPPED, DOWN, PAUSED, DISK -> takesPart(target.nodes(), session);
-                    case FILES ->
-                        (causes.contains(FailureCause.CORRUPT_FILE) || causes.contains(FailureCause.CORRUPT_TRANSFER))
-                                && takesPart(holdersOfFiles(target, sessions), session);
-                    case CORRUPTION ->
-                        (causes.contains(FailureCause.CORRUPT_TRANSFER)
-                                        || (failure.usedDataChannel() && causes.equals(EnumSet.of(FailureCause.OTHER))))
-                                && isOnLink(target, session);
-                    case RESET -> isOnLink(target, session) && wasOpenAt(fault, failure);
-                    case STREAM_MESSAGES -> isOnLink(target, session);
-                    case PARTITION, HOLD, LOSS, DELAY, BANDWIDTH ->
-                        isOnLink(target, session) || mayHaveOutdatedView(target, failure);
-                    case MEMBERSHIP_MESSAGES -> mayHaveOutdatedView(target, failure);
-                };
+        return switch (fault.impact()) {
+            case NONE, REORDER, REQUEST_MESSAGES -> false;
+            case STOPPED, DOWN, PAUSED, DISK -> takesPart(target.nodes(), session);
+            case FILES ->
+                (causes.contains(FailureCause.CORRUPT_FILE) || causes.contains(FailureCause.CORRUPT_TRANSFER))
+                        && takesPart(holdersOfFiles(target, sessions), session);
+            case CORRUPTION ->
+                (causes.contains(FailureCause.CORRUPT_TRANSFER)
+                                || (failure.usedDataChannel() && causes.equals(EnumSet.of(FailureCause.OTHER))))
+                        && isOnLink(target, session);
+            case RESET -> isOnLink(target, session) && wasOpenAt(fault, failure);
+            case STREAM_MESSAGES -> isOnLink(target, session);
+            case PARTITION, HOLD, LOSS, DELAY, BANDWIDTH ->
+                isOnLink(target, session) || mayHaveOutdatedView(target, failure);
+            case MEMBERSHIP_MESSAGES -> mayHaveOutdatedView(target, failure);
+        };
     }
 
     /**
      * Damaged files stay damaged. TCP backs off exponentially, so after a partition heals a connection may stay silent
-     * for as long as the partition lasted.
+     * for as long as the partition lasted, counted from the first of several on that link.
      */
-    private static boolean isInTime(FaultRun fault, SessionRun session) {
-        var lasted = fault.ended().minus(fault.started());
+    private static boolean isInTime(FaultRun fault, SessionRun session, List<FaultRun> all) {
+        var first = all.stream()
+                .filter(other -> other.impact() == Impact.PARTITION && isOnLink(other.target(), session))
+                .map(FaultRun::started)
+                .map(start -> Collections.max(List.of(start, fault.ended().minus(BACKOFF_MAX))))
+                .reduce(fault.started(), BinaryOperator.minBy(Comparator.naturalOrder()));
+        var lasted = fault.ended().minus(first);
         var delay =
                 fault.impact() == Impact.PARTITION && lasted.compareTo(DETECTION_DELAY) > 0 ? lasted : DETECTION_DELAY;
         return fault.started().compareTo(session.ended()) <= 0

@@ -54,6 +54,14 @@ public final class InvariantChecks {
         }
     }
 
+    /** Evaluates an invariant ahead of its check at the end of the run. Only a violation is recorded, and it ends the run. */
+    public void checkEarly(Invariant invariant) {
+        var result = invariant.check(ring);
+        if (!result.violations().isEmpty()) {
+            reportAlways(Check.titled(invariant.name()).orElseThrow(), result);
+        }
+    }
+
     /** Records one evaluation of a check. A violation fails the run, which continues to its end. */
     public void report(Check check, CheckResult result) {
         report(check, result, ring.now());

@@ -3,9 +3,16 @@ package io.ringsim.scenario.check;
 import io.ringsim.check.Check;
 import io.ringsim.check.CheckResult;
 import io.ringsim.metadata.ClusterMetadata;
+import io.ringsim.metadata.MetadataMessage;
 import io.ringsim.metadata.MetadataStep;
 import io.ringsim.metadata.SavedMetadata;
+import io.ringsim.network.Channel;
+import io.ringsim.network.WireMessage;
+import io.ringsim.network.simulated.NetworkObserver;
 import io.ringsim.node.Node;
+import io.ringsim.paxos.Ballot;
+import io.ringsim.paxos.PaxosState;
+import io.ringsim.paxos.Proposal;
 import io.ringsim.ring.NodeId;
 import io.ringsim.schema.Schema;
 import io.ringsim.sim.RingListener;
@@ -15,13 +22,15 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.function.Predicate;
 
-/** Checks the metadata log: each entry when a node gets it, and the voters and schemas of a settled ring. */
-public final class MetadataChecks implements RingListener {
+/** Checks the metadata log: each entry when a node gets it, each vote when it is sent, and the voters and schemas of a settled ring. */
+public final class MetadataChecks implements RingListener, NetworkObserver {
     /** The time for the last entry to spread. It exceeds the longest delay between two proposals of a voter. */
     private static final Duration SPREADING_MAX = Duration.ofMinutes(2);
 
@@ -42,11 +51,16 @@ public final class MetadataChecks implements RingListener {
 
     private final Map<NodeId, Long> learned = new TreeMap<>();
     private final Map<NodeId, Synced> synced = new TreeMap<>();
+    private final Map<NodeId, SavedMetadata> onDisk = new TreeMap<>();
+
+    /** The first epoch on which each ballot was based. */
+    private final Map<Ballot, Long> bases = new TreeMap<>();
 
     /** Creates the checks, and applies them to the nodes that are running already. */
     public MetadataChecks(SimulatedRing ring, InvariantChecks invariants) {
         this.ring = ring;
         this.invariants = invariants;
+        ring.network().observe(this);
         ring.nodes().stream()
                 .flatMap(node -> ring.peek(node).stream())
                 .forEach(state -> onMetadata(
@@ -61,6 +75,9 @@ public final class MetadataChecks implements RingListener {
 
     @Override
     public void onMetadata(Duration now, NodeId node, MetadataStep step, SavedMetadata state) {
+        if (step != MetadataStep.LEARNED) {
+            onDisk.put(node, state);
+        }
         if (step == MetadataStep.SAVED) {
             synced.put(node, new Synced(state.epoch(), now));
             return;
@@ -75,6 +92,40 @@ public final class MetadataChecks implements RingListener {
                                 ? List.of()
                                 : List.of(node + " went back from epoch " + least + " to epoch " + state.epoch())));
         state.committed().ifPresent(entry -> checkEntry(node, entry));
+    }
+
+    @Override
+    public void sent(NodeId from, NodeId to, Channel<?> channel, WireMessage message) {
+        if (message instanceof MetadataMessage.Prepare prepare) {
+            bases.putIfAbsent(prepare.ballot(), prepare.epoch());
+        } else if (message instanceof MetadataMessage.Promise promise) {
+            checkVote(from, promise, PaxosState::promised);
+        } else if (message instanceof MetadataMessage.Accept accept) {
+            checkVote(from, accept, vote -> vote.accepted().map(Proposal::ballot));
+        }
+    }
+
+    /** A vote is obsolete, and need not be on disk, once the voter has fsynced the entry that it was about. */
+    private void checkVote(
+            NodeId voter,
+            MetadataMessage.FromVoter vote,
+            Function<PaxosState<ClusterMetadata>, Optional<Ballot>> stored) {
+        if (!synced.containsKey(voter)) {
+            return; // custom subsystems need not report their fsyncs
+        }
+        var state = onDisk.getOrDefault(voter, SavedMetadata.NONE);
+        boolean isDurable = state.epoch() > bases.getOrDefault(vote.ballot(), -1L)
+                || stored.apply(state.vote())
+                        .filter(ballot -> ballot.compareTo(vote.ballot()) >= 0)
+                        .isPresent();
+        invariants.reportAlways(
+                Check.VOTES_ARE_DURABLE,
+                CheckResult.of(
+                        1,
+                        isDurable
+                                ? List.of()
+                                : List.of(voter + " sent " + vote.kind() + " for the entry after epoch " + state.epoch()
+                                        + " before its fsync had ended")));
     }
 
     /** Returns the epoch that the node has fsynced on its current disk, or -1. */

@@ -6,6 +6,7 @@ import io.ringsim.scenario.Fault;
 import io.ringsim.scenario.FaultTarget;
 import io.ringsim.scenario.Impact;
 import io.ringsim.scenario.Scenario;
+import io.ringsim.scenario.Statement;
 import io.ringsim.scenario.log.RunLog;
 import io.ringsim.scenario.log.RunResult;
 import io.ringsim.sim.SimulatedRing;
@@ -32,6 +33,9 @@ public record StreamChecks(Scenario scenario, SimulatedRing ring, RunLog log, In
                         FaultTarget.of(restart.node()),
                         Impact.STOPPED,
                         Fault.Injection.LASTING)));
+        if (!scenario.model().tuning().engine().streamsSurviveSchemaChanges()) {
+            causes.addAll(tableChanges());
+        }
         invariants.report(
                 Check.STREAMS_FAIL_ONLY_AFTER_FAULTS,
                 CheckResult.of(ended.size(), FailedStreams.withoutCause(failures(), ended, causes)));
@@ -48,6 +52,28 @@ public record StreamChecks(Scenario scenario, SimulatedRing ring, RunLog log, In
                 scenario.tunings().allMatch(tuning -> SendingRates.limit(tuning).isUnlimited())
                         ? CheckResult.notApplicable("stream throughput is unlimited")
                         : CheckResult.of(ended.size(), rates.violations(ended)));
+    }
+
+    /** Returns the steps that create, drop or truncate a table. In Cassandra, a session fails if one end lacks its table. */
+    private List<RunResult.FaultRun> tableChanges() {
+        var changes = new ArrayList<RunResult.FaultRun>();
+        for (var step : scenario.timeline()) {
+            if (step.action() instanceof Statement statement
+                    && List.of(Statement.Kind.CREATE, Statement.Kind.DROP, Statement.Kind.TRUNCATE)
+                            .contains(statement.kind())) {
+                var at = step.start().earliest();
+                ring.nodes()
+                        .forEach(node -> changes.add(new RunResult.FaultRun(
+                                statement.name(),
+                                node.id().value(),
+                                at,
+                                at,
+                                FaultTarget.of(node.id()),
+                                Impact.DISK,
+                                Fault.Injection.INSTANT)));
+            }
+        }
+        return changes;
     }
 
     private List<FailedStreams.Failure> failures() {

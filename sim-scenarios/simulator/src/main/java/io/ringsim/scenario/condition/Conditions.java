@@ -21,6 +21,10 @@ public final class Conditions {
      * @return a function from the nodes that the subject matches to the condition
      */
     public static Function<List<NodeId>, Condition> read(String subject, String words, String text) {
+        return Reaches.read(subject, words).orElseGet(() -> ofEveryNode(subject, words, text));
+    }
+
+    private static Function<List<NodeId>, Condition> ofEveryNode(String subject, String words, String text) {
         var kind = UpOrDownMark.read(words, List.of()).orElseGet(() -> kind(words, text));
         return nodes -> {
             var each = nodes.stream()
@@ -37,6 +41,6 @@ public final class Conditions {
                 .orElseThrow(() -> new MalformedText(
                         "'" + text + "' is not a valid condition",
                         "use \"n7 is NORMAL\", \"n7 is up\", \"n7 is down\", \"n7 streams\", \"n7 has received 30%\""
-                                + " or \"n7 has sent 30%\""));
+                                + ", \"n7 has sent 30%\" or \"n7 reaches file-retried\""));
     }
 }

@@ -87,6 +87,10 @@ final class HistoryDraft {
         return line;
     }
 
+    void remove(Line line) {
+        lines.remove(lines.lastIndexOf(line));
+    }
+
     List<KeyHistory.Entry> entries() {
         return lines.stream()
                 .map(line -> new KeyHistory.Entry(
@@ -98,7 +102,8 @@ final class HistoryDraft {
                         line.holds,
                         line.detail,
                         Optional.empty(),
-                        line.mark))
+                        line.mark,
+                        Optional.empty()))
                 .toList();
     }
 }

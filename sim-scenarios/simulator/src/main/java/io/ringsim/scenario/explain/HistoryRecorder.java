@@ -91,12 +91,7 @@ public final class HistoryRecorder implements RunListener {
         var events = new ArrayList<Entry>();
         recorded.stream().filter(entry -> entry.event() == Kind.LOADED).forEach(events::add);
         faults.forEach(fault -> events.addAll(entries(fault, replay.virtualTime())));
-        operations.forEach(operation -> events.add(entry(
-                operation.started(),
-                Optional.of(operation.node()),
-                Kind.OPERATION,
-                operation.operation(),
-                Optional.of(operation.ended()))));
+        operations.forEach(operation -> events.add(beginning(operation)));
         recorded.stream().filter(entry -> entry.event() != Kind.LOADED).forEach(events::add);
         operations.forEach(operation -> events.add(ending(operation)));
         events.addAll(failures(location, replay));
@@ -110,7 +105,7 @@ public final class HistoryRecorder implements RunListener {
                 location,
                 List.copyOf(holders),
                 replay.virtualTime(),
-                events,
+                Excerpt.mark(events),
                 unrelated);
     }
 
@@ -118,7 +113,7 @@ public final class HistoryRecorder implements RunListener {
         return fault.target().nodes().stream().anyMatch(nodes::contains);
     }
 
-    private static List<Entry> entries(RunResult.FaultRun fault, Duration end) {
+    static List<Entry> entries(RunResult.FaultRun fault, Duration end) {
         String text = fault.fault() + " " + fault.detail();
         var until = Optional.of(fault.ended()).filter(time -> !time.equals(fault.started()));
         var began = entry(fault.started(), Optional.empty(), Kind.FAULT, text, until);
@@ -131,18 +126,38 @@ public final class HistoryRecorder implements RunListener {
                 Optional.empty(),
                 "ended: " + text,
                 Optional.empty(),
-                Optional.of(Mark.FAULT_ENDED));
+                Optional.of(Mark.FAULT_ENDED),
+                Optional.empty());
         return until.isEmpty() || fault.ended().equals(end) ? List.of(began) : List.of(began, ended);
     }
 
-    private static Entry ending(RunResult.OperationRun operation) {
+    static Entry beginning(RunResult.OperationRun operation) {
+        return entry(
+                operation.started(),
+                Optional.of(operation.node()),
+                Kind.OPERATION,
+                operation.operation(),
+                Optional.of(operation.ended()));
+    }
+
+    static Entry ending(RunResult.OperationRun operation) {
         String text = operation.operation() + " " + operation.outcome().word()
                 + (operation.reason().isEmpty() ? "" : ": " + operation.reason());
         return entry(operation.ended(), Optional.of(operation.node()), Kind.OPERATION, text, Optional.empty());
     }
 
     private static Entry entry(Duration at, Optional<NodeId> node, Kind kind, String detail, Optional<Duration> until) {
-        return new Entry(at, node, kind, "", Optional.empty(), Optional.empty(), detail, until, Optional.empty());
+        return new Entry(
+                at,
+                node,
+                kind,
+                "",
+                Optional.empty(),
+                Optional.empty(),
+                detail,
+                until,
+                Optional.empty(),
+                Optional.empty());
     }
 
     /** Returns the failures that name the data. An expectation is added only if no invariant has reported the data. */
@@ -157,22 +172,22 @@ public final class HistoryRecorder implements RunListener {
                 if (location.hasSameData(named)) {
                     failures.add(failure(
                             logged.get(index).at(),
-                            check.name(),
-                            logged.get(index).detail()));
+                            check.name() + ": " + logged.get(index).detail()));
                 }
             });
         }
         for (var check : replay.expectations()) {
             if (failures.isEmpty()
                     && check.location().filter(location::hasSameData).isPresent()) {
-                failures.add(failure(check.decided().orElse(replay.virtualTime()), check.name(), check.detail()));
+                failures.add(
+                        failure(check.decided().orElse(replay.virtualTime()), check.name() + ": " + check.detail()));
             }
         }
         return failures;
     }
 
-    private static Entry failure(Duration at, String check, String message) {
-        return entry(at, Optional.empty(), Kind.FAILED, check + ": " + message, Optional.empty());
+    static Entry failure(Duration at, String message) {
+        return entry(at, Optional.empty(), Kind.FAILED, message, Optional.empty());
     }
 
     /** Connects the recorders of the subject to a ring. */

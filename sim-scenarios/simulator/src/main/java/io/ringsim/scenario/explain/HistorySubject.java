@@ -13,12 +13,12 @@ import io.ringsim.ring.TokenRing;
 import io.ringsim.ring.movement.Transfer;
 import io.ringsim.scenario.log.RunResult;
 import io.ringsim.scenario.trace.RunKeys;
-import io.ringsim.sim.RingDesign;
 import io.ringsim.sim.SimulatedRing;
 import io.ringsim.workload.Clients;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * The data whose history is recorded.
@@ -35,7 +35,7 @@ record HistorySubject(TableId table, Optional<Key> key, TokenRange range) {
      * @throws BadInput if the run has no such table or key, or no offender that supplies a missing key
      */
     static HistorySubject of(SimulatedRing ring, RunResult run, String keyText, String tableText) {
-        var tables = tables(ring.design(), tableText);
+        var tables = tables(ring, tableText);
         var offender = Offender.all(run)
                 .map(Offender::location)
                 .filter(location ->
@@ -50,9 +50,10 @@ record HistorySubject(TableId table, Optional<Key> key, TokenRange range) {
                     "use for example --key " + example(ring, tables));
         }
         String text = offender.map(DataLocation::subject).orElse(keyText);
-        var candidates = offender.map(location -> tables(ring.design(), location.table()))
-                .orElse(tables);
-        var withRows = candidates.stream().filter(ring.design()::hasRows).toList();
+        var candidates =
+                offender.map(location -> tables(ring, location.table())).orElse(tables);
+        var withRows =
+                candidates.stream().filter(table -> !ring.keys(table).isEmpty()).toList();
         var sized =
                 candidates.stream().filter(table -> !withRows.contains(table)).toList();
         return withRows.isEmpty() || (!sized.isEmpty() && RANGE.matcher(text).matches())
@@ -78,9 +79,11 @@ record HistorySubject(TableId table, Optional<Key> key, TokenRange range) {
                 .orElseGet(() -> DataLocation.of(table, range, replicas));
     }
 
-    private static List<TableId> tables(RingDesign design, String text) {
-        var all = design.keyspaces().stream()
-                .flatMap(keyspace -> design.tablesOf(keyspace.name()).stream())
+    private static List<TableId> tables(SimulatedRing ring, String text) {
+        var design = ring.design();
+        var declared = design.keyspaces().stream().flatMap(keyspace -> design.tablesOf(keyspace.name()).stream());
+        var all = Stream.concat(declared, ring.workloadTables().stream())
+                .distinct()
                 .toList();
         var named = all.stream()
                 .filter(table -> text.isEmpty() || text.equals(table.toString()) || text.equals(table.table()))

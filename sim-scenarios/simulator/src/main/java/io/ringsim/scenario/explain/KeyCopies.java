@@ -91,7 +91,7 @@ final class KeyCopies implements DiskObserver, NetworkObserver, KeyRequests.List
 
     @Override
     public boolean isSelectedBy(RangeQuery query) {
-        return query.table().equals(table)
+        return query.table().named().equals(table)
                 && query.candidates().isEmpty()
                 && query.remainingRanges().stream()
                         .anyMatch(part -> part.contains(key.token())

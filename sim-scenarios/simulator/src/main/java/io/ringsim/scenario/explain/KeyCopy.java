@@ -52,6 +52,7 @@ final class KeyCopy {
     private final RangeStreams streams;
     private final KeyCopies all;
     private final IdentityHashMap<Partition, Purpose> purposes = new IdentityHashMap<>();
+    private final IdentityHashMap<Partition, HistoryDraft.Line> unlogged = new IdentityHashMap<>();
     private final List<Unsynced> unsynced = new ArrayList<>();
     private StoredValues holds;
     private boolean hasEvents;
@@ -71,18 +72,22 @@ final class KeyCopy {
         this.holds = StoredValues.of(Partition.empty(key));
     }
 
-    /** Remembers why the node is about to apply an update. */
+    /** Remembers why the node is about to apply an update, which counts as lost until the storage engine has it. */
     void applying(Partition update, Kind kind, String detail) {
         purposes.put(update, new Purpose(kind, detail));
+        unlogged.computeIfAbsent(
+                update, any -> draft.add(node, Kind.LOST, Optional.of(update), detail + " was never logged"));
     }
 
     void opened(StorageEngine engine, SimulatedDisk disk) {
-        engine.tables().find(table).ifPresent(store -> {
-            var opened = new OpenTable(store, disk);
-            current = opened;
-            store.observe(opened);
-            engine.log().observe(opened);
-            opened.start();
+        engine.tables().observe(store -> {
+            if (store.table().id().named().equals(table)) {
+                var opened = new OpenTable(store, disk);
+                current = opened;
+                store.observe(opened);
+                engine.log().observe(opened);
+                opened.start();
+            }
         });
     }
 
@@ -171,7 +176,7 @@ final class KeyCopy {
             if (isObserved(update)) {
                 refresh();
                 unsynced.add(new Unsynced(update, position));
-                var purpose = purpose(update);
+                var purpose = onArrived(update);
                 add(purpose.kind(), StoredValues.of(update), purpose.detail());
             }
         }
@@ -179,11 +184,13 @@ final class KeyCopy {
         @Override
         public void rejected(Partition update, IOException reason) {
             if (isObserved(update)) {
-                add(Kind.REJECTED, StoredValues.of(update), purpose(update).detail() + ": " + reason.getMessage());
+                add(Kind.REJECTED, StoredValues.of(update), onArrived(update).detail() + ": " + reason.getMessage());
             }
         }
 
-        private Purpose purpose(Partition update) {
+        /** Returns the purpose of an update that has reached the storage engine. */
+        private Purpose onArrived(Partition update) {
+            Optional.ofNullable(unlogged.remove(update)).ifPresent(draft::remove);
             return purposes.getOrDefault(update, new Purpose(Kind.LOGGED, ""));
         }
 

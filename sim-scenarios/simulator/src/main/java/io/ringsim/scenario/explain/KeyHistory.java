@@ -28,6 +28,9 @@ public record KeyHistory(
     /** The version of the JSON form. */
     public static final String SCHEMA = "ringsim/explain/1";
 
+    /** The meaning of the {@linkplain Focus#sign signs}. */
+    public static final String LEGEND = "> the decisive event   * named by the failure";
+
     public KeyHistory {
         nodes = List.copyOf(nodes);
         events = List.copyOf(events);
@@ -55,6 +58,7 @@ public record KeyHistory(
         LOST,
         RESTARTED,
         CLEANED,
+        CHOSEN,
         FAULT,
         OPERATION,
         FAILED;
@@ -75,6 +79,26 @@ public record KeyHistory(
         TOMBSTONE_OMITTED
     }
 
+    /** The part that an event has in the explanation of a failure. */
+    public enum Focus {
+        /** An event that led to the failure, or the failure itself. */
+        CONTEXT,
+        /** The response to a request, or the metadata entry, that the failure names. */
+        NAMED,
+        /** The last loss of the data before the failure, or else the response or entry that is wrong. */
+        DECISIVE;
+
+        /** Returns the sign that marks the event in a table. */
+        public String sign() {
+            return this == DECISIVE ? ">" : this == NAMED ? "*" : "";
+        }
+
+        @Override
+        public String toString() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+    }
+
     /**
      * An event.
      *
@@ -83,6 +107,7 @@ public record KeyHistory(
      * @param timestamp the newest write timestamp of that data, or the Paxos ballot, in microseconds
      * @param holds the data that the node holds afterwards; empty unless the event concerns the node's storage
      * @param until the end of the fault or operation that starts with this event
+     * @param focus empty if the short explanation omits the event
      */
     public record Entry(
             Duration at,
@@ -93,7 +118,12 @@ public record KeyHistory(
             Optional<String> holds,
             String detail,
             Optional<Duration> until,
-            Optional<Mark> mark) {
+            Optional<Mark> mark,
+            Optional<Focus> focus) {
+        Entry with(Optional<Focus> other) {
+            return new Entry(at, node, event, value, timestamp, holds, detail, until, mark, other);
+        }
+
         public boolean has(Mark wanted) {
             return mark.equals(Optional.of(wanted));
         }

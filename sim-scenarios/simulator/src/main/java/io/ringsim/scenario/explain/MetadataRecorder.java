@@ -6,12 +6,14 @@ import io.ringsim.metadata.MetadataStep;
 import io.ringsim.metadata.SavedMetadata;
 import io.ringsim.node.Node;
 import io.ringsim.ring.NodeId;
+import io.ringsim.scenario.log.RunEvent;
 import io.ringsim.scenario.log.RunListener;
 import io.ringsim.scenario.log.RunResult;
 import io.ringsim.sim.RingListener;
 import io.ringsim.sim.SimulatedRing;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -23,8 +25,9 @@ public final class MetadataRecorder implements RunListener {
      * The entries of a run, in the order in which they were first seen. Immutable.
      *
      * @param schema the version of the JSON form
+     * @param events the entries between the faults and operations, and the first failure, in time order
      */
-    public record Log(String schema, String scenario, long seed, List<Entry> entries) {}
+    public record Log(String schema, String scenario, long seed, List<Entry> entries, List<KeyHistory.Entry> events) {}
 
     /**
      * One entry. Immutable.
@@ -34,10 +37,26 @@ public final class MetadataRecorder implements RunListener {
      * @param node the first node that had the entry
      * @param change the difference from the previous entry
      */
-    public record Entry(Duration at, long epoch, String hash, String parent, NodeId node, String change) {}
+    public record Entry(Duration at, long epoch, String hash, String parent, NodeId node, String change) {
+        private KeyHistory.Entry asEvent() {
+            String detail = change + "; hash " + hash + (parent.isEmpty() ? "" : ", parent " + parent);
+            return new KeyHistory.Entry(
+                    at,
+                    Optional.of(node),
+                    KeyHistory.Kind.CHOSEN,
+                    "epoch " + epoch,
+                    Optional.empty(),
+                    Optional.empty(),
+                    detail,
+                    Optional.empty(),
+                    Optional.empty(),
+                    Optional.empty());
+        }
+    }
 
     private final Map<LogHistory.Link, ClusterMetadata> seen = new TreeMap<>();
     private final List<Entry> entries = new ArrayList<>();
+    private final List<RunEvent.InvariantViolated> violations = new ArrayList<>();
 
     @Override
     public void beforeStart(SimulatedRing ring) {
@@ -57,6 +76,13 @@ public final class MetadataRecorder implements RunListener {
     public void onRing(SimulatedRing ring) {
         entries.replaceAll(early ->
                 new Entry(Duration.ZERO, early.epoch(), early.hash(), early.parent(), early.node(), early.change()));
+    }
+
+    @Override
+    public void onEvent(RunEvent event) {
+        if (event instanceof RunEvent.InvariantViolated violation) {
+            violations.add(violation);
+        }
     }
 
     private void add(Duration now, NodeId node, ClusterMetadata entry) {
@@ -80,6 +106,29 @@ public final class MetadataRecorder implements RunListener {
 
     /** Returns the log after the replay. */
     public Log log(RunResult replay) {
-        return new Log("ringsim/explain-metadata/1", replay.scenario(), replay.seed(), List.copyOf(entries));
+        var events = new ArrayList<KeyHistory.Entry>();
+        replay.faults().forEach(fault -> events.addAll(HistoryRecorder.entries(fault, replay.virtualTime())));
+        replay.operations().forEach(operation -> events.add(HistoryRecorder.beginning(operation)));
+        entries.forEach(entry -> events.add(entry.asEvent()));
+        replay.operations().forEach(operation -> events.add(HistoryRecorder.ending(operation)));
+        failure(replay).ifPresent(events::add);
+        events.sort(Comparator.comparing(KeyHistory.Entry::at));
+        return new Log(
+                "ringsim/explain-metadata/1",
+                replay.scenario(),
+                replay.seed(),
+                List.copyOf(entries),
+                Excerpt.mark(events));
+    }
+
+    /** Returns the failure of the run, or else its first expected violation. */
+    private Optional<KeyHistory.Entry> failure(RunResult replay) {
+        boolean hasFailed = replay.outcome() == RunResult.Verdict.FAILED;
+        return violations.stream()
+                .filter(violation -> !hasFailed || replay.reason().contains(violation.detail()))
+                .findFirst()
+                .map(first -> HistoryRecorder.failure(first.at(), first.invariant() + ": " + first.detail()))
+                .or(() -> Optional.of(HistoryRecorder.failure(replay.virtualTime(), replay.reason()))
+                        .filter(any -> hasFailed));
     }
 }

@@ -18,6 +18,15 @@ public record Offender(String check, @JsonUnwrapped DataLocation location) {
         return all(run).findFirst();
     }
 
+    /** Returns whether the run failed because of something that names no data. */
+    public static boolean isMissing(RunResult run) {
+        return run.outcome() == RunResult.Verdict.FAILED
+                && (first(run).isEmpty()
+                        || run.invariants().stream()
+                                .anyMatch(check ->
+                                        check.failedFirst() && check.locations().isEmpty()));
+    }
+
     /** Returns the offenders of all checks: of the invariants, then of the expectations, and failed ones first. */
     static Stream<Offender> all(RunResult run) {
         var invariants = run.invariants().stream()

@@ -67,12 +67,11 @@ public record Crash(Kind kind, List<NodeId> nodes, Optional<Duration> restartAft
         this(List.of(node), restartAfter);
     }
 
-    /** The peers of a whole host can tell a power loss from a kill and a stop, so there it is one of the three. */
+    /** A kill keeps the writes that a power loss discards. Only a whole host can be stopped in order. */
     private static Optional<Crash> generate(FaultDraw faultDraw) {
         var nodes = faultDraw.nodesToCrash();
-        var kind = faultDraw.membership() == MembershipKind.AKKA_CLUSTER
-                ? faultDraw.pick(List.of(Kind.CRASH, Kind.KILL, Kind.STOP))
-                : Kind.CRASH;
+        var kind = faultDraw.pick(List.of(
+                Kind.CRASH, Kind.KILL, faultDraw.membership() == MembershipKind.AKKA_CLUSTER ? Kind.STOP : Kind.CRASH));
         return nodes.isEmpty() ? Optional.empty() : Optional.of(new Crash(kind, nodes, faultDraw.duration()));
     }
 

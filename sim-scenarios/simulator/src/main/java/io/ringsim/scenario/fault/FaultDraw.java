@@ -1,6 +1,5 @@
 package io.ringsim.scenario.fault;
 
-import io.ringsim.operation.RemoveNode;
 import io.ringsim.ring.NodeId;
 import io.ringsim.runtime.FaultChoices;
 import io.ringsim.runtime.Randomness;
@@ -35,7 +34,7 @@ public final class FaultDraw {
      *
      * @param duration the duration chosen for the fault
      * @param maxDuration the maximum duration that fits into the fault window
-     * @param target the node to prefer as the target
+     * @param target the node to target, if the fault can
      */
     public FaultDraw(
             Scenario scenario,
@@ -106,11 +105,11 @@ public final class FaultDraw {
         return shuffled().get(0);
     }
 
-    /** Returns all nodes in random order. The preferred target is moved to the front half of the time. */
+    /** Returns all nodes in random order. The target comes first. */
     private List<NodeId> shuffled() {
         var some = new ArrayList<>(nodes);
         random.shuffle(some);
-        target.filter(node -> nextBoolean() && some.remove(node)).ifPresent(node -> some.add(0, node));
+        target.filter(some::remove).ifPresent(node -> some.add(0, node));
         return some;
     }
 
@@ -147,12 +146,8 @@ public final class FaultDraw {
 
     /** Picks a type of message that the scenario sends. Returns empty if none is suitable. */
     Optional<Verb> verb(Predicate<Verb> isSuitable) {
-        boolean removesNodes = scenario.timeline().stream()
-                .anyMatch(step -> step.action() instanceof OperatorAction.Requested asked
-                        && asked.request() instanceof RemoveNode);
-        var verbs = Verb.randomTargets(scenario, removesNodes).stream()
-                .filter(isSuitable)
-                .toList();
+
+        var verbs = Verb.randomTargets(scenario).stream().filter(isSuitable).toList();
         return verbs.isEmpty() ? Optional.empty() : Optional.of(random.pick(verbs));
     }
 

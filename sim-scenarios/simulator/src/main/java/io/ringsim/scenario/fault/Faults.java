@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** The registry of all fault kinds, keyed by their names in scenario files. */
 public final class Faults {
@@ -78,6 +79,21 @@ public final class Faults {
         return generator
                 .apply(faultDraw)
                 .filter(fault -> fault.unmetNeed(faultDraw.membership()).isEmpty());
+    }
+
+    /**
+     * Generates a loss or delay of one step of a protocol.
+     *
+     * @param kinds the allowed kinds of random fault
+     * @return empty if they have no such fault, or if the scenario sends none of the verbs
+     */
+    public static Optional<Fault> generateLasting(List<Verb> verbs, List<String> kinds, FaultDraw faultDraw) {
+        var allowed = Stream.of(MessageFault.Kind.LOSS, MessageFault.Kind.LOSS, MessageFault.Kind.DELAY)
+                .filter(kind -> kinds.contains(kind.withSelector().name()))
+                .toList();
+        return faultDraw
+                .verb(verb -> verbs.contains(verb) && !allowed.isEmpty())
+                .map(verb -> faultDraw.pick(allowed).generateLasting(verb, faultDraw));
     }
 
     /** What the key {@code node} of a fault selects. A host runs all its nodes in one process. */

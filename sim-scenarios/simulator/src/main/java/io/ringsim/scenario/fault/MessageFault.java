@@ -37,6 +37,8 @@ public record MessageFault(
     private static final double DELAY_MILLIS_MAX = 5_000;
     private static final double SELECTED_DELAY_MILLIS_MAX = 15_000;
     private static final double NEXT_MAX = 20;
+    private static final double LASTING_RATE_MIN = 0.5;
+    private static final double LASTING_DELAY_MILLIS_MIN = 100;
 
     /** The effect on a message. */
     public enum Kind {
@@ -112,10 +114,13 @@ public record MessageFault(
             return Optional.of(new MessageFault(this, links, Optional.empty(), rate, delay, duration));
         }
 
-        /** A fault on the next few messages gets the longest possible time to match them. */
+        /**
+         * A fault on the next few messages gets the longest possible time to match them. A stream session has its own TCP
+         * connection, which neither loses nor repeats a message without ending the session.
+         */
         private Optional<MessageFault> generateSelected(FaultDraw faultDraw) {
             return faultDraw
-                    .verb(verb -> this != DUPLICATE || verb.isIdempotent())
+                    .verb(verb -> this == DELAY || (!verb.isStreaming() && (this == LOSS || verb.isIdempotent())))
                     .map(verb -> {
                         List<NodeId> one = List.of(faultDraw.node());
                         List<NodeId> some = faultDraw.nextBoolean() ? one : List.of();
@@ -129,6 +134,23 @@ public record MessageFault(
                         return new MessageFault(
                                 this, links, Optional.of(new MessageSelector(verb, next)), 1, delay, duration);
                     });
+        }
+
+        /** Returns a fault on all messages of a type, or on a large share of them. */
+        MessageFault generateLasting(Verb verb, FaultDraw faultDraw) {
+            var links = Links.fromTo(
+                    List.of(),
+                    verb == Verb.MUTATION || faultDraw.nextBoolean() ? List.of(faultDraw.node()) : List.of());
+            double rate = this == LOSS && verb.servesRequests() ? faultDraw.between(LASTING_RATE_MIN, 1) : 1;
+            var delay = Duration.ofMillis(
+                    this == DELAY ? (long) faultDraw.between(LASTING_DELAY_MILLIS_MIN, DELAY_MILLIS_MAX) : 0);
+            return new MessageFault(
+                    this,
+                    links,
+                    Optional.of(new MessageSelector(verb, Optional.empty())),
+                    rate,
+                    delay,
+                    faultDraw.duration());
         }
 
         private Duration delay(FaultDraw faultDraw, double millisMax) {
@@ -187,7 +209,10 @@ public record MessageFault(
         if (verb.isStreaming()) {
             return Impact.STREAM_MESSAGES;
         }
-        return verb.isMembership() && kind != Kind.DUPLICATE ? Impact.MEMBERSHIP_MESSAGES : Impact.NONE;
+        if (kind == Kind.DUPLICATE) {
+            return Impact.NONE;
+        }
+        return verb.isMembership() ? Impact.MEMBERSHIP_MESSAGES : Impact.REQUEST_MESSAGES;
     }
 
     @Override

@@ -107,6 +107,13 @@ public record MessageSelector(Verb verb, Optional<Integer> next) {
             return fault.kind() == MessageFault.Kind.DELAY ? List.of(fault.delay()) : List.of();
         }
 
+        /** The messages of a stream session share a TCP connection, and one thread reads them in order. */
+        @Override
+        public boolean keepsOrder(WireMessage message) {
+            return verb.isStreaming()
+                    && Verb.of(message).filter(Verb::isStreaming).isPresent();
+        }
+
         private void recordImpact(NodeId from, NodeId to) {
             if (verb.servesRequests()) {
                 context.recordDisturbedMessage(from, to, verb.competes() ? fault.delay() : Duration.ZERO);

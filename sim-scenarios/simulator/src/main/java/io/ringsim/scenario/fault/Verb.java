@@ -1,12 +1,14 @@
 package io.ringsim.scenario.fault;
 
 import io.ringsim.coordinator.StorageMessage;
+import io.ringsim.host.Profile;
 import io.ringsim.input.MalformedText;
 import io.ringsim.input.Suggestion;
 import io.ringsim.network.WireMessage;
 import io.ringsim.scenario.Scenario;
 import io.ringsim.sim.MembershipKind;
 import io.ringsim.workload.Workload;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -38,31 +40,31 @@ public enum Verb {
     /** Every response of a replica, as before Cassandra 4.0. */
     REQUEST_RESPONSE(Use.REQUESTS),
     /** A hint that a leaving node hands to a peer. A hint that is replayed to its replica is a {@link #MUTATION}. */
-    HINT(Use.OTHER),
-    TRACE(Use.OTHER),
+    HINT(Use.DEPARTURES),
+    TRACE(Use.TRACING),
     /** The messages of the metadata log, which replaces DEFINITIONS_UPDATE and MIGRATION_REQUEST in all profiles. */
-    METADATA_PREPARE(Use.OTHER),
-    METADATA_PROMISE(Use.OTHER),
-    METADATA_PROPOSE(Use.OTHER),
-    METADATA_ACCEPT(Use.OTHER),
-    METADATA_REJECT(Use.OTHER),
-    METADATA_CONFIRM(Use.OTHER),
-    METADATA_CONFIRMED(Use.OTHER),
-    METADATA_COMMIT(Use.OTHER),
-    METADATA_APPLIED(Use.OTHER),
-    METADATA_AGREED(Use.OTHER),
-    METADATA_FETCH(Use.OTHER),
-    METADATA_FETCHED(Use.OTHER),
-    METADATA_AWAIT(Use.OTHER),
-    METADATA_REACHED(Use.OTHER),
+    METADATA_PREPARE(Use.METADATA),
+    METADATA_PROMISE(Use.METADATA),
+    METADATA_PROPOSE(Use.METADATA),
+    METADATA_ACCEPT(Use.METADATA),
+    METADATA_REJECT(Use.METADATA),
+    METADATA_CONFIRM(Use.METADATA),
+    METADATA_CONFIRMED(Use.METADATA),
+    METADATA_COMMIT(Use.METADATA),
+    METADATA_APPLIED(Use.METADATA),
+    METADATA_AGREED(Use.METADATA),
+    METADATA_FETCH(Use.METADATA),
+    METADATA_FETCHED(Use.METADATA),
+    METADATA_AWAIT(Use.METADATA),
+    METADATA_REACHED(Use.METADATA),
     REPLICATION_DONE(Use.REMOVALS),
-    BOOTSTRAP_TOKEN(Use.OTHER),
-    BOOTSTRAP_TOKEN_RSP(Use.OTHER, "RESPONSE"),
-    VALIDATION_REQ(Use.OTHER),
-    VALIDATION_RSP(Use.OTHER),
-    SYNC_REQ(Use.OTHER),
-    SYNC_RSP(Use.OTHER),
-    FAILURE_RSP(Use.OTHER),
+    BOOTSTRAP_TOKEN(Use.TOKENS),
+    BOOTSTRAP_TOKEN_RSP(Use.TOKENS, "RESPONSE"),
+    VALIDATION_REQ(Use.REPAIRS),
+    VALIDATION_RSP(Use.REPAIRS),
+    SYNC_REQ(Use.REPAIRS),
+    SYNC_RSP(Use.REPAIRS),
+    FAILURE_RSP(Use.REPAIRS),
     GOSSIP_DIGEST_SYN(Use.GOSSIP, "Syn"),
     GOSSIP_DIGEST_ACK(Use.GOSSIP, "Ack"),
     GOSSIP_DIGEST_ACK2(Use.GOSSIP, "Ack2"),
@@ -91,10 +93,10 @@ public enum Verb {
     COMPLETE(Use.STREAMING, "Complete"),
     SESSION_FAILED(Use.STREAMING, "SessionFailed"),
     KEEP_ALIVE(Use.STREAMING, "KeepAlive"),
-    STREAM_REQUEST(Use.STREAMING),
-    STREAM_INITIATE(Use.STREAMING),
-    STREAM_INITIATE_DONE(Use.STREAMING),
-    STREAM_FINISHED(Use.STREAMING);
+    STREAM_REQUEST(Use.STREAMING_0_6),
+    STREAM_INITIATE(Use.STREAMING_0_6),
+    STREAM_INITIATE_DONE(Use.STREAMING_0_6),
+    STREAM_FINISHED(Use.STREAMING_0_6);
 
     /** The part of a scenario that sends a verb. */
     private enum Use {
@@ -105,8 +107,13 @@ public enum Verb {
         REMOVALS,
         GOSSIP,
         CLUSTER,
+        METADATA,
+        REPAIRS,
+        DEPARTURES,
+        TOKENS,
+        TRACING,
         STREAMING,
-        OTHER
+        STREAMING_0_6
     }
 
     private final Use use;
@@ -204,7 +211,7 @@ public enum Verb {
 
     /** Returns whether the verb belongs to a stream session. */
     public boolean isStreaming() {
-        return use == Use.STREAMING;
+        return use == Use.STREAMING || use == Use.STREAMING_0_6;
     }
 
     /** Returns whether a second delivery is harmless by design. A counter update is applied twice, as in Cassandra. */
@@ -212,21 +219,36 @@ public enum Verb {
         return this != COUNTER_MUTATION;
     }
 
-    /**
-     * Returns the verbs that random faults may target: those that the scenario sends, and whose senders time out or
-     * retry. Stream sessions and repairs rely on TCP for order and delivery, as in Cassandra, so they are left out.
-     */
-    static List<Verb> randomTargets(Scenario scenario, boolean removesNodes) {
+    /** Returns the verbs that random faults may target, which are those of the protocols that the scenario uses. */
+    static List<Verb> randomTargets(Scenario scenario) {
+        var steps =
+                scenario.timeline().stream().map(step -> step.action().name()).toList();
+        boolean streams = !Collections.disjoint(
+                steps, List.of("bootstrap", "decommission", "replace", "remove", "move", "rebuild", "repair"));
+        boolean isOld = scenario.profile() == Profile.V0_6;
         return Stream.of(values())
                 .filter(verb -> switch (verb.use) {
                     case REQUESTS -> !scenario.workloads().isEmpty();
                     case SCANS -> has(scenario, mix -> mix.scans() > 0);
                     case BATCHES -> has(scenario, mix -> mix.batches() > 0);
                     case ADDS -> has(scenario, mix -> mix.adds() > 0);
-                    case REMOVALS -> removesNodes;
+                    case REMOVALS -> steps.contains("remove");
                     case GOSSIP -> scenario.membership() == MembershipKind.GOSSIP;
                     case CLUSTER -> scenario.membership() == MembershipKind.CLUSTER;
-                    case STREAMING, OTHER -> false;
+                    case METADATA ->
+                        steps.contains("create")
+                                || steps.contains("alter")
+                                || (streams
+                                        && scenario.model()
+                                                .tuning()
+                                                .operations()
+                                                .isTopologyLogged());
+                    case REPAIRS -> steps.contains("repair");
+                    case DEPARTURES -> steps.contains("decommission");
+                    case TOKENS -> isOld && steps.contains("bootstrap");
+                    case TRACING -> false;
+                    case STREAMING -> streams && !isOld;
+                    case STREAMING_0_6 -> streams && isOld;
                 })
                 .toList();
     }

@@ -11,6 +11,7 @@ import io.ringsim.scenario.KeyspaceSpec;
 import io.ringsim.scenario.PluginSyntax;
 import io.ringsim.scenario.RingSpec;
 import io.ringsim.scenario.ScenarioSymbols;
+import io.ringsim.scenario.generate.ConfigurationGenerator;
 import io.ringsim.sim.TableTraffic;
 import io.ringsim.storage.sized.Compaction;
 import io.ringsim.yaml.Keys;
@@ -58,10 +59,7 @@ final class KeyspaceReader {
     }
 
     private Optional<KeyspaceSpec> keyspace(String name, Keys keys) {
-        Optional<KeyspaceSpec.Replication> replication =
-                keys.require("replication", "use replication: { class: SimpleStrategy, replication_factor: 3 }")
-                        ? replication(keys)
-                        : Optional.empty();
+        Optional<KeyspaceSpec.Replication> replication = replication(keys);
         var tables = new ArrayList<KeyspaceSpec.Table>();
         var rowTables = new ArrayList<KeyspaceSpec.RowTable>();
         keys.map("tables")
@@ -80,6 +78,10 @@ final class KeyspaceReader {
     }
 
     private Optional<KeyspaceSpec.Replication> replication(Keys keys) {
+        if (known.isDrawn(ConfigurationGenerator.REPLICATION)) {
+            return Optional.of(Replications.parse("SimpleStrategy:1", known.datacenters()));
+        }
+        keys.require("replication", "use replication: { class: SimpleStrategy, replication_factor: 3 }");
         Optional<Keys> map = keys.map("replication");
         if (map.isEmpty() || !map.get().require("class", "use class: SimpleStrategy or NetworkTopologyStrategy")) {
             return Optional.empty();

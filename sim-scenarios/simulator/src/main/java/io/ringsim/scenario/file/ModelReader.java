@@ -15,6 +15,7 @@ import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Partitioner;
 import io.ringsim.ring.ReplicationStrategy;
 import io.ringsim.ring.movement.SourcePolicies;
+import io.ringsim.runtime.SchedulingPolicy;
 import io.ringsim.scenario.KeyspaceSpec;
 import io.ringsim.scenario.Model;
 import io.ringsim.scenario.ModelPlugins;
@@ -33,6 +34,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -43,8 +45,8 @@ import java.util.regex.Pattern;
 final class ModelReader {
     private static final int CORES_MAX = 1024;
     private static final int REPLICAS_MAX = 100;
-    private static final String FOR_REPLICAS = "allocate_tokens_for_local_replication_factor";
-    private static final String FOR_KEYSPACE = "allocate_tokens_for_keyspace";
+    static final String FOR_REPLICAS = "allocate_tokens_for_local_replication_factor";
+    static final String FOR_KEYSPACE = "allocate_tokens_for_keyspace";
 
     private static final String UNKNOWN = "unknown";
     private static final String OTHERS = "others";
@@ -94,6 +96,7 @@ final class ModelReader {
                             .optionalKey("per_streamed_mib", "time")
                             .optionalKey("per_rewritten_mib", "time")
                             .json())
+            .optionalKey("scheduling", "{ \"enum\": [ \"seeded\", \"priorities\" ] }")
             .optionalKey("storage", "{ \"anyOf\": [ { \"const\": \"drawn\" }, " + STORAGE.json() + " ] }"));
 
     private final Latencies latencies;
@@ -133,6 +136,9 @@ final class ModelReader {
         var tuning = tuning(keys, SETTINGS, model.tuning(), profile);
         var hardware = hardware(keys, model);
         Optional<Keys> storage = mapping(keys, "storage");
+        if (storage.isEmpty()) {
+            keys.read("storage", ModelReader::drawn);
+        }
         var read = new Model(
                 storage.map(map -> tuning(map, STORAGE_SETTINGS, tuning, profile))
                         .orElse(tuning),
@@ -142,9 +148,9 @@ final class ModelReader {
                 hardware.disk(),
                 hardware.costs(),
                 storage.flatMap(map -> map.read("gc_grace", Units::time)).orElse(model.gcGrace()),
-                storage.isEmpty() && keys.read("storage", ModelReader::drawn).isPresent(),
                 plugins(keys, keyspaces),
-                overrides.read(keys, model));
+                overrides.read(keys, model),
+                keys.read("scheduling", ModelReader::scheduling).orElse(model.scheduling()));
         storage.ifPresent(Keys::finish);
         keys.finish();
         var detector = read.plugins().failureDetector();
@@ -316,6 +322,14 @@ final class ModelReader {
         throw new MalformedText("'" + text + "' is not a valid storage setting", "use drawn, or { memtable: 64MiB }");
     }
 
+    private static SchedulingPolicy scheduling(String text) {
+        return switch (text) {
+            case "seeded" -> SchedulingPolicy.SEEDED;
+            case "priorities" -> SchedulingPolicy.PRIORITIES;
+            default -> throw new MalformedText("scheduling '" + text + "' is not known", "use seeded or priorities");
+        };
+    }
+
     private static Duration interval(String text) {
         Duration interval = Units.time(text);
         if (interval.toMillis() == 0) {
@@ -329,6 +343,7 @@ final class ModelReader {
         SETTINGS.forEach((key, setting) -> yaml.line(1, key, setting.text(model.tuning())));
         yaml.line(1, "gossip_interval", Units.formatDuration(model.gossipInterval()));
         yaml.line(1, "phi_convict_threshold", Double.toString(model.phiConvictThreshold()));
+        yaml.line(1, "scheduling", model.scheduling().name().toLowerCase(Locale.ROOT));
         Model.Network network = model.network();
         yaml.line(1, "network", "");
         yaml.line(2, "latency", Latencies.write(network.latency()));
@@ -347,11 +362,9 @@ final class ModelReader {
         yaml.line(2, "per_request", Latencies.write(costs.request()));
         yaml.line(2, "per_streamed_mib", Units.formatDuration(costs.perMebibyte()));
         yaml.line(2, "per_rewritten_mib", Units.formatDuration(costs.perRewrittenMebibyte()));
-        yaml.line(1, "storage", model.hasRandomStorage() ? "drawn" : "");
-        if (!model.hasRandomStorage()) {
-            STORAGE_SETTINGS.forEach((key, setting) -> yaml.line(2, key, setting.text(model.tuning())));
-            yaml.line(2, "gc_grace", Units.formatDuration(model.gcGrace()));
-        }
+        yaml.line(1, "storage", "");
+        STORAGE_SETTINGS.forEach((key, setting) -> yaml.line(2, key, setting.text(model.tuning())));
+        yaml.line(2, "gc_grace", Units.formatDuration(model.gcGrace()));
         OverrideReader.write(model.overrides(), yaml);
         model.plugins().failureDetector().ifPresent(plugin -> write("failure_detector", plugin, yaml));
         model.plugins().tokenAllocator().ifPresent(plugin -> write("token_allocator", plugin, yaml));

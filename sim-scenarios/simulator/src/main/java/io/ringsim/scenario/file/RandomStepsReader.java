@@ -13,6 +13,7 @@ import io.ringsim.yaml.Keys;
 import io.ringsim.yaml.Yaml;
 import io.ringsim.yaml.YamlText;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -27,7 +28,11 @@ final class RandomStepsReader {
     private RandomStepsReader() {}
 
     static Optional<RandomSteps> operations(Keys keys, ScenarioSymbols known) {
-        return read(keys, OperationGenerator.KINDS, List.of(StatementGenerator.KIND), Optional.empty(), known);
+        var all = new ArrayList<>(OperationGenerator.KINDS);
+        if (!known.rowTables().isEmpty() || known.hasHosts()) {
+            all.add(StatementGenerator.KIND);
+        }
+        return read(keys, all, List.of(StatementGenerator.KIND), Optional.empty(), known);
     }
 
     static Optional<RandomSteps> faults(Keys keys, ScenarioSymbols known) {
@@ -54,7 +59,7 @@ final class RandomStepsReader {
         return time;
     }
 
-    /** Reads the section. {@code all} stands for the {@code kinds}; the {@code extras} must be named. */
+    /** Reads the section. {@code all} stands for the {@code kinds}; the {@code extras} may be named too. */
     private static Optional<RandomSteps> read(
             Keys keys,
             List<String> kinds,

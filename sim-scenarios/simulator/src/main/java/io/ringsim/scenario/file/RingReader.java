@@ -8,6 +8,7 @@ import io.ringsim.ring.Partitioner;
 import io.ringsim.ring.Token;
 import io.ringsim.scenario.RingSpec;
 import io.ringsim.scenario.ScenarioSymbols;
+import io.ringsim.scenario.generate.ConfigurationGenerator;
 import io.ringsim.sim.EvenTokens;
 import io.ringsim.yaml.Keys;
 import io.ringsim.yaml.Yaml;
@@ -23,10 +24,12 @@ final class RingReader {
 
     private final ScenarioSymbols known;
     private final Profile profile;
+    private final boolean isProfileOverridden;
     private int named;
     private int datacentersRead;
 
-    RingReader(ScenarioSymbols known, Profile profile) {
+    RingReader(ScenarioSymbols known, Profile profile, boolean isProfileOverridden) {
+        this.isProfileOverridden = isProfileOverridden;
         this.known = known;
         this.profile = profile;
     }
@@ -59,7 +62,7 @@ final class RingReader {
 
     private RingSpec.Datacenter datacenter(String name, Keys keys, Partitioner partitioner) {
         List<String> racks = racks(keys);
-        int numTokens = numTokens(keys, profile.numTokens());
+        int numTokens = numTokens(keys, known.isDrawn(ConfigurationGenerator.NUM_TOKENS) ? 1 : profile.numTokens());
         var nodes = new ArrayList<RingSpec.Node>();
         Optional<Yaml> value = keys.value("nodes");
         if (value.isEmpty()) {
@@ -107,6 +110,14 @@ final class RingReader {
     int numTokens(Keys keys, int fallback) {
         int count = keys.read("num_tokens", text -> Units.count(text, 1, MAX_TOKENS))
                 .orElse(fallback);
+        if (profile == Profile.V0_6 && count > 1 && isProfileOverridden) {
+            known.problems()
+                    .warning(
+                            keys.placeOf("num_tokens"),
+                            "profile 0.6 allows only one token per node, so each node has one",
+                            "use num_tokens: 1");
+            return 1;
+        }
         if (profile == Profile.V0_6 && count > 1) {
             keys.error("num_tokens", "profile 0.6 allows only one token per node", "use num_tokens: 1");
         }

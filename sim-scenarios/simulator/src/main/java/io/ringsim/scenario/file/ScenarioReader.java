@@ -34,7 +34,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /**
  * Reads scenario files. They are YAML 1.2, use the names of cassandra.yaml, and have a unit on every size, rate and
@@ -165,11 +164,13 @@ public final class ScenarioReader {
                     "hosts always have membership akka-cluster",
                     "remove membership, or use ring: instead of hosts:");
         }
-        var rings = new RingReader(known, profile);
+        List<String> drawn = DrawnReader.read(keys, problems);
+        known.drawn(drawn);
+        var rings = new RingReader(known, profile, isOverridden(keys, "profile", source));
         Optional<ImportedRing> imported = ring(keys, rings, profile);
         stopIfIncomplete(
                 keys,
-                children(keys.peek("ring").stream(), "datacenters").count(),
+                DrawnReader.at(keys.peek("ring").stream(), "datacenters.*").count(),
                 known.ring().nodes().stream()
                         .map(node -> node.location().datacenter())
                         .distinct()
@@ -187,7 +188,7 @@ public final class ScenarioReader {
         if (keys.has("workload") || keys.has("workloads")) {
             stopIfIncomplete(
                     keys,
-                    children(keys.peek("keyspaces").stream().flatMap(ScenarioReader::values), "tables")
+                    DrawnReader.at(keys.peek("keyspaces").stream(), "*.tables.*")
                             .count(),
                     keyspaces.stream()
                             .mapToLong(keyspace -> keyspace.tables().size()
@@ -240,6 +241,7 @@ public final class ScenarioReader {
                 expect,
                 limits,
                 invariants,
+                drawn,
                 List.of());
     }
 
@@ -252,19 +254,11 @@ public final class ScenarioReader {
         }
     }
 
-    /** Returns the values in the mapping that each parent has under a key. */
-    private static Stream<Yaml> children(Stream<Yaml> parents, String key) {
-        return parents.flatMap(parent -> Stream.ofNullable(
-                        parent instanceof Yaml.Mapping mapping
-                                ? mapping.entries().get(key)
-                                : null))
-                .flatMap(entry -> values(entry.value()));
-    }
-
-    private static Stream<Yaml> values(Yaml yaml) {
-        return yaml instanceof Yaml.Mapping mapping
-                ? mapping.entries().values().stream().map(Yaml.Entry::value)
-                : Stream.empty();
+    /** Returns whether a value comes from the command line or a base file. */
+    private static boolean isOverridden(Keys keys, String key, Source source) {
+        return keys.peek(key)
+                .filter(value -> !value.place().source().equals(source))
+                .isPresent();
     }
 
     private Optional<ImportedRing> ring(Keys keys, RingReader rings, Profile profile) {

@@ -13,6 +13,8 @@ import io.ringsim.scenario.SettingChange;
 import io.ringsim.scenario.Statement;
 import io.ringsim.scenario.expectation.Expectations;
 import io.ringsim.scenario.fault.Faults;
+import io.ringsim.scenario.generate.ConfigurationGenerator;
+import io.ringsim.scenario.generate.OperationGenerator;
 import io.ringsim.sim.RingSettings;
 import io.ringsim.yaml.MappingSchema;
 import java.io.IOException;
@@ -68,7 +70,9 @@ public final class ScenarioSchema {
                                             .toList()))
                             .replace("\"HOSTS\"", HostsReader.SHAPE.json())
                             .replace("\"MODEL\"", ModelReader.SHAPE.json())
-                            .replace("\"DRAWN_FAULTS\"", "\"" + String.join("\", \"", Faults.randomKinds()) + "\"")
+                            .replace("\"DRAWN_FAULTS\"", quoted(Faults.randomKinds()))
+                            .replace("\"DRAWN_OPERATIONS\"", quoted(OperationGenerator.KINDS))
+                            .replace("\"DRAWN_KEYS\"", quoted(ConfigurationGenerator.KEYS))
                             .replace("\"EXPECTATIONS\"", all(Expectations.shapes().stream()))
                             .replace("(NAMES)", "(" + String.join("|", TimelineReader.OPERATIONS) + ")"));
             var descriptions = new Properties();
@@ -99,6 +103,10 @@ public final class ScenarioSchema {
                         ? value
                         : value + (names.size() == 1 ? " in profile " : " in profiles ") + String.join(", ", names)));
         return parts.toString();
+    }
+
+    private static String quoted(List<String> words) {
+        return "\"" + String.join("\", \"", words) + "\"";
     }
 
     private static InputStream open(String resource) {

@@ -80,13 +80,16 @@ public final class ScenarioWriter {
                 "limits",
                 "{ virtual: " + Units.formatDuration(scenario.limits().virtual()) + ", events: "
                         + scenario.limits().events() + " }");
-        return yaml.toString();
+        return DrawnReader.withoutPlaceholders(yaml.toString(), scenario.drawn());
     }
 
     private void setup() {
         yaml.line(0, "profile", "\"" + scenario.profile() + "\"");
         yaml.line(0, "membership", scenario.membership().toString());
         yaml.line(0, "seed", Long.toString(scenario.seed()));
+        if (!scenario.drawn().isEmpty()) {
+            yaml.line(0, "drawn", scenario.drawn().toString());
+        }
         scenario.ring().hosts().ifPresentOrElse(hosts -> HostsReader.write(hosts, yaml), this::ring);
         keyspaces();
         ModelReader.write(scenario.model(), yaml);

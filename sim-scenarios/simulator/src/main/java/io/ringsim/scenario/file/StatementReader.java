@@ -42,7 +42,7 @@ final class StatementReader {
                                         && step.peek("value").isEmpty());
                     case READ ->
                         step.peek("table").isPresent() && step.peek("key").isEmpty();
-                    case CREATE, DROP, TRUNCATE, DELETE -> true;
+                    case CREATE, DROP, TRUNCATE, CREATE_INDEX, DROP_INDEX, DELETE -> true;
                 })
                 .findFirst();
     }

@@ -256,6 +256,7 @@ final class WorkloadReader {
         double scans = keys.read("scans", Units::fraction).orElse(0.0);
         double adds = keys.read("adds", Units::fraction).orElse(0.0);
         double queues = keys.read("queues", Units::fraction).orElse(0.0);
+        double statements = keys.read("statements", Units::fraction).orElse(0.0);
         var reads = keys.read("reads", Units::fraction);
         double deletes = keys.read("deletes", Units::fraction).orElse(0.0);
         double writes = keys.read("writes", Units::fraction)
@@ -270,7 +271,7 @@ final class WorkloadReader {
                     "use mix: { writes: 50%, deletes: 5% }; the rest are reads");
             return Optional.empty();
         }
-        return Optional.of(new Workload.Mix(writes, deletes, batches, scans, adds, queues));
+        return Optional.of(new Workload.Mix(writes, deletes, batches, scans, adds, queues, statements));
     }
 
     private KeyChoice keyChoice(Keys keys, KeyChoice fallback) {
@@ -390,7 +391,8 @@ final class WorkloadReader {
                             + Units.formatFraction(workload.mix().batches()) + ", scans: "
                             + Units.formatFraction(workload.mix().scans()) + ", adds: "
                             + Units.formatFraction(workload.mix().adds()) + ", queues: "
-                            + Units.formatFraction(workload.mix().queues()) + " }");
+                            + Units.formatFraction(workload.mix().queues()) + ", statements: "
+                            + Units.formatFraction(workload.mix().statements()) + " }");
         }
         yaml.line(
                 depth,

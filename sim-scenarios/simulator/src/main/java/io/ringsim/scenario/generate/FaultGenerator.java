@@ -1,5 +1,6 @@
 package io.ringsim.scenario.generate;
 
+import io.ringsim.probe.Probe;
 import io.ringsim.ring.NodeId;
 import io.ringsim.runtime.FaultChoices;
 import io.ringsim.runtime.Randomness;
@@ -7,8 +8,10 @@ import io.ringsim.scenario.OperatorAction;
 import io.ringsim.scenario.RandomSteps;
 import io.ringsim.scenario.Scenario;
 import io.ringsim.scenario.Step;
+import io.ringsim.scenario.condition.Reaches;
 import io.ringsim.scenario.fault.FaultDraw;
 import io.ringsim.scenario.fault.Faults;
+import io.ringsim.scenario.fault.Verb;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,7 +29,7 @@ final class FaultGenerator {
 
     private static final int MAX_MEAN_FAULTS = 10;
     /** The probability of a run without faults. Stricter checks apply to such a run. */
-    private static final double NO_FAULT_PROBABILITY = 0.15;
+    private static final double NO_FAULT_PROBABILITY = 0.1;
 
     private static final double DURING_OPERATIONS = 0.5;
     /**
@@ -34,6 +37,48 @@ final class FaultGenerator {
      * before it streams.
      */
     private static final int DELAYS = 4;
+
+    private static final int MAX_PROBES = 10;
+    private static final double AT_WINDOWS = 0.75;
+    private static final double AT_OPERATED_NODE = 0.7;
+
+    /** The short states of any running node in which a fault does the most harm. */
+    private static final List<Probe> WINDOWS = List.of(
+            Probe.ENTRY_PROPOSED,
+            Probe.VOTE_CAST,
+            Probe.VOTE_SYNCED,
+            Probe.VOTE_SENT,
+            Probe.ENTRY_LEARNED,
+            Probe.SCHEMA_SAVED,
+            Probe.READ_REPAIR_SENT,
+            Probe.BATCH_LOGGED,
+            Probe.COUNTER_APPLIED,
+            Probe.PAXOS_PROPOSED,
+            Probe.PAXOS_APPLIED,
+            Probe.HINT_CREATED,
+            Probe.MEMTABLE_SWITCHED,
+            Probe.MEMTABLE_FLUSHED,
+            Probe.COMPACTION_STARTED,
+            Probe.INDEX_CREATED,
+            Probe.TABLE_DROPPING,
+            Probe.SEGMENT_DISCARDED);
+
+    /** The kinds that end a window at once. Three of four faults at probes have one of them. */
+    private static final List<String> ABRUPT = List.of("crash", "crash", "reset", "partition");
+
+    private static final double ABRUPT_SHARE = 0.75;
+
+    /** The steps of each protocol that a lasting fault can block. Dropped mutations make the replicas differ, so they count twice. */
+    private static final List<List<Verb>> PROTOCOLS = List.of(
+            List.of(Verb.MUTATION),
+            List.of(Verb.MUTATION),
+            List.of(Verb.METADATA_PROMISE, Verb.METADATA_PROPOSE, Verb.METADATA_ACCEPT, Verb.METADATA_COMMIT),
+            List.of(
+                    Verb.PAXOS_PROPOSE,
+                    Verb.PAXOS_PROPOSE_RSP,
+                    Verb.PAXOS_COMMIT,
+                    Verb.BATCH_REMOVE,
+                    Verb.MUTATION_RSP));
 
     private static final Duration SHORTEST = RandomSteps.Pace.MIN_DURATION;
 
@@ -80,6 +125,10 @@ final class FaultGenerator {
         while (true) {
             at = at.plusMillis((long) (gap * random.nextExponential()));
             if (settings.until().minus(at).compareTo(SHORTEST) <= 0) {
+                if (settings.pace().isEmpty()) {
+                    steps.addAll(lasting(settings));
+                    steps.addAll(atRandomProbes(settings));
+                }
                 return steps;
             }
             var during =
@@ -88,8 +137,13 @@ final class FaultGenerator {
             var left = settings.until().minus(begin);
             var max = longest.compareTo(left) < 0 ? longest : left;
             var duration = FaultChoices.duration(shortest.compareTo(max) < 0 ? shortest : max, max, random);
-            Function<Randomness, FaultDraw> faultDraw =
-                    source -> new FaultDraw(scenario, begin, duration, left, during.map(During::node), source);
+            Function<Randomness, FaultDraw> faultDraw = source -> new FaultDraw(
+                    scenario,
+                    begin,
+                    duration,
+                    left,
+                    during.map(During::node).filter(any -> source.withProbability(0.5)),
+                    source);
             var fault = Faults.generate(random.pick(kinds), faultDraw.apply(random));
             int choice = substitution.nextInt(substitutes.size() + kinds.size());
             if (choice < substitutes.size()) {
@@ -97,6 +151,89 @@ final class FaultGenerator {
             }
             fault.ifPresent(action -> steps.add(new Step(new Step.At(begin), action)));
         }
+    }
+
+    /** Generates the faults that last for a large part of the run, and leave most requests unaffected. */
+    private List<Step> lasting(RandomSteps settings) {
+        var steps = new ArrayList<Step>();
+        var third = settings.until().minus(settings.from()).dividedBy(3);
+        for (var verbs : PROTOCOLS) {
+            if (third.compareTo(SHORTEST) > 0 && random.nextBoolean()) {
+                var at = RandomChoices.between(settings.from(), settings.from().plus(third), random);
+                var duration = RandomChoices.between(third.dividedBy(3), third.multipliedBy(2), random);
+                Faults.generateLasting(
+                                verbs,
+                                settings.kinds(),
+                                new FaultDraw(scenario, at, duration, duration, Optional.empty(), random))
+                        .ifPresent(fault -> steps.add(new Step(new Step.At(at), fault)));
+            }
+        }
+        return steps;
+    }
+
+    /** Generates faults that wait for probes. Many of them never start. */
+    private List<Step> atRandomProbes(RandomSteps settings) {
+        var steps = new ArrayList<Step>();
+        for (int left = random.nextInt(MAX_PROBES); left > 0; left--) {
+            var probe = random.pick(random.withProbability(AT_WINDOWS) ? WINDOWS : List.of(Probe.values()));
+            var earliest = RandomChoices.between(
+                    settings.from(), settings.from().plus(settings.until()).dividedBy(2), random);
+            atProbe(settings, probe, random.pick(scenario.nodes()), earliest).ifPresent(steps::add);
+        }
+        for (var step : scenario.timeline()) {
+            if (step.action() instanceof OperatorAction operation && random.nextBoolean()) {
+                var node = random.withProbability(AT_OPERATED_NODE) ? operation.node() : random.pick(scenario.nodes());
+                atProbe(
+                                settings,
+                                random.pick(windowsOf(operation)),
+                                node,
+                                step.start().earliest())
+                        .ifPresent(steps::add);
+            }
+        }
+        return steps;
+    }
+
+    private static List<Probe> windowsOf(OperatorAction operation) {
+        return switch (operation.name()) {
+            case "flush", "restart" -> List.of(Probe.MEMTABLE_SWITCHED, Probe.MEMTABLE_FLUSHED);
+            case "cleanup" -> List.of(Probe.CLEANUP_STARTED);
+            case "repair" -> List.of(Probe.REPAIR_MISMATCH, Probe.FILE_RECEIVED);
+            case "rebuild" -> List.of(Probe.FILE_RECEIVED, Probe.FILES_ADDED);
+            default ->
+                List.of(
+                        Probe.DISCARD_STARTED,
+                        Probe.CHANGE_RECORDED,
+                        Probe.FILE_RECEIVED,
+                        Probe.FILES_ADDED,
+                        Probe.CHANGE_STREAMED,
+                        Probe.READS_SWITCHED);
+        };
+    }
+
+    /** Generates a fault that starts when the node first reaches the probe from the given time on, and ends in time. */
+    private Optional<Step> atProbe(RandomSteps settings, Probe probe, NodeId node, Duration earliest) {
+        var abrupt = ABRUPT.stream().filter(settings.kinds()::contains).toList();
+        var kind = random.pick(!abrupt.isEmpty() && random.withProbability(ABRUPT_SHARE) ? abrupt : settings.kinds());
+        return duration(settings, earliest).flatMap(duration -> {
+            var trigger = new Reaches(
+                    node.value(),
+                    List.of(node),
+                    probe,
+                    earliest,
+                    Optional.of(settings.until().minus(duration)));
+            return Faults.generate(
+                            kind, new FaultDraw(scenario, earliest, duration, duration, Optional.of(node), random))
+                    .map(fault -> new Step(new Step.When(trigger), fault));
+        });
+    }
+
+    /** Picks a duration of at most half the time that is left. Returns empty if no fault may start at the given time. */
+    private Optional<Duration> duration(RandomSteps settings, Duration start) {
+        var longest = settings.until().minus(start).dividedBy(2);
+        return start.compareTo(settings.from()) < 0 || longest.compareTo(SHORTEST) < 0
+                ? Optional.empty()
+                : Optional.of(FaultChoices.duration(SHORTEST, longest, random));
     }
 
     /** Picks a time at which an operation is likely to be streaming or about to stream. */

@@ -8,7 +8,6 @@ import io.ringsim.scenario.Scenario;
 import io.ringsim.scenario.Step;
 import io.ringsim.scenario.StepOrder;
 import io.ringsim.scenario.fault.Start;
-import io.ringsim.workload.Workload;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -17,7 +16,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 
-/** Expands the random parts of a scenario into one profile, explicit timeline steps and storage settings. */
+/** Expands the random parts of a scenario into one configuration and explicit timeline steps. */
 public final class ScenarioGenerator {
     /** The latest start of a seed, if the seeds start at random times. */
     private static final Duration STAGGER_MAX = Duration.ofSeconds(30);
@@ -26,7 +25,8 @@ public final class ScenarioGenerator {
 
     /** Returns the concrete scenario for the seed. A scenario without random parts is returned unchanged. */
     public static Scenario of(Scenario written, long seed) {
-        var scenario = written.withProfileFor(seed);
+
+        var scenario = ConfigurationGenerator.of(written, seed);
         var random = Randomness.of(seed);
         var generated = new ArrayList<Step>();
         generated.addAll(founding(scenario, random.fork("founding")));
@@ -36,14 +36,14 @@ public final class ScenarioGenerator {
                                 .generate(settings)));
         scenario.operations()
                 .filter(settings -> settings.kinds().contains(StatementGenerator.KIND))
-                .ifPresent(settings -> generated.addAll(
-                        new StatementGenerator(scenario, random.fork("statements")).generate(settings)));
-        var operated = with(scenario, generated);
-        scenario.faults()
                 .ifPresent(settings ->
-                        generated.addAll(new FaultGenerator(operated, random.fork("drawn faults")).generate(settings)));
-        return withStorage(with(scenario, generated), random.fork("drawn storage"))
-                .withRandomSteps(Optional.empty(), Optional.empty());
+                        generated.addAll(new StatementGenerator(with(scenario, generated), random.fork("statements"))
+                                .generate(settings)));
+        var operated = with(scenario, generated);
+        var faults = scenario.faults()
+                .map(new FaultGenerator(operated, random.fork("drawn faults"))::generate)
+                .orElse(List.of());
+        return with(operated, faults).withRandomSteps(Optional.empty(), Optional.empty());
     }
 
     /** Starts the seeds of {@code hosts:} unless a step does: at once, or in half of the runs with random faults, one by one. */
@@ -81,23 +81,8 @@ public final class ScenarioGenerator {
     private static Scenario with(Scenario scenario, List<Step> generated) {
         var steps = new ArrayList<>(scenario.timeline());
         generated.stream()
-                .sorted(Comparator.comparing(ScenarioGenerator::startTime))
+                .sorted(Comparator.comparing(step -> step.start().earliest()))
                 .forEach(steps::add);
         return scenario.withTimeline(steps);
-    }
-
-    private static Scenario withStorage(Scenario scenario, Randomness random) {
-        var model = scenario.model();
-        int largest = scenario.workloads().stream()
-                .mapToInt(Workload::valueBytes)
-                .max()
-                .orElse(0);
-        return model.hasRandomStorage()
-                ? scenario.with(model.with(StorageSettingsGenerator.generate(model.tuning(), largest, random)))
-                : scenario;
-    }
-
-    private static Duration startTime(Step generated) {
-        return ((Step.At) generated.start()).time();
     }
 }

@@ -62,7 +62,7 @@ public record ScenarioRing(
 
     /** Returns the ring, and reports the number of initial members that have their tokens so far. */
     public static ScenarioRing of(Scenario written, long seed, IntConsumer progress) {
-        var scenario = written.withProfileFor(seed);
+        var scenario = ConfigurationGenerator.of(written, seed);
         var partitioner = scenario.ring().partitioner();
         var keyspaces = keyspaces(scenario);
         var tokens = LATEST.get();
@@ -265,6 +265,7 @@ public record ScenarioRing(
                 .withConsistentRangeMovement(isStrict(profile, model));
         var settings = defaults.with(model.tuning().with(operations).with(model.streaming()))
                 .with(scenario.membership())
+                .with(model.scheduling())
                 .with(cluster(defaults.cluster(), model))
                 .with(defaults.gossip()
                         .withPartitioner(scenario.ring().partitioner().name())

@@ -1,33 +1,48 @@
 package io.ringsim.scenario.generate;
 
 import io.ringsim.data.TableId;
+import io.ringsim.runtime.FaultChoices;
 import io.ringsim.runtime.Randomness;
+import io.ringsim.scenario.OperatorAction;
 import io.ringsim.scenario.RandomSteps;
 import io.ringsim.scenario.RingSpec;
 import io.ringsim.scenario.Scenario;
 import io.ringsim.scenario.Statement;
 import io.ringsim.scenario.Step;
+import io.ringsim.scenario.fault.Crash;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Generates schema changes, and requests to the rows of the changed tables, through random members. */
 public final class StatementGenerator {
     /** The name of these steps in {@code operations.mix}. */
     public static final String KIND = "schema";
 
-    private static final List<Statement.Kind> CHANGES =
-            List.of(Statement.Kind.ALTER, Statement.Kind.DROP, Statement.Kind.TRUNCATE);
+    private static final List<Statement.Kind> ALTERATIONS =
+            List.of(Statement.Kind.ALTER, Statement.Kind.ALTER, Statement.Kind.CREATE_INDEX, Statement.Kind.DROP_INDEX);
+    private static final List<Statement.Kind> CHANGES = Stream.concat(
+                    ALTERATIONS.stream(), Stream.of(Statement.Kind.DROP, Statement.Kind.DROP, Statement.Kind.TRUNCATE))
+            .toList();
     private static final List<Statement.Kind> REQUESTS =
             List.of(Statement.Kind.WRITE, Statement.Kind.WRITE, Statement.Kind.DELETE, Statement.Kind.READ);
     private static final Duration RETRY = Duration.ofSeconds(2);
+    private static final double UNCHANGED_PROBABILITY = 0.35;
+
+    /** The bounds of a run's longest interval between two schema changes. */
+    private static final Duration CHANGE_GAP_MIN = Duration.ofSeconds(2);
+
     private static final Duration CHANGE_GAP_MAX = Duration.ofSeconds(30);
     private static final Duration REQUEST_GAP_MAX = Duration.ofSeconds(6);
     private static final int KEYS = 20;
     private static final int ROWS_MAX = 10;
 
     private final List<RingSpec.Node> members;
+
+    /** The members that neither die nor leave, so that a repeated statement succeeds in the end. */
+    private final List<RingSpec.Node> staying;
 
     /** The first table is never dropped or truncated, and the last one is created and dropped with its keyspace. */
     private final List<TableId> tables;
@@ -38,19 +53,30 @@ public final class StatementGenerator {
     StatementGenerator(Scenario scenario, Randomness random) {
         var keyspace = scenario.keyspaces().get(0).name();
         this.members = scenario.ring().members();
+        this.staying = members.stream()
+                .filter(member -> scenario.timeline().stream()
+                        .noneMatch(step -> OperatorAction.matches(step, "decommission", member.node())
+                                || (step.action() instanceof Crash crash
+                                        && crash.nodes().contains(member.node()))))
+                .toList();
         this.tables = List.of(
                 new TableId(keyspace, "random1"), new TableId(keyspace, "random2"), new TableId("random", "random3"));
         this.random = random;
     }
 
+    /** Generates the steps. Some of the runs that have all kinds of operation to choose from get none. */
     List<Step> generate(RandomSteps settings) {
+        if (settings.kinds().containsAll(OperationGenerator.KINDS) && random.withProbability(UNCHANGED_PROBABILITY)) {
+            return steps;
+        }
+        var changeGapMax = FaultChoices.duration(CHANGE_GAP_MIN, CHANGE_GAP_MAX, random);
         tables.forEach(table -> add(settings.from(), Statement.Kind.CREATE, table));
-        for (var at = after(settings.from(), CHANGE_GAP_MAX);
+        for (var at = after(settings.from(), changeGapMax);
                 at.compareTo(settings.until()) < 0;
-                at = after(at, CHANGE_GAP_MAX)) {
+                at = after(at, changeGapMax)) {
             var table = random.pick(tables);
             for (int concurrent = random.withProbability(0.25) ? 2 : 1; concurrent > 0; concurrent--) {
-                var kind = table.equals(tables.get(0)) ? Statement.Kind.ALTER : random.pick(CHANGES);
+                var kind = random.pick(table.equals(tables.get(0)) ? ALTERATIONS : CHANGES);
                 add(at, kind, table);
                 if (kind == Statement.Kind.DROP) {
                     add(after(at, REQUEST_GAP_MAX), Statement.Kind.CREATE, table);
@@ -72,7 +98,8 @@ public final class StatementGenerator {
                 kind,
                 table,
                 table.equals(tables.get(tables.size() - 1)),
-                random.pick(members).node(),
+                random.pick(kind == Statement.Kind.CREATE && !staying.isEmpty() ? staying : members)
+                        .node(),
                 kind.changesRows() ? random.nextInt(KEYS) : 0,
                 kind.changesRows() ? 1 + random.nextInt(ROWS_MAX) : 0);
         steps.add(

@@ -2,7 +2,9 @@ package io.ringsim.scenario.log;
 
 import io.ringsim.node.Mode;
 import io.ringsim.node.Node;
+import io.ringsim.operation.Operation;
 import io.ringsim.operation.Operation.Outcome;
+import io.ringsim.operation.Repair;
 import io.ringsim.operation.Request;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Token;
@@ -218,14 +220,11 @@ public final class RunLog implements RingListener {
                 Objects.requireNonNull(ids.get(operation)));
     }
 
-    /** Records that a step on a group of nodes has left out one of them. */
-    public void leaveOut(Step step) {
+    /** Records that a step was left out: its node is not in the ring, or its condition has expired. */
+    public void leaveOut(Step step, String reason) {
         leftOut.add(step);
-        events.accept(new RunEvent.StepReached(
-                ring.now(),
-                step.node().orElseThrow(),
-                step.action().name(),
-                "left out, because the node is not in the ring"));
+        var node = step.node().orElseGet(() -> ring.nodes().iterator().next().id());
+        events.accept(new RunEvent.StepReached(ring.now(), node, step.action().name(), "left out, because " + reason));
     }
 
     /** Records that a step has stopped waiting for the live nodes to learn of a topology change. */
@@ -290,6 +289,15 @@ public final class RunLog implements RingListener {
 
     public boolean hasNewEvents() {
         return hasChanges;
+    }
+
+    /** Returns whether the event ends a restart or a repair. */
+    public boolean restoresData(Node.Event event) {
+        return event instanceof Node.ModeChanged changed
+                ? changed.mode() == Mode.NORMAL && ring.node(changed.node()).starts() > 1
+                : event instanceof Node.OperationProgressed progress
+                        && progress.request() instanceof Repair
+                        && progress.event() instanceof Operation.Ended;
     }
 
     /** Returns whether the node has sent or received any streamed data. */

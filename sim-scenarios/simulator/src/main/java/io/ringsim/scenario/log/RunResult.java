@@ -44,6 +44,7 @@ import java.util.stream.Stream;
  * @param nodes the final state of the nodes; {@link RunListener#onStart} receives the initial state
  * @param clients the client request statistics; empty without a workload
  * @param earlyEnd why the run ended before the ring had settled; empty if it did not
+ * @param probes how often the nodes reached each probe, by name; only those that they reached
  * @param tokenAllocation {@code balanced} if the initial ring was too large for Cassandra's allocator; otherwise empty
  */
 @JsonPropertyOrder({
@@ -87,7 +88,8 @@ public record RunResult(
         @JsonSetter(nulls = Nulls.AS_EMPTY) List<ResourceUse> resources,
         @JsonSetter(nulls = Nulls.AS_EMPTY) List<BacklogSize> backlogs,
         Optional<EarlyEnd> earlyEnd,
-        Optional<String> tokenAllocation) {
+        Optional<String> tokenAllocation,
+        SortedMap<String, Long> probes) {
 
     public RunResult {
         operations = List.copyOf(operations);
@@ -99,6 +101,8 @@ public record RunResult(
         nodes = List.copyOf(nodes);
         resources = List.copyOf(resources);
         backlogs = List.copyOf(backlogs);
+        probes = Collections.unmodifiableSortedMap(
+                new TreeMap<>(probes == null ? new TreeMap<>() : probes)); // absent in the files of earlier versions
     }
 
     /**
@@ -143,7 +147,8 @@ public record RunResult(
                 List.of(),
                 List.of(),
                 Optional.of(end),
-                Optional.empty());
+                Optional.empty(),
+                new TreeMap<>());
     }
 
     /** Returns whether the run was interrupted, killed or ended by an exception before it had a verdict. */
@@ -179,7 +184,8 @@ public record RunResult(
                 resources,
                 backlogs,
                 earlyEnd,
-                tokenAllocation);
+                tokenAllocation,
+                probes);
     }
 
     /** A run's verdict. */

@@ -2,6 +2,7 @@ package io.ringsim.scenario.run;
 
 import io.ringsim.check.CheckResult;
 import io.ringsim.node.Mode;
+import io.ringsim.probe.Probe;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Status;
 import io.ringsim.ring.TokenRing;
@@ -40,6 +41,7 @@ final class ExpectationChecker implements Observations {
     private final InvariantChecks invariants;
     private final HangDetector hangs;
     private final Statements statements;
+    private final ProbeLog probes;
     private final SortedMap<Duration, List<String>> disagreements = new TreeMap<>();
 
     ExpectationChecker(
@@ -51,7 +53,9 @@ final class ExpectationChecker implements Observations {
             SettlingTracker settling,
             InvariantChecks invariants,
             HangDetector hangs,
-            Statements statements) {
+            Statements statements,
+            ProbeLog probes) {
+        this.probes = probes;
         this.statements = statements;
         this.hangs = hangs;
         this.invariants = invariants;
@@ -149,6 +153,11 @@ final class ExpectationChecker implements Observations {
     @Override
     public boolean hasStreamed(NodeId node) {
         return log.hasStreamed(node);
+    }
+
+    @Override
+    public boolean isAt(NodeId node, Probe probe) {
+        return probes.isAt(node, probe);
     }
 
     @Override

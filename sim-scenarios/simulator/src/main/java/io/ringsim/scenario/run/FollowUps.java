@@ -1,18 +1,21 @@
 package io.ringsim.scenario.run;
 
 import io.ringsim.node.Mode;
+import io.ringsim.operation.Alter;
 import io.ringsim.operation.Operation;
 import io.ringsim.operation.OperationKind.Effect;
 import io.ringsim.operation.RemoveNode;
 import io.ringsim.operation.Repair;
 import io.ringsim.operation.RepairOptions;
 import io.ringsim.operation.Request;
+import io.ringsim.ring.Keyspace;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.movement.MissingData;
 import io.ringsim.scenario.OperatorAction;
 import io.ringsim.scenario.Step;
 import io.ringsim.sim.RunningOperation;
 import io.ringsim.sim.SimulatedRing;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -34,6 +37,8 @@ final class FollowUps {
     /** A step after which replicas may lack data. Later operations propagate such a gap to other nodes. */
     private Optional<Step> doubtful = Optional.empty();
 
+    private final List<RunningOperation> doubtfulOperations = new ArrayList<>();
+
     FollowUps(SimulatedRing ring) {
         this.ring = ring;
     }
@@ -53,8 +58,9 @@ final class FollowUps {
                 ? completed.missing()
                 : List.<MissingData>of();
         boolean isUnreported = operation.wasInterrupted() && removesNode;
-        if (isUnreported || !missing.isEmpty()) {
+        if (isUnreported || !missing.isEmpty() || operation.is(Alter.class)) {
             doubtful = Optional.of(step);
+            doubtfulOperations.add(operation);
         }
         return missing.stream()
                 .map(MissingData::replica)
@@ -100,10 +106,16 @@ final class FollowUps {
      * steps are returned only once.
      */
     List<Step> lastRepairs() {
+        var all = ring.design().keyspaces().stream().map(Keyspace::name).toList();
+        // A repair of the other keyspaces would hide their losses from the checks.
+        var affected = all.stream()
+                .filter(name -> doubtfulOperations.stream().anyMatch(any -> any.concerns(name)))
+                .toList();
+        var options = affected.equals(all) ? RepairOptions.ALL : RepairOptions.ALL.ofKeyspaces(affected);
         var steps = doubtful.stream()
                 .flatMap(step -> ring.nodes().stream()
                         .filter(node -> node.isRunning() && node.mode() == Mode.NORMAL)
-                        .map(node -> like(step, new Repair(node.id(), RepairOptions.ALL))))
+                        .map(node -> like(step, new Repair(node.id(), options))))
                 .toList();
         doubtful = Optional.empty();
         return steps;

@@ -246,6 +246,11 @@ final class OperationDriver implements RingListener {
     }
 
     private void abort(OperatorAction failed) {
+        if (ring.find(failed.node()).filter(this::isStuckMoving).isPresent()) {
+            hasStoppedNodes = true;
+            new Crash(failed.node(), Optional.of(RESTART_DELAY)).inject(faults);
+            return;
+        }
         boolean isItself = failed instanceof OperatorAction.Replace replace && replace.isSameNode() && !ring.hasHosts();
         if (!isItself && (isForDead(failed) || !hasPendingDeadMember())) {
             return;
@@ -280,6 +285,15 @@ final class OperationDriver implements RingListener {
                 && ring.operations().stream()
                         .anyMatch(each ->
                                 each.is(Bootstrap.class) && each.node().equals(failed.node()) && each.isBegun());
+    }
+
+    /** Returns whether a move of the node has failed in a Cassandra profile, where only a restart undoes it. */
+    private boolean isStuckMoving(SimulatedNode node) {
+        return node.mode() == Mode.MOVING
+                && node.operation().filter(any -> !any.isDone()).isEmpty()
+                && ring.peek(node)
+                        .filter(state -> state.knowledge().topology().isEmpty())
+                        .isPresent();
     }
 
     /** Returns whether an operation was aborted by stopping its node, which the ring sees as a crash. */

@@ -2,6 +2,7 @@ package io.ringsim.scenario.run;
 
 import io.ringsim.node.Launch;
 import io.ringsim.node.Mode;
+import io.ringsim.operation.Move;
 import io.ringsim.operation.Operation;
 import io.ringsim.operation.RemoveNode;
 import io.ringsim.ring.CassandraTokenAllocator;
@@ -98,6 +99,13 @@ final class Operator {
         }
         if (operation instanceof OperatorAction.DrainAndRestart) {
             return find(operation.node()).filter(node -> !node.isPresent()).isPresent();
+        }
+        if (operation instanceof OperatorAction.Requested requested
+                && requested.request() instanceof Move move
+                && members.filter(ring -> ring.isMember(move.node())
+                                && ring.tokensOf(move.node()).contains(move.token()))
+                        .isPresent()) {
+            return true;
         }
         var mode = find(operation.node()).map(SimulatedNode::mode);
         boolean joins = operation instanceof OperatorAction.Bootstrap || operation instanceof OperatorAction.Replace;

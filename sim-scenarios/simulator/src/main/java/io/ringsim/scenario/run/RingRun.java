@@ -29,6 +29,7 @@ import io.ringsim.scenario.check.HostChecks;
 import io.ringsim.scenario.check.InvariantChecks;
 import io.ringsim.scenario.check.MetadataChecks;
 import io.ringsim.scenario.check.Quarantines;
+import io.ringsim.scenario.check.RestoredRanges;
 import io.ringsim.scenario.check.SendingRates;
 import io.ringsim.scenario.check.StreamChecks;
 import io.ringsim.scenario.check.StrictSources;
@@ -111,6 +112,7 @@ final class RingRun implements AutoCloseable {
     private final RunLog log;
     private final ExpectationChecker checker;
     private final FaultInjector faults;
+    private final ProbeLog probes;
     private final SettlingTracker settling;
     private final MembershipChecks membership;
     private final Quarantines quarantines;
@@ -133,6 +135,7 @@ final class RingRun implements AutoCloseable {
     private boolean isOverdue;
     private boolean hasFinishedSteps;
     private boolean hasFinishedClients;
+    private boolean areDisksDue;
     private int ended;
     private int turns;
     private Duration reportedAt = Duration.ZERO;
@@ -162,16 +165,17 @@ final class RingRun implements AutoCloseable {
         this.stepClient = new StepClient(ring, agenda, listener, scenario.clientTimeout());
         this.health = new RingHealth(scenario);
         this.faults = new FaultInjector(ring, agenda, log, scenario.model(), health);
+        this.probes = new ProbeLog(ring);
         this.settling = new SettlingTracker(ring, faults);
         this.invariants = new InvariantChecks(ring, log, scenario);
         this.hangs = new HangDetector(scenario, ring, log, settling, invariants);
-        this.statements = new Statements(scenario, ring, log, invariants);
+        this.statements = new Statements(scenario, ring, log, invariants, () -> availability);
         this.hosts = new HostChecks(scenario, ring, log, invariants);
         this.metadata = new MetadataChecks(ring, invariants);
         var joining = start.joiners().values().stream().flatMap(List::stream).toList();
         scenario.workloads().forEach(workload -> startClients(workload, joining));
         this.checker = new ExpectationChecker(
-                scenario, ring, log, this::ringClients, this::steps, settling, invariants, hangs, statements);
+                scenario, ring, log, this::ringClients, this::steps, settling, invariants, hangs, statements, probes);
         this.membership = new MembershipChecks(ring, start.settings(), scenario.model(), invariants);
         var gossip = start.settings().gossip();
         var quarantine = (ring.membership() == MembershipKind.GOSSIP
@@ -197,6 +201,10 @@ final class RingRun implements AutoCloseable {
         ring.listen(membership);
         ring.listen(hosts);
         ring.listen(metadata);
+        ring.listen((now, event) -> areDisksDue |= log.restoresData(event));
+        if (start.settings().operations().quorumSources()) {
+            ring.listen(new RestoredRanges(ring, invariants));
+        }
         faults.listen(membership::onFault);
         ring.network().observe(log.sessions());
         ring.network().observe(sendingRates);
@@ -441,6 +449,9 @@ final class RingRun implements AutoCloseable {
      */
     private Optional<EarlyEnd> runTimeline(BooleanSupplier isFinished, BooleanSupplier wakeUp) {
         while (true) {
+            if (timeline.hasProbeTrigger()) {
+                timeline.poll(); // first, because the checks below may run the simulation
+            }
             sources.poll();
             agenda.runDue(ring.now());
             scheduledChecks.runDue(ring.now());
@@ -459,6 +470,10 @@ final class RingRun implements AutoCloseable {
                 invariants.checkAlways(Invariant.writesReachAllReplicas());
             }
             clients.stream().filter(RunClients::hasFindings).forEach(this::checkClients);
+            if (areDisksDue) {
+                areDisksDue = false;
+                clients.forEach(some -> some.checkDisks(invariants));
+            }
             if (invariants.hasFatalViolation() || isFinished.getAsBoolean()) {
                 return Optional.empty();
             }
@@ -472,10 +487,11 @@ final class RingRun implements AutoCloseable {
         }
     }
 
-    /** Looks for hanging operations and missed deadlines, now and periodically. */
+    /** Looks for hanging operations, incomplete indexes and missed deadlines, now and periodically. */
     private void pollHangs() {
         rethrowPluginFailure();
         hangs.poll();
+        new DiskChecks(scenario.model(), ring, log, invariants).checkIndexes();
         isOverdue = scenario.expect().stream().anyMatch(expectation -> expectation.isOverdue(checker));
         scheduledChecks.at(ring.now().plus(HangDetector.INTERVAL), this::pollHangs);
     }
@@ -512,7 +528,8 @@ final class RingRun implements AutoCloseable {
                 || keepPace()
                 || log.hasNewEvents()
                 || ring.endedOperations() > ended
-                || timeline.hasLivenessTrigger();
+                || timeline.hasLivenessTrigger()
+                || (probes.takeNewVisits() && timeline.hasProbeTrigger());
     }
 
     /** Counts a turn of an actor, and reports progress every few thousand turns; returns whether it did. */
@@ -768,6 +785,11 @@ final class RingRun implements AutoCloseable {
         if (settling.faultFreeSince().isPresent()) {
             statements.finish(time -> !ring.runUntil(this::isInterrupted, time));
             metadata.finish(time -> !ring.runUntil(this::isInterrupted, time));
+            // After its response, a read waits for late replicas.
+            ring.runUntil(
+                    () -> isInterrupted()
+                            || Invariant.requestsEnd().violations(ring).isEmpty(),
+                    scenario.clientTimeout());
             if (isStopped) {
                 return Optional.of(EarlyEnd.INTERRUPTED);
             }
@@ -791,6 +813,7 @@ final class RingRun implements AutoCloseable {
         var disks = new DiskChecks(scenario.model(), ring, log, invariants);
         disks.checkCleanups(faults.faultFreeSince());
         disks.checkFiles();
+        disks.checkIndexes();
         scenario.invariants().forEach(invariants::check);
         return Optional.empty();
     }
@@ -942,7 +965,8 @@ final class RingRun implements AutoCloseable {
                 log.resources(),
                 log.backlogs(),
                 earlyEnd,
-                start.isBalanced() ? Optional.of("balanced") : Optional.empty());
+                start.isBalanced() ? Optional.of("balanced") : Optional.empty(),
+                probes.counts());
     }
 
     /**

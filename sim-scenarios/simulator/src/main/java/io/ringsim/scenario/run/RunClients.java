@@ -12,6 +12,7 @@ import io.ringsim.scenario.Step;
 import io.ringsim.scenario.StepOrder;
 import io.ringsim.scenario.check.InvariantChecks;
 import io.ringsim.scenario.log.RunLog;
+import io.ringsim.sim.Invariant;
 import io.ringsim.sim.RingClients;
 import io.ringsim.sim.SimulatedRing;
 import io.ringsim.workload.Anomaly;
@@ -30,11 +31,15 @@ final class RunClients {
     /** The time limit for the final reads. They exceed it only if nodes do not respond. */
     static final Duration FINISHING_MAX = Duration.ofHours(1);
 
+    /** The number of responses above which the disks are checked only at the end, because each check reads the whole history. */
+    private static final long EARLY_CHECKS_MAX = 5_000;
+
     private final RingClients clients;
     private final boolean mayLoseWrites;
     private final int tokens;
     private int checked;
     private long succeeded;
+    private long responses;
     private boolean isAtLimit;
 
     private RunClients(RingClients clients, boolean mayLoseWrites, int tokens) {
@@ -52,6 +57,7 @@ final class RunClients {
                 ring.design().ring().size() + tokens.size());
         clients.listen(event -> {
             run.succeeded += event instanceof Clients.Counted counted ? counted.checked() : 0;
+            run.responses += event instanceof Clients.Counted counted ? counted.checked() : 0;
             run.isAtLimit |= event == Clients.LimitReached.INSTANCE;
             log.onEvent(ring.now(), event);
         });
@@ -116,6 +122,14 @@ final class RunClients {
     /** Returns whether any anomaly has been found since the previous call of {@link #report}. */
     boolean hasFindings() {
         return clients.anomalies().size() > checked;
+    }
+
+    /** Checks the replicas' disks now, because later repairs, streams and deletions would hide a loss. */
+    void checkDisks(InvariantChecks invariants) {
+        if (responses <= EARLY_CHECKS_MAX && !clients.isDone()) {
+            invariants.checkEarly(Invariant.acknowledgedWritesAreDurable(clients));
+            invariants.checkEarly(Invariant.repairsReachReplicas(clients));
+        }
     }
 
     /** Returns whether the workload has sent as many requests as a run keeps by default. */

@@ -6,6 +6,7 @@ import io.ringsim.scenario.Observations;
 import io.ringsim.scenario.OperatorAction;
 import io.ringsim.scenario.Step;
 import io.ringsim.scenario.StepOrder;
+import io.ringsim.scenario.condition.Reaches;
 import io.ringsim.scenario.log.RunLog;
 import io.ringsim.scenario.log.RunResult;
 import java.time.Duration;
@@ -22,6 +23,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Starts each step of a timeline when its trigger fires, and records when the steps start and end. */
@@ -49,6 +51,8 @@ final class StepScheduler {
     private final BitSet armed = new BitSet();
     private final BitSet begun = new BitSet();
     private final BitSet finished = new BitSet();
+    private final BitSet expired = new BitSet();
+    private final boolean hasLivenessConditions;
 
     /** The steps in the order of their start, by the index of their first part. */
     private final Map<Integer, Started> started = new LinkedHashMap<>();
@@ -67,6 +71,8 @@ final class StepScheduler {
         this.agenda = agenda;
         this.settling = settling;
         this.execute = execute;
+        this.hasLivenessConditions =
+                steps.stream().flatMap(step -> step.start().guard().stream()).anyMatch(Condition::isAboutLiveness);
     }
 
     void begin() {
@@ -75,7 +81,7 @@ final class StepScheduler {
             if (start instanceof Step.At at) {
                 schedule(i, at.time());
             } else if (start instanceof Step.When when) {
-                awaitingConditions.put(i, when.condition());
+                await(i, when.condition());
             } else {
                 awaitingSteps.add(i);
             }
@@ -99,7 +105,21 @@ final class StepScheduler {
                 .start()
                 .guard()
                 .filter(any -> steps.get(index).start() instanceof Step.Relative)
-                .ifPresentOrElse(guard -> awaitingConditions.put(index, guard), () -> start(index));
+                .ifPresentOrElse(guard -> await(index, guard), () -> start(index));
+    }
+
+    private void await(int index, Condition condition) {
+        awaitingConditions.put(index, condition);
+        condition.deadline().ifPresent(deadline -> {
+            settling.planned();
+            agenda.at(deadline, () -> {
+                settling.cancelled();
+                if (awaitingConditions.remove(index) != null) {
+                    log.leaveOut(steps.get(index), "'" + condition.text() + "' did not happen");
+                    List.of(begun, finished, expired).forEach(set -> set.set(index));
+                }
+            });
+        });
     }
 
     /** Returns the topology change that all live nodes must know before the step starts. */
@@ -145,7 +165,7 @@ final class StepScheduler {
         do {
             pollRing();
             for (int index : List.copyOf(awaitingConditions.keySet())) {
-                if (holds(index)) {
+                if (awaitingConditions.containsKey(index) && holds(index)) {
                     awaitingConditions.remove(index);
                     if (steps.get(index).start() instanceof Step.When when
                             && !when.delay().isZero()) {
@@ -171,9 +191,17 @@ final class StepScheduler {
 
     /** Returns whether a condition such as {@code n1 is up} has become true. Does not run the simulation. */
     boolean hasLivenessTrigger() {
-        return !awaitingConditions.isEmpty()
-                && awaitingConditions.entrySet().stream()
-                        .anyMatch(entry -> entry.getValue().isAboutLiveness() && holds(entry.getKey()));
+        return hasLivenessConditions && hasTrigger(Condition::isAboutLiveness);
+    }
+
+    /** Returns whether a node is at a probe for which a step waits. Does not run the simulation. */
+    boolean hasProbeTrigger() {
+        return hasTrigger(Reaches.class::isInstance);
+    }
+
+    private boolean hasTrigger(Predicate<Condition> kind) {
+        return awaitingConditions.entrySet().stream()
+                .anyMatch(entry -> kind.test(entry.getValue()) && holds(entry.getKey()));
     }
 
     /** Schedules a step if the steps that it waits for have started or finished. Returns whether they have. */
@@ -191,7 +219,7 @@ final class StepScheduler {
         var step = steps.get(index);
         begun.set(index);
         if (step.ifPresent() && !isPresent(step)) {
-            log.leaveOut(step);
+            log.leaveOut(step, "the node is not in the ring");
             finished.set(index);
             return;
         }
@@ -239,8 +267,8 @@ final class StepScheduler {
                                                 .label()))
                 .findFirst()
                 .or(() -> begun.stream()
-                        .filter(index ->
-                                !started.containsKey(order.partsOf(index).from()))
+                        .filter(index -> !expired.get(index)
+                                && !started.containsKey(order.partsOf(index).from()))
                         .mapToObj(index -> steps.get(index).label() + " found none of its nodes in the ring")
                         .findFirst());
     }

@@ -79,6 +79,9 @@ record Call(int number, Kind kind, Table table, int key, NodeId via, Duration st
             case ALTER -> "ALTER TABLE " + name + " ADD " + column() + " int";
             case DROP -> table.replication().isPresent() ? "DROP KEYSPACE " + keyspace() : "DROP TABLE " + name;
             case TRUNCATE -> "TRUNCATE " + name;
+            case CREATE_INDEX -> "CREATE INDEX IF NOT EXISTS " + table.id().table() + "_v ON " + name + " (v)";
+            case DROP_INDEX ->
+                "DROP INDEX IF EXISTS " + keyspace() + "." + table.id().table() + "_v";
             case WRITE -> "INSERT INTO " + name + " (id, v) VALUES (" + key + ", " + number + ")";
             case DELETE -> "DELETE FROM " + name + " WHERE id = " + key;
             case READ -> "SELECT * FROM " + name + (key == ALL_KEYS ? "" : " WHERE id = " + key);

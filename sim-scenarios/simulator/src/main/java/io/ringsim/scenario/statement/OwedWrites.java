@@ -107,7 +107,7 @@ final class OwedWrites {
                 .toList();
     }
 
-    private static Key keyOf(SimulatedRing ring, int id) {
+    static Key keyOf(SimulatedRing ring, int id) {
         return Key.of(
                 ring.design().partitioner(),
                 Bytes.wrap(ByteBuffer.allocate(Integer.BYTES).putInt(id).array()));

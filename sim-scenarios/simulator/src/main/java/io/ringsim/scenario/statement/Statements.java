@@ -5,7 +5,9 @@ import static java.util.Objects.requireNonNull;
 import io.ringsim.check.Check;
 import io.ringsim.check.CheckResult;
 import io.ringsim.client.ConsistencyLevel;
+import io.ringsim.client.RequestListener;
 import io.ringsim.data.Amounts;
+import io.ringsim.data.Key;
 import io.ringsim.data.TableId;
 import io.ringsim.host.Profile;
 import io.ringsim.ring.NodeId;
@@ -13,12 +15,14 @@ import io.ringsim.scenario.Scenario;
 import io.ringsim.scenario.Statement;
 import io.ringsim.scenario.check.InvariantChecks;
 import io.ringsim.scenario.check.MetadataChecks;
+import io.ringsim.scenario.check.availability.AvailabilityChecker;
 import io.ringsim.scenario.log.RequestCounts;
 import io.ringsim.scenario.log.RunEvent;
 import io.ringsim.scenario.log.RunLog;
 import io.ringsim.sim.CqlReply;
 import io.ringsim.sim.SimulatedNode;
 import io.ringsim.sim.SimulatedRing;
+import io.ringsim.workload.CqlRequest;
 import io.ringsim.workload.MeasuredRequest;
 import io.ringsim.workload.RequestType;
 import java.time.Duration;
@@ -62,6 +66,7 @@ public final class Statements {
     private final RunLog log;
     private final InvariantChecks invariants;
     private final Health health;
+    private final Supplier<Optional<AvailabilityChecker>> availability;
     private final List<Call> calls = new ArrayList<>();
     private final List<OwedWrites.Write> writes = new ArrayList<>();
     private final List<MeasuredRequest> measured = new ArrayList<>();
@@ -75,7 +80,18 @@ public final class Statements {
     private boolean hasEndedStep;
     private long lastTimestamp;
 
-    public Statements(Scenario scenario, SimulatedRing ring, RunLog log, InvariantChecks invariants) {
+    /**
+     * Creates the client.
+     *
+     * @param availability returns the checker of the workloads, if there is one
+     */
+    public Statements(
+            Scenario scenario,
+            SimulatedRing ring,
+            RunLog log,
+            InvariantChecks invariants,
+            Supplier<Optional<AvailabilityChecker>> availability) {
+        this.availability = availability;
         this.scenario = scenario;
         this.clientTimeout = scenario.clientTimeout();
         this.ring = ring;
@@ -175,11 +191,14 @@ public final class Statements {
                         Instant.EPOCH, ring.simulation().clock().instant()));
         lastTimestamp = timestamp;
         var replicas = kind.changesRows() ? OwedWrites.replicas(ring, via, table.id(), key) : List.<NodeId>of();
+        var byReplicas = requirement(call, level);
         Consumer<CqlReply> end = reply -> {
             var ended = call.ended(ring.now(), reply);
             calls.add(ended);
             required.set(
-                    ended.number(), health.requires(ended) && (level == ConsistencyLevel.QUORUM || areAllRunning()));
+                    ended.number(),
+                    byReplicas.test(reply.outcome())
+                            || (health.requires(ended) && (level == ConsistencyLevel.QUORUM || areAllRunning())));
             if (kind.changesRows()) {
                 writes.add(new OwedWrites.Write(ended, timestamp, replicas));
             }
@@ -207,13 +226,42 @@ public final class Statements {
                         () -> query(via, call.cql(), level, timestamp, end));
     }
 
+    /** Returns the test of whether the replicas of a request to rows were healthy, whatever happens elsewhere in the ring. */
+    private Predicate<RequestListener.Outcome> requirement(Call call, ConsistencyLevel level) {
+        boolean isWrite = call.kind().changesRows();
+        var keys = isWrite ? List.of(OwedWrites.keyOf(ring, call.key())) : List.<Key>of();
+        var request = new CqlRequest(
+                call.cql(),
+                isWrite ? RequestType.WRITE : RequestType.SCAN,
+                call.table().id(),
+                keys,
+                level,
+                CqlRequest.Paging.NONE);
+        return availability
+                .get()
+                .filter(any -> !call.kind().changesTable()
+                        && ring.find(call.via())
+                                .filter(SimulatedNode::acceptsClients)
+                                .isPresent())
+                .map(checker -> checker.requirement(call.via(), request))
+                // A process that ends fails its open statements before the checker hears of it.
+                .map(test -> test.and(outcome -> ring.node(call.via()).isRunning()))
+                .orElse(outcome -> false);
+    }
+
     /** Sends a statement, and calls back exactly once. */
     private void query(NodeId via, String cql, ConsistencyLevel level, long timestamp, Consumer<CqlReply> callback) {
         var reply = new CompletableFuture<CqlReply>();
         ring.find(via)
                 .filter(SimulatedNode::isRunning)
                 .ifPresentOrElse(
-                        node -> node.cql().send(cql, level, timestamp, first -> end(reply, first, callback)),
+                        node -> node.cql()
+                                .send(
+                                        cql,
+                                        level,
+                                        timestamp,
+                                        CqlRequest.Paging.NONE,
+                                        first -> end(reply, first, callback)),
                         () -> end(reply, CqlReply.notSent(via + " is not running"), callback));
         after(
                 clientTimeout,

@@ -10,11 +10,13 @@ import io.ringsim.input.Units;
 import io.ringsim.network.simulated.Latency;
 import io.ringsim.operation.RequestForm;
 import io.ringsim.operation.RequestForms;
+import io.ringsim.probe.Probe;
 import io.ringsim.ring.Location;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Partitioner;
 import io.ringsim.ring.Token;
 import io.ringsim.runtime.Randomness;
+import io.ringsim.runtime.SchedulingPolicy;
 import io.ringsim.scenario.Expectation;
 import io.ringsim.scenario.Fault;
 import io.ringsim.scenario.KeyspaceSpec;
@@ -29,6 +31,7 @@ import io.ringsim.scenario.Scenario;
 import io.ringsim.scenario.Step;
 import io.ringsim.scenario.condition.HasStreamed;
 import io.ringsim.scenario.condition.InState;
+import io.ringsim.scenario.condition.Reaches;
 import io.ringsim.scenario.condition.Streams;
 import io.ringsim.scenario.expectation.Bounds;
 import io.ringsim.scenario.expectation.BytesIn;
@@ -115,6 +118,7 @@ final class AnyScenario {
                 expectations(),
                 new Limits(time(), 1 + random.nextLong(1L << 40)),
                 List.of(),
+                List.of(),
                 List.of());
     }
 
@@ -198,13 +202,13 @@ final class AnyScenario {
     }
 
     private Model model(Profile profile, boolean mayTuneDetection) {
-        boolean hasRandomStorage = random.withProbability(0.3);
+
         List<Latency> latencies = List.of(
                 new Latency.Constant(time()),
                 new Latency.LogNormal(Duration.ofMillis(1), Duration.ofMillis(1 + random.nextInt(9))),
                 new Latency.Uniform(Duration.ZERO, time()));
         return new Model(
-                tuning(profile, hasRandomStorage),
+                tuning(profile),
                 mayTuneDetection ? time().plusMillis(1) : Duration.ofSeconds(1),
                 mayTuneDetection ? 5 + random.nextDouble() * 11 : 8,
                 new Model.Network(random.pick(latencies), random.pick(latencies), rate(), random.nextDouble()),
@@ -216,19 +220,17 @@ final class AnyScenario {
                         Duration.ofMillis(random.nextInt(50)),
                         1 + random.nextInt(100_000),
                         random.nextInt(1 << 16)),
-                hasRandomStorage ? Model.defaults(profile).gcGrace() : time(),
-                hasRandomStorage,
+                time(),
                 ModelPlugins.NONE,
-                List.of());
+                List.of(),
+                random.nextBoolean() ? SchedulingPolicy.SEEDED : SchedulingPolicy.PRIORITIES);
     }
 
     /** Gives each setting the first of some random values that it accepts with the profile. */
-    private Tuning tuning(Profile profile, boolean hasRandomStorage) {
+    private Tuning tuning(Profile profile) {
         var tuning = Model.defaults(profile).tuning();
         for (var setting : SettingTable.all()) {
-            if (hasRandomStorage && setting.name().startsWith("storage.")) {
-                continue;
-            }
+
             for (var text : List.of(
                     Units.formatDuration(random.withProbability(0.1) ? Duration.ZERO : time()),
                     Units.formatRate(rate().bytesPerSecond()),
@@ -262,6 +264,7 @@ final class AnyScenario {
                 1 + random.nextInt(9),
                 RequestRate.of(random.nextInt(1000) / 8.0),
                 new Workload.Mix(
+                        random.nextInt(8) / 16.0,
                         random.nextInt(8) / 16.0,
                         random.nextInt(8) / 16.0,
                         random.nextInt(8) / 16.0,
@@ -320,7 +323,17 @@ final class AnyScenario {
         return switch (random.nextInt(4)) {
             case 0 -> new Step.At(time());
             case 1 -> new Step.When(new InState(node, NodeState.NORMAL));
-            case 2 -> new Step.When(new Streams(node), Duration.ofSeconds(3));
+            case 2 ->
+                new Step.When(
+                        random.nextBoolean()
+                                ? new Streams(node)
+                                : new Reaches(
+                                        node.value(),
+                                        List.of(node),
+                                        Probe.VOTE_SYNCED,
+                                        Duration.ofSeconds(1),
+                                        Optional.of(Duration.ofMinutes(1))),
+                        Duration.ofSeconds(3));
             default -> new Step.When(new HasStreamed(node, Direction.RECEIVED, random.nextDouble()));
         };
     }

@@ -44,7 +44,9 @@ class HostsReaderTest {
         }
         assertThat(kinds)
                 .contains("create", "alter", "drop", "truncate", "start", "stop", "kill")
-                .containsAll(OperationGenerator.KINDS)
+                .containsAll(OperationGenerator.KINDS.stream()
+                        .filter(kind -> !kind.equals("move")) // needs one token per node
+                        .toList())
                 .doesNotContain("duplicate");
     }
 

@@ -94,7 +94,8 @@ class ProfileListTest {
 
     @Test
     void everyProfileOfTheListIsValidated() {
-        assertThatThrownBy(() -> read(THREE, "profile=[ringsim, 0.6]")).hasMessageContaining("only one token");
+        assertThatThrownBy(() -> read(THREE, "profile=[ringsim, 0.6]"))
+                .hasMessageContaining("the ring differs between profiles ringsim and 0.6");
         assertThatThrownBy(() -> read(THREE, "profile=[ringsim, 3.0]")).hasMessageContaining("'3.0' is not known");
         assertThatThrownBy(() -> read(THREE, "profile=[]")).hasMessageContaining("the list of profiles is empty");
     }

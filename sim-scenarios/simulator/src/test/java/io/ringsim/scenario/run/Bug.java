@@ -3,7 +3,12 @@ package io.ringsim.scenario.run;
 import static io.ringsim.spi.NodeRecord.Stage.COMPLETED;
 
 import io.ringsim.coordinator.StorageMessage;
+import io.ringsim.data.Candidates;
+import io.ringsim.data.Cell;
+import io.ringsim.data.Mutation;
+import io.ringsim.data.Partition;
 import io.ringsim.data.Rejection;
+import io.ringsim.data.Row;
 import io.ringsim.metadata.MetadataMessage;
 import io.ringsim.metadata.SavedMetadata;
 import io.ringsim.network.WireMessage;
@@ -15,10 +20,12 @@ import io.ringsim.spi.Maintenance;
 import io.ringsim.spi.Membership;
 import io.ringsim.spi.RangeStreamer;
 import io.ringsim.storage.StreamStore;
+import io.ringsim.workload.Clients;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 
 /**
  * A deliberately planted bug. Each one alters some messages between a node and its subsystems, and passes the rest
@@ -34,6 +41,63 @@ enum Bug {
             } else {
                 next.accept(command);
             }
+        }
+    },
+    /** Expiring cells are stored without their TTL. */
+    IGNORES_TTLS {
+        @Override
+        void store(BuggySubsystems.BugState node, LocalStore.Command command, Consumer<LocalStore.Command> next) {
+            next.accept(withExpiring(
+                    command,
+                    cell -> new Cell(cell.column(), cell.path(), cell.timestamp(), 0, Cell.NEVER, cell.value())));
+        }
+    },
+    /** Cells expire five seconds early. */
+    EXPIRES_EARLY {
+        @Override
+        void store(BuggySubsystems.BugState node, LocalStore.Command command, Consumer<LocalStore.Command> next) {
+            next.accept(withExpiring(
+                    command,
+                    cell -> new Cell(
+                            cell.column(),
+                            cell.path(),
+                            cell.timestamp(),
+                            cell.ttl(),
+                            cell.localDeletionTime() - 5,
+                            cell.value())));
+        }
+    },
+    /** Range tombstones are not stored. */
+    IGNORES_RANGE_TOMBSTONES {
+        @Override
+        void store(BuggySubsystems.BugState node, LocalStore.Command command, Consumer<LocalStore.Command> next) {
+            next.accept(withUpdates(
+                    command,
+                    update -> Partition.of(
+                            update.key(), update.deletion(), update.staticRow(), update.rows(), List.of())));
+        }
+    },
+    /** An index lookup returns no partition. */
+    FINDS_NOTHING_IN_AN_INDEX {
+        @Override
+        void store(BuggySubsystems.BugState node, LocalStore.Command command, Consumer<LocalStore.Command> next) {
+            next.accept(
+                    command instanceof LocalStore.ReadRange read
+                                    && read.query().candidates().isPresent()
+                            ? new LocalStore.ReadRange(
+                                    read.query().among(new Candidates.Listed(List.of())),
+                                    read.replyTo(),
+                                    read.tracing())
+                            : command);
+        }
+    },
+    /** The shards of a CQL counter are not stored. */
+    LOSES_INCREMENTS {
+        @Override
+        void store(BuggySubsystems.BugState node, LocalStore.Command command, Consumer<LocalStore.Command> next) {
+            next.accept(withUpdates(
+                    command,
+                    update -> Clients.name(update.key()).equals("total") ? Partition.empty(update.key()) : update));
         }
     },
     /** A write counts as acknowledged by a replica as soon as it is sent. */
@@ -336,6 +400,36 @@ enum Bug {
             }
         }
     };
+
+    /** Returns the command with each partition update changed, if it is a write. */
+    static LocalStore.Command withUpdates(LocalStore.Command command, UnaryOperator<Partition> change) {
+        if (!(command instanceof LocalStore.Apply apply)) {
+            return command;
+        }
+        var updates = apply.mutation().updates().stream()
+                .map(update -> new Mutation.Update(update.table(), change.apply(update.partition())))
+                .toList();
+        return new LocalStore.Apply(new Mutation(apply.mutation().key(), updates), apply.replyTo(), apply.tracing());
+    }
+
+    /** Returns the command with the expiring cells of its regular rows changed, if it is a write. */
+    static LocalStore.Command withExpiring(LocalStore.Command command, UnaryOperator<Cell> change) {
+        UnaryOperator<Row> changeRow = row -> Row.of(
+                row.clustering(),
+                row.liveness(),
+                row.deletion(),
+                row.cells().stream()
+                        .map(cell -> cell.isExpiring() ? change.apply(cell) : cell)
+                        .toList());
+        return withUpdates(
+                command,
+                update -> Partition.of(
+                        update.key(),
+                        update.deletion(),
+                        update.staticRow(),
+                        update.rows().stream().map(changeRow).toList(),
+                        update.rangeTombstones()));
+    }
 
     /** Returns the states in the event of the peers that the node saw joining, and that are now members. */
     static List<Endpoint> joinedPeers(BuggySubsystems.BugState node, Membership.Event event) {

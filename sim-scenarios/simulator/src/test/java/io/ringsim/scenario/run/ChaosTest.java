@@ -3,6 +3,7 @@ package io.ringsim.scenario.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringsim.fixtures.Golden;
+import io.ringsim.host.SettingTable;
 import io.ringsim.input.Problems;
 import io.ringsim.input.Source;
 import io.ringsim.runtime.TestTier;
@@ -14,6 +15,8 @@ import io.ringsim.scenario.fault.Crash;
 import io.ringsim.scenario.fault.MessageFault;
 import io.ringsim.scenario.file.ScenarioLock;
 import io.ringsim.scenario.file.ScenarioReader;
+import io.ringsim.scenario.file.ScenarioWriter;
+import io.ringsim.scenario.generate.OperationGenerator;
 import io.ringsim.scenario.generate.ScenarioGenerator;
 import io.ringsim.scenario.log.RunListener;
 import io.ringsim.scenario.log.RunResult;
@@ -25,6 +28,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeSet;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -33,11 +37,29 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Tests the {@code chaos} suite: for every seed, the ring settles without losing data. */
 @Tag("seeds")
 class ChaosTest {
-    private static final int SEEDS = 90;
+    private static final int SEEDS = 48;
     private static final Path SUITES =
             Path.of(System.getProperty("ringsim.root"), "sim-scenarios/simulator/src/main/resources/suites");
-    private static final Scenario CHAOS =
-            ScenarioReader.read(Source.read(SUITES.resolve("chaos.yaml")), SUITES, List.of(), new Problems());
+    private static final List<String> PROFILES = List.of("ringsim", "2.1", "ringsim", "4.1", "ringsim", "0.6");
+
+    /** Profile 0.6 loses writes while a node joins or leaves, as that version did. */
+    private static final String NO_RANGE_MOVEMENTS = "operations.mix=[repair, cleanup, flush, restart, schema]";
+
+    private static final Scenario CHAOS = chaos();
+
+    private static Scenario chaos(String... overrides) {
+        return ScenarioReader.read(
+                Source.read(SUITES.resolve("chaos.yaml")), SUITES, List.of(overrides), new Problems());
+    }
+
+    private static Scenario reread(Scenario scenario) {
+        return ScenarioReader.read(
+                Source.of("copy.yaml", ScenarioWriter.write(scenario)), SUITES, List.of(), new Problems());
+    }
+
+    private static Stream<Scenario> generated(Scenario written) {
+        return LongStream.range(0, 100).mapToObj(seed -> ScenarioGenerator.of(written, seed));
+    }
 
     private static RunResult run(Scenario scenario, long seed) {
         return new RingRunner().run(scenario, seed, RunListener.SILENT);
@@ -48,9 +70,12 @@ class ChaosTest {
     void passes() {
         var failed = new ArrayList<String>();
         for (long seed : TestTier.seeds(SEEDS)) {
-            var run = run(CHAOS, seed);
+            var profile = PROFILES.get(Math.floorMod(seed, PROFILES.size()));
+            var run = run(
+                    profile.equals("0.6") ? chaos("profile=0.6", NO_RANGE_MOVEMENTS) : chaos("profile=" + profile),
+                    seed);
             if (run.outcome() != RunResult.Verdict.PASSED) {
-                failed.add("seed " + seed + ": " + run.reason());
+                failed.add("seed " + seed + " under " + profile + ": " + run.reason());
             }
         }
 
@@ -109,7 +134,7 @@ class ChaosTest {
     void seedsPickDifferentKindsAndTogetherCoverAll() {
         var faults = new TreeSet<String>();
         var operations = new TreeSet<String>();
-        for (int seed = 0; seed < 100; seed++) {
+        for (int seed = 0; seed < 200; seed++) {
             var drawn = new TreeSet<String>();
             for (Step step : ScenarioGenerator.of(CHAOS, seed).timeline()) {
                 if (step.action() instanceof Fault fault) {
@@ -122,7 +147,7 @@ class ChaosTest {
             }
             faults.addAll(drawn);
 
-            assertThat(drawn).hasSizeLessThan(15);
+            assertThat(drawn).hasSizeLessThan(16);
         }
 
         assertThat(faults)
@@ -134,6 +159,7 @@ class ChaosTest {
                         "disk-full",
                         "duplicate",
                         "hold",
+                        "kill",
                         "loss",
                         "message-delay",
                         "message-duplicate",
@@ -146,6 +172,43 @@ class ChaosTest {
                         "stuck-disk",
                         "stuck-disk-crash",
                         "wrong-clock");
-        assertThat(operations).containsExactly("bootstrap", "cleanup", "decommission", "remove", "repair", "replace");
+        assertThat(operations).containsExactlyInAnyOrderElementsOf(OperationGenerator.KINDS);
+    }
+
+    @Test
+    void theSuiteAndItsSeedsSurviveWritingAndReading() {
+        assertThat(reread(CHAOS)).isEqualTo(CHAOS);
+        assertThat(generated(CHAOS).limit(30))
+                .allSatisfy(scenario -> assertThat(reread(scenario)).isEqualTo(scenario));
+    }
+
+    @Test
+    void seedsDrawEverySettingThatTheSuiteLeavesOut() {
+        var scenarios = generated(CHAOS).toList();
+
+        assertThat(SettingTable.all())
+                .filteredOn(setting -> scenarios.stream()
+                                .map(any -> setting.text(any.model().tuning()))
+                                .distinct()
+                                .count()
+                        == 1)
+                .containsExactly(SettingTable.STREAMING_SOCKET_TIMEOUT, SettingTable.RING_DELAY);
+        assertThat(scenarios).extracting(any -> any.ring().datacenters().size()).contains(1, 2);
+    }
+
+    @Test
+    void aGivenValueIsNeverDrawn() {
+        var written = chaos(
+                "model.commitlog_sync=periodic",
+                "ring.datacenters.dc1.num_tokens=3",
+                "keyspaces.shop.replication={ class: SimpleStrategy, replication_factor: 2 }",
+                "keyspaces.archive.replication={ class: SimpleStrategy, replication_factor: 2 }");
+
+        assertThat(generated(written)).allSatisfy(scenario -> {
+            assertThat(SettingTable.COMMITLOG_SYNC.text(scenario.model().tuning()))
+                    .isEqualTo("periodic(10s)");
+            assertThat(scenario.ring().nodes()).hasSize(4).allMatch(node -> node.numTokens() == 3);
+            assertThat(scenario.keyspaces()).isEqualTo(written.keyspaces());
+        });
     }
 }

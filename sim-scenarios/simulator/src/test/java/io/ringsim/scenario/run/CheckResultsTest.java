@@ -178,7 +178,7 @@ class CheckResultsTest {
         var run = run(rows(
                         ", max_hint_window: 1s, storage: { memtable: 1KiB, commitlog_segment: 4KiB }",
                         "mix: { writes: 90% }, for: 50s")
-                + full
+                + "profile: '4.1'\n" + full
                 + crash);
 
         var hints = result(run, Check.WRITES_REACH_REPLICAS);

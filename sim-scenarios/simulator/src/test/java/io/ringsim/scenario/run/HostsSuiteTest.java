@@ -116,7 +116,7 @@ class HostsSuiteTest {
     @ParameterizedTest
     @MethodSource("seeds")
     void theChaosSuiteRunsOnWholeHosts(long seed) {
-        var run = run(suite("chaos", "profile=ringsim", "membership=akka-cluster"), seed);
+        var run = run(suite("chaos", "membership=akka-cluster"), seed);
 
         assertThat(run.outcome()).as(run.reason()).isEqualTo(RunResult.Verdict.PASSED);
     }
@@ -129,7 +129,7 @@ class HostsSuiteTest {
             keyspaces:
               shop: { replication: { class: SimpleStrategy, replication_factor: 3 }, tables: { orders: { rows: 5, row: 9B } } }
             model: { ring_delay: 2s }
-            workload: { transport: cql, clients: 1, rate: 3/s, mix: { writes: 50%, deletes: 20%, batches: 20% }, keys: { count: 4 } }
+            workload: { transport: cql, clients: 1, rate: 3/s, mix: { writes: 50%, deletes: 20%, batches: 20%, scans: 50%, adds: 50%, queues: 50%, statements: 50% }, keys: { count: 4 } }
             timeline:
               - { at: 8s, do: create, table: app.t, node: host1, retry: 1s }
               - { after: previous, do: write, table: app.t, node: host2, rows: 3 }
@@ -145,6 +145,8 @@ class HostsSuiteTest {
         assertThat(run.reason()).isEmpty();
         assertThat(List.of(
                         Check.READS_ARE_CONSISTENT,
+                        Check.CONDITIONAL_WRITES_ARE_LINEARIZABLE,
+                        Check.INDEXES_ARE_COMPLETE,
                         Check.WRITES_ARE_DURABLE,
                         Check.SCHEMA_CHANGES_SURVIVE,
                         Check.SCHEMAS_AGREE,

@@ -75,6 +75,7 @@ class PlantedBugsTest {
         var others = EnumSet.complementOf(EnumSet.copyOf(UNAVAILABLE));
         others.removeAll(MetadataChecksTest.BUGS);
         others.removeAll(RARE);
+        others.removeAll(StatementWorkloadTest.BUGS);
         return others;
     }
 
@@ -105,7 +106,7 @@ class PlantedBugsTest {
     @CsvSource({
         "AWAITS_NO_CONFIRMATION, flush, n2, pending ranges are known",
         "SENDS_NO_EPOCH, flush, n3, n2 should have sent it to n4",
-        "DISCARDS_NOTHING, decommission, n3, client reads are consistent with writes"
+        "DISCARDS_NOTHING, decommission, n3, lacks deletion"
     })
     void aBugInATopologyChangeFailsAScenarioThatPassesWithoutIt(
             Bug bug, String lastStep, String uninformed, String failure) {

@@ -23,11 +23,11 @@ class RecordTest {
     private final List<RunEvent> events = new ArrayList<>();
 
     private RunResult run(String suite) {
-        return run(Source.read(SUITES.resolve(suite + ".yaml")));
+        return run(Source.read(SUITES.resolve(suite + ".yaml")), "profile=2.1");
     }
 
-    private RunResult run(Source source) {
-        var scenario = ScenarioReader.read(source, SUITES, List.of(), new Problems());
+    private RunResult run(Source source, String... overrides) {
+        var scenario = ScenarioReader.read(source, SUITES, List.of(overrides), new Problems());
         return new RingRunner().run(scenario, 42, new RunListener() {
             @Override
             public void onEvent(RunEvent event) {

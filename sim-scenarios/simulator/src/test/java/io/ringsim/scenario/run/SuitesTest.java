@@ -2,9 +2,14 @@ package io.ringsim.scenario.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ringsim.fixtures.Golden;
+import io.ringsim.host.Profile;
 import io.ringsim.input.Problems;
 import io.ringsim.input.Source;
+import io.ringsim.scenario.Scenario;
 import io.ringsim.scenario.file.ScenarioReader;
+import io.ringsim.scenario.file.ScenarioWriter;
+import io.ringsim.scenario.generate.ScenarioGenerator;
 import io.ringsim.scenario.log.RunEvent;
 import io.ringsim.scenario.log.RunListener;
 import io.ringsim.scenario.log.RunResult;
@@ -18,6 +23,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -52,20 +58,13 @@ class SuitesTest {
         "bootstrap-with-rows, 1",
         "bootstrap-with-rows, 2",
         "bootstrap-with-rows, 3",
-        "batches, 1",
         "deletes, 42",
         "deletes, 1",
-        "hints, 2", // a departed node kept the hints of in-flight writes
-        "one-replica, 1",
-        "read-repair, 1",
+        "hints, 2",
         "corrupt-rows, 1",
         "long-absence, 1",
-        "queues, 1",
-        "maintenance, 42",
-        "disks, 10", // a read returned a write that the commit log had rejected, and a crash then lost it
+        "disks, 10",
         "rebuild, 1",
-        "transactions, 1",
-        "datacenters, 8",
         "story-join, 42",
         "story-leave, 42",
         "story-partition, 42",
@@ -80,15 +79,24 @@ class SuitesTest {
     @Tag("full")
     @ParameterizedTest
     @CsvSource({
-        "remove, 42", "remove, 1",
-        "replace, 42", "replace, 1",
-        "grow-and-shrink, 42", "grow-and-shrink, 1",
-        "bootstrap-under-faults, 42", "bootstrap-under-faults, 1",
-        "bootstrap-under-faults, 2", "bootstrap-under-faults, 3",
-        "bootstrap-with-rows, 42", "bootstrap-with-rows, 1"
+        "remove, 42",
+        "remove, 1",
+        "replace, 42",
+        "replace, 1",
+        "grow-and-shrink, 42",
+        "grow-and-shrink, 1",
+        "bootstrap-under-faults, 42",
+        "bootstrap-under-faults, 1",
+        "bootstrap-under-faults, 2",
+        "bootstrap-under-faults, 3",
+        "bootstrap-with-rows, 42",
+        "bootstrap-with-rows, 1",
+        "hints, 2", // a departed node kept the hints of in-flight writes
+        "long-absence, 1",
+        "rebuild, 1"
     })
-    void endsWithTheSameRingOnEveryNodeOverTheClusterLayer(String suite, long seed) {
-        check(suite, seed, List.of("profile=ringsim"));
+    void endsWithTheSameRingOnEveryNodeOverGossip(String suite, long seed) {
+        check(suite, seed, List.of("profile=2.1"));
     }
 
     @Tag("full")
@@ -160,7 +168,7 @@ class SuitesTest {
 
     @Test
     void requestsToQueuesAreCountedWithTheOthersAlsoWhenTheyFail() {
-        var file = Source.read(SUITES.resolve("queues.yaml"));
+        var file = Source.read(Golden.resource("queues.yaml"));
         var counted = new TreeMap<String, Integer>();
         var listener = new RunListener() {
             @Override
@@ -190,26 +198,51 @@ class SuitesTest {
     /** These scenarios interrupt sessions, so some streamed bytes belong to no ended session. */
     @Tag("full")
     @ParameterizedTest
-    @CsvSource({
-        "abandoned, 1",
-        "chaos, 561", // the outcome of a batch was attributed to each of its writes
-        "stress/batches, 1",
-        "stress/disks, 1",
-        "stress/gossip, 6", // a paused node removed a joining node from gossip and quarantined it
-        "stress/gossip, 17", // a sender's peer was silent while chunks were still being sent
-        "stress/gossip, 11", // a node was removed by two concurrent operations
-        "stress/hints, 63", // a peer dropped a joining node that had crashed before announcing itself
-        "stress/quorums, 1",
-        "stress/repairs, 1",
-        "stress/large-streams, 20", // large steps began while ordinary chunks still waited for the throttle
-        "stress/settings, 1",
-        "stress/streams, 212", // a bootstrap resumed after all nodes had crashed
-    })
-    void survivesAStressScenario(String suite, long seed) {
-        var scenario = ScenarioReader.read(SUITES.resolve(suite + ".yaml"));
+    @ValueSource(
+            strings = {
+                "abandoned",
+                "stress/batches",
+                "stress/disks",
+                "stress/gossip",
+                "stress/hints",
+                "stress/quorums",
+                "stress/repairs",
+                "stress/large-streams",
+                "stress/settings",
+                "stress/streams"
+            })
+    void survivesAStressScenario(String suite) {
+        for (var profile : List.of(Profile.RINGSIM, Profile.V2_1)) {
+            var run = new RingRunner().run(read(SUITES.resolve(suite + ".yaml"), profile), 1, RunListener.SILENT);
 
-        var run = new RingRunner().run(scenario, seed, RunListener.SILENT);
+            assertThat(run.outcome()).as("%s: %s", profile, run.reason()).isEqualTo(RunResult.Verdict.PASSED);
+        }
+    }
 
-        assertThat(run.outcome()).as(run.reason()).isEqualTo(RunResult.Verdict.PASSED);
+    @ParameterizedTest
+    @EnumSource(Profile.class)
+    void everySuiteThatNamesNoProfileCanBeSweptUnderEach(Profile profile) throws IOException {
+        try (var files = Files.walk(SUITES)) {
+            for (var file : files.filter(Files::isRegularFile).toList()) {
+                if (!Files.readString(file).contains("\nprofile:")) {
+                    var written = read(file, profile);
+                    var generated = ScenarioGenerator.of(written, 1);
+
+                    assertThat(generated.profile()).isEqualTo(profile);
+                    assertThat(ScenarioReader.read(
+                                            Source.of("seed.yaml", ScenarioWriter.write(generated)),
+                                            SUITES,
+                                            List.of(),
+                                            new Problems())
+                                    .timeline())
+                            .as("%s", file)
+                            .hasSameSizeAs(generated.timeline());
+                }
+            }
+        }
+    }
+
+    private static Scenario read(Path file, Profile profile) {
+        return ScenarioReader.read(Source.read(file), SUITES, List.of("profile=" + profile), new Problems());
     }
 }

@@ -158,6 +158,7 @@ class VerdictTest {
     @Test
     void aRemovalThatLeavesAReplicaWithoutDataIsIncomplete() {
         var run = run("""
+            profile: "4.1"
             timeline:
               - { at: 0s, fault: crash, node: n2 }
               - { at: 20s, fault: disk-full, node: n3 }

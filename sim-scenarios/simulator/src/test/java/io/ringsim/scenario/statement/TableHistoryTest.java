@@ -15,6 +15,7 @@ import io.ringsim.ring.NodeId;
 import io.ringsim.scenario.Statement.Kind;
 import io.ringsim.sim.CqlReply;
 import io.ringsim.sim.CqlReply.Status;
+import io.ringsim.workload.CqlRequest;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -59,7 +60,11 @@ class TableHistoryTest {
                 .filter(call -> call.kind() == WRITE)
                 .map(write -> List.of(bytes(KEY), bytes(write.number())));
         var columns = Stream.of(visible).filter(call -> call.kind() != WRITE).map(Call::column);
-        call(READ, CqlReply.of(Stream.concat(Stream.of("id", "v"), columns).toList(), rows.toList()));
+        call(
+                READ,
+                CqlReply.of(
+                        Stream.concat(Stream.of("id", "v"), columns).toList(),
+                        new CqlRequest.Page(rows.toList(), Optional.empty())));
     }
 
     private static Bytes bytes(int value) {

@@ -1,5 +1,7 @@
 package io.ringsim.scenario.check.availability;
 
+import io.ringsim.data.TableId;
+import io.ringsim.metadata.RingTopology;
 import io.ringsim.node.Node;
 import io.ringsim.ring.NaiveReplicas;
 import io.ringsim.ring.NodeId;
@@ -16,6 +18,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiPredicate;
+import java.util.stream.Stream;
 
 /**
  * Determines the health of the nodes that a request needed, at the time when the request ends.
@@ -49,6 +52,22 @@ final class Assessor {
     boolean areHealthy(NodeId coordinator, NodeId replica, Duration since) {
         return isHealthy(coordinator, since)
                 && standing(timelines.statesSince(coordinator, since), replica, false, since) == Standing.HEALTHY;
+    }
+
+    /** Returns whether all running replicas have known the same incarnation of a table from the given time until now. */
+    boolean isKnown(TableId table, Duration since) {
+        if (ring.design().hasRows(table)) {
+            return true;
+        }
+        var known = ring.nodes().stream()
+                .flatMap(node -> timelines.statesSince(node.id(), since).stream())
+                .filter(state -> Role.of(state.mode()) != Role.OUTSIDE)
+                .map(state -> state.schema()
+                        .table(table)
+                        .map(found -> found.metadata().id()))
+                .distinct()
+                .toList();
+        return known.size() == 1 && known.get(0).isPresent();
     }
 
     private boolean has(NodeId node, Role role, Duration since) {
@@ -86,6 +105,17 @@ final class Assessor {
     int steps(ObservedRequest call, NodeId coordinator, Duration began) {
         var view = timelines.statesSince(coordinator, began).get(0).knowledge().view();
         return call.kind() == RequestType.SCAN ? call.tokens(view.ring()).size() : 1;
+    }
+
+    /** Returns how often the topology of two nodes has changed since the given time, or has differed between them. */
+    long topologyChanges(NodeId coordinator, NodeId replica, Duration since) {
+        return Stream.of(coordinator, replica)
+                .flatMap(node -> timelines.statesSince(node, since).stream())
+                .flatMap(state -> state.knowledge().topology().stream())
+                .map(RingTopology::epoch)
+                .distinct()
+                .skip(1)
+                .count();
     }
 
     /** Adds the needs according to each ring view that the coordinator had during the request. */

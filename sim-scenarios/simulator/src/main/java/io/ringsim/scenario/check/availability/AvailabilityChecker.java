@@ -18,6 +18,7 @@ import io.ringsim.sim.RingSettings;
 import io.ringsim.sim.SimulatedRing;
 import io.ringsim.storage.engine.SyncMode;
 import io.ringsim.workload.Clients;
+import io.ringsim.workload.CqlRequest;
 import io.ringsim.workload.History;
 import io.ringsim.workload.NodeTimelines;
 import io.ringsim.workload.RequestObserver;
@@ -30,6 +31,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -45,6 +47,7 @@ public final class AvailabilityChecker implements RequestObserver, RingListener 
         REQUIRED(""),
         FAULTY_COORDINATOR("the coordinator was not healthy"),
         TOO_FEW("too few replicas were healthy"),
+        UNKNOWN_TABLE("a schema change of the table had not reached all nodes"),
         FALSE_CONVICTION("a fault on other links made the coordinator mark a healthy replica down"),
         FAULTY_REPLICA("the coordinator may have waited for a replica that was faulty but not marked down"),
         OVERLOAD("modelled overload: a CPU, disk or link was too slow for the timeout"),
@@ -128,7 +131,26 @@ public final class AvailabilityChecker implements RequestObserver, RingListener 
 
     @Override
     public Pending onRequest(NodeId coordinator, Node.Command command, boolean isFinalRead) {
-        var call = ObservedRequest.of(command);
+        var sent = begin(ObservedRequest.of(command), coordinator, isFinalRead);
+        return outcome -> onEnd(sent, outcome);
+    }
+
+    @Override
+    public Pending onStatement(NodeId coordinator, CqlRequest statement) {
+        if (statement.type() == RequestType.SCHEMA || !ring.node(coordinator).acceptsClients()) {
+            return Pending.NONE;
+        }
+        var sent = begin(ObservedRequest.of(statement, ring.design().partitioner()), coordinator, false);
+        return outcome -> onEnd(sent, outcome);
+    }
+
+    /** Returns the test, to be made when a statement to rows ends, of whether it had to succeed. Reports nothing. */
+    public Predicate<Outcome> requirement(NodeId coordinator, CqlRequest statement) {
+        var sent = begin(ObservedRequest.of(statement, ring.design().partitioner()), coordinator, false);
+        return outcome -> judge(sent, outcome.result(), true).verdict() == Verdict.REQUIRED;
+    }
+
+    private Sent begin(ObservedRequest call, NodeId coordinator, boolean isFinalRead) {
         var diskTimes = new HashMap<NodeId, Long>();
         ring.nodes().forEach(node -> diskTimes.put(node.id(), node.busyNanos()));
         var round = call.kind().usesPaxos()
@@ -140,7 +162,7 @@ public final class AvailabilityChecker implements RequestObserver, RingListener 
                 List.of(longestReadTimeout, timeouts(coordinator, ring.now()).readRequestTimeout()));
         Optional.ofNullable(recent.floorKey(ring.now().minus(longestReadTimeout)))
                 .ifPresent(oldest -> recent.headMap(oldest).clear());
-        return outcome -> onEnd(sent, outcome);
+        return sent;
     }
 
     @Override
@@ -230,7 +252,8 @@ public final class AvailabilityChecker implements RequestObserver, RingListener 
                         ? CheckResult.skipped("only the first " + Amounts.count(LISTED_MAX)
                                 + " failures are listed for the reason: " + verdict.reason)
                         : new CheckTally().tolerate(description, verdict.reason).result();
-            case FAULTY_COORDINATOR, TOO_FEW -> CheckResult.skipped("requests failed while " + verdict.reason);
+            case FAULTY_COORDINATOR, TOO_FEW, UNKNOWN_TABLE ->
+                CheckResult.skipped("requests failed while " + verdict.reason);
         };
         invariants.reportAlways(Check.REQUESTS_SUCCEED, result);
         // A competitor whose message was dropped or delayed can have won the round and still not be decided.
@@ -249,6 +272,9 @@ public final class AvailabilityChecker implements RequestObserver, RingListener 
         var call = sent.call();
         if (!assessor.isHealthy(sent.coordinator(), sent.began())) {
             return new Judgement(Verdict.FAULTY_COORDINATOR, Optional.empty());
+        }
+        if (!assessor.isKnown(call.table(), sent.began())) {
+            return new Judgement(Verdict.UNKNOWN_TABLE, Optional.empty());
         }
         var replicas = assessor.assess(call, sent.coordinator(), sent.began(), (from, to) -> false);
         if (replicas.hasTooFew()) {
@@ -291,6 +317,8 @@ public final class AvailabilityChecker implements RequestObserver, RingListener 
     private boolean isSlow(Sent sent, NodeId coordinator, NodeId replica, Duration time) {
         var call = sent.call();
         double hops = (double) call.hops() * assessor.steps(call, sent.coordinator(), sent.began());
+        // After a change of the topology, a node fetches the entry and the request is sent again.
+        hops += (call.hops() + 2.0) * assessor.topologyChanges(coordinator, replica, sent.began());
         long link = delays.longest(coordinator, replica, sent.began().toNanos());
         long disk = ring.node(replica).busyNanos() - sent.diskTimes().getOrDefault(replica, 0L);
         return hops * (link + syncDelayNanos / 2.0) + 2.0 * disk >= time.toNanos();

@@ -28,7 +28,7 @@ final class MessageDelays implements NetworkObserver {
         /** The number of messages in flight by their send time, because a saturated link has too many to scan. */
         private final TreeMap<Long, Integer> sendTimes = new TreeMap<>();
 
-        /** The messages that were slower than all later ones, by their send time. */
+        /** The messages that were at least as slow as all later ones, by their send time. */
         private final TreeMap<Long, Delay> slowest = new TreeMap<>();
 
         private void sent(WireMessage message, long now) {
@@ -55,7 +55,7 @@ final class MessageDelays implements NetworkObserver {
         }
 
         private void add(Delay delay) {
-            while (!slowest.isEmpty() && slowest.lastEntry().getValue().nanos() <= delay.nanos()) {
+            while (!slowest.isEmpty() && slowest.lastEntry().getValue().nanos() < delay.nanos()) {
                 slowest.pollLastEntry();
             }
             slowest.putIfAbsent(delay.sentAt(), delay);

@@ -11,6 +11,7 @@ import io.ringsim.workload.RequestType;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -67,7 +68,9 @@ record Need(int count, List<NodeId> members, List<NodeId> pending, int spare) {
             ObservedRequest call, Placement placement, NodeId coordinator, String datacenter, boolean speculates) {
         var needs = new ArrayList<Need>();
         boolean isRead = call.kind() == RequestType.READ || call.kind() == RequestType.SCAN;
-        for (var token : call.tokens(placement.view().ring())) {
+        var tokens = new TreeSet<>(call.tokens(placement.view().ring()));
+        placement.view().futureRings().values().forEach(future -> tokens.addAll(call.tokens(future)));
+        for (var token : tokens) {
             var natural = placement.natural(token);
             boolean isForwarded = call.kind() == RequestType.COUNTER && !natural.contains(coordinator);
             int spare = speculates ? 1 : isRead || isForwarded || call.kind().usesPaxos() ? 0 : ANY_NUMBER;

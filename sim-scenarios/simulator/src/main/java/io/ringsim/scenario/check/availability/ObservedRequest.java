@@ -3,12 +3,16 @@ package io.ringsim.scenario.check.availability;
 import io.ringsim.client.ConsistencyLevel;
 import io.ringsim.data.Key;
 import io.ringsim.data.Mutation;
+import io.ringsim.data.RangeQuery;
+import io.ringsim.data.TableId;
 import io.ringsim.node.ClientCommand;
 import io.ringsim.node.Node;
+import io.ringsim.ring.Partitioner;
 import io.ringsim.ring.Token;
 import io.ringsim.ring.TokenRange;
 import io.ringsim.ring.TokenRing;
 import io.ringsim.workload.Clients;
+import io.ringsim.workload.CqlRequest;
 import io.ringsim.workload.RequestType;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,7 +27,7 @@ import java.util.stream.Stream;
  * @param ranges the ranges that a scan has yet to read; empty for all other kinds
  */
 record ObservedRequest(
-        RequestType kind, String keyspace, List<ConsistencyLevel> levels, List<Key> keys, List<TokenRange> ranges) {
+        RequestType kind, TableId table, List<ConsistencyLevel> levels, List<Key> keys, List<TokenRange> ranges) {
     /**
      * Returns the most messages that follow one another in the request, or in each subrange of a scan. This includes read
      * repair, short read retries, and the completion of an earlier Paxos round.
@@ -55,7 +59,7 @@ record ObservedRequest(
         if (command instanceof ClientCommand.WriteIf write) {
             return new ObservedRequest(
                     RequestType.CONDITIONAL,
-                    write.read().table().keyspace(),
+                    write.read().table(),
                     List.of(write.serial(), write.commit()),
                     List.of(write.read().key()),
                     List.of());
@@ -63,7 +67,7 @@ record ObservedRequest(
         if (command instanceof ClientCommand.Read read) {
             return new ObservedRequest(
                     read.level().isSerial() ? RequestType.SERIAL_READ : RequestType.READ,
-                    read.query().table().keyspace(),
+                    read.query().table(),
                     List.of(read.level()),
                     List.of(read.query().key()),
                     List.of());
@@ -71,7 +75,7 @@ record ObservedRequest(
         if (command instanceof ClientCommand.ReadRange scan) {
             return new ObservedRequest(
                     RequestType.SCAN,
-                    scan.query().table().keyspace(),
+                    scan.query().table(),
                     List.of(scan.level()),
                     List.of(),
                     scan.query().remainingRanges());
@@ -80,9 +84,22 @@ record ObservedRequest(
                 "no availability rule for " + command.getClass().getSimpleName());
     }
 
+    /** Describes a CQL statement that reads or writes rows. */
+    static ObservedRequest of(CqlRequest statement, Partitioner partitioner) {
+        var ranges = statement.type() == RequestType.SCAN
+                ? RangeQuery.all(statement.table(), partitioner, 1).remainingRanges()
+                : List.<TokenRange>of();
+        return new ObservedRequest(
+                statement.type(), statement.table(), List.of(statement.level()), statement.keys(), ranges);
+    }
+
+    String keyspace() {
+        return table.keyspace();
+    }
+
     private static ObservedRequest of(RequestType kind, List<Mutation> writes, ConsistencyLevel level) {
         var keys = writes.stream().map(Mutation::key).toList();
-        return new ObservedRequest(kind, writes.get(0).keyspace(), List.of(level), keys, List.of());
+        return new ObservedRequest(kind, writes.get(0).updates().get(0).table(), List.of(level), keys, List.of());
     }
 
     /** Returns a token of each ring range that the request may touch. */

@@ -124,7 +124,7 @@ public final class MembershipChecks implements RingListener {
                                 links.disturb(affected, false, fault.delay().multipliedBy(HOPS), now))
                         : Optional.empty();
             case STOPPED, DOWN, PAUSED -> Optional.empty(); // onProcessChanged records them
-            case NONE, RESET, DISK, FILES, REORDER, CORRUPTION, STREAM_MESSAGES -> Optional.empty();
+            case NONE, RESET, DISK, FILES, REORDER, CORRUPTION, STREAM_MESSAGES, REQUEST_MESSAGES -> Optional.empty();
         };
     }
 

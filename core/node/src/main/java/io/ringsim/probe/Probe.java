@@ -1,0 +1,171 @@
+package io.ringsim.probe;
+
+import io.ringsim.runtime.Probes;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * A rare situation in a node. The code that handles the situation calls {@link #reach}. A sweep lists the probes that no
+ * seed reached, and a step can start at a probe. The idea is FoundationDB's {@code CODE_PROBE}.
+ *
+ * <p>Each group begins with its windows: common but short states, such as a vote that is fsynced and not yet sent, in which
+ * a fault would rarely land by itself. A step that a probe triggers runs after the current turn or disk task, so a window's
+ * probe is reached in an earlier turn than the effect that closes the window. Thread-safe.
+ */
+public enum Probe {
+    // Metadata log
+    ENTRY_PROPOSED("a metadata entry is proposed, and not yet chosen"),
+    VOTE_CAST("a voter has voted on a metadata entry, and has not yet fsynced the vote"),
+    VOTE_SYNCED("a vote on a metadata entry is fsynced, and its reply is not yet sent"),
+    VOTE_SENT("a voter has sent its vote, and does not yet know the outcome"),
+    ENTRY_LEARNED("a node has learned a metadata entry, and has not yet saved it"),
+    SCHEMA_SAVED("a new schema is saved, and its tables are not yet created or dropped"),
+    VOTE_RESTORED("a voter restarts with a vote on an entry that it has not learned"),
+    VOTE_REPEATED("a voter is asked again about an entry on which it voted before a restart"),
+    VOTE_POSTPONED("a voter must catch up before it can vote"),
+    BALLOT_REJECTED("a voter rejects a ballot, because it has promised a later one"),
+    PROPOSAL_ADOPTED("a proposer adopts an accepted entry in place of its own"),
+    PROPOSAL_SUPERSEDED("another entry is chosen for the epoch of a proposal"),
+    PROPOSAL_RESENT("a proposer repeats a request that voters have not answered"),
+    PROPOSAL_TIMED_OUT("a proposal times out, and may still take effect"),
+    MAJORITY_UNAVAILABLE("a metadata request fails, because no majority of the voters responds"),
+    EPOCHS_SKIPPED("a node catches up over several epochs with one snapshot"),
+    VOTERS_CHANGED("a node learns an entry that changes the voters"),
+    STARTUP_BEHIND("a starting node waits until it has caught up with the metadata log"),
+    METADATA_SAVE_FAILED("a node cannot save the cluster metadata, and retries"),
+
+    // Schema changes
+    SCHEMA_CHANGE_OUTDATED("a schema change is based on an outdated schema"),
+    SCHEMA_AWAITED("a request waits for a schema that the node does not have yet"),
+    DDL_REJECTED("a schema statement is invalid, which a majority must confirm"),
+    STATEMENT_UNPREPARED("a client executes a prepared statement that the node does not have"),
+
+    // Topology changes
+    DISCARD_STARTED("a node gains a range, and has not yet discarded its old copy"),
+    CHANGE_RECORDED("a topology change is in the metadata log, and has not yet streamed"),
+    CHANGE_STREAMED("a topology change has streamed, and reads have not yet switched"),
+    READS_SWITCHED("reads have switched to the new replicas, and the change is not yet finished"),
+    DISCARD_RESUMED("a node restarts before it has discarded its old copy of a range"),
+    OLD_COPY_DISCARDED("a node deletes old data of a range that it gains again"),
+    BARRIER_RESENT("a progress barrier asks a node again"),
+    BARRIER_FAILED("a progress barrier fails, because a required node is down"),
+    CHANGE_RETRIED("a step of a topology change is proposed again"),
+    CHANGE_REPLANNED("a topology change is planned again, because the ring has changed"),
+    CHANGE_RESUMED("a failed topology change is resumed"),
+    CHANGE_ABORTED("a node aborts its own topology change"),
+    CHANGE_INTERRUPTED("a node finds a topology change that its restart interrupted"),
+    JOIN_ABORTED("a voter aborts the join of a node that stays down"),
+
+    // Reads and writes
+    READ_REPAIR_SENT("replicas differ in a read, and the read repair is not yet acknowledged"),
+    BATCH_LOGGED("a batch is in the batchlog, and its mutations are not yet sent"),
+    COUNTER_APPLIED("the leader has applied a counter update, and has not yet replicated it"),
+    READ_SPECULATED("a read is sent to a spare replica, because a replica is late"),
+    READ_REPAIR_LATE("a read starts again without a replica whose read repair is late"),
+    READ_REJECTED("a replica rejects a read"),
+    READ_EPOCH_STALE("the ring changes while a read waits for its replicas"),
+    SHORT_READ("a read is repeated with a higher limit, because tombstones removed rows"),
+    INDEX_READ_RECHECKED("an indexed read is repeated, because the replicas found different keys"),
+    WRITE_REPLANNED("a write is sent again, because its replicas have changed"),
+    BATCH_RESTORED("a node restarts with a batch in its batchlog"),
+    BATCH_REPLAYED("a mutation is replayed from the batchlog"),
+    BATCH_REPLAY_FAILED("the replay of a mutation from the batchlog fails"),
+    COUNTER_REJECTED("the leader of a counter update cannot write it"),
+
+    // Lightweight transactions
+    PAXOS_PROPOSED("a conditional write is proposed, and not yet committed"),
+    PAXOS_APPLIED("a replica has applied a Paxos commit, and has not yet saved its Paxos state"),
+    PAXOS_PREEMPTED("a replica rejects a Paxos prepare, because it has promised a later ballot"),
+    PAXOS_ADOPTED("a coordinator finishes the unfinished proposal of another Paxos round"),
+    PAXOS_COMMIT_REPEATED("a coordinator sends the last Paxos commit to a replica that missed it"),
+    PAXOS_UNDECIDED("only a minority accepts a Paxos proposal"),
+    PAXOS_REPLANNED("a Paxos round starts again, because its replicas have changed"),
+
+    // Hints and repair
+    HINT_CREATED("a hint is in memory, and not yet on disk"),
+    REPAIR_MISMATCH("a repair has found ranges that differ, and has not yet streamed them"),
+    HINTS_RESTORED("a node restarts with hints"),
+    HINT_FAILED("the delivery of a hint fails"),
+    HINTS_TRANSFERRED("a leaving node hands its hints to a peer"),
+    HINTS_ORPHANED("hints are discarded, because their replica has left the ring"),
+    REPAIR_FAILED("a repair session fails"),
+
+    // Storage
+    MEMTABLE_SWITCHED("a memtable is switched, and not yet flushed"),
+    MEMTABLE_FLUSHED("an SSTable is flushed, and the commit log may still hold its writes"),
+    COMPACTION_STARTED("a compaction has created its output, and has not yet replaced its inputs"),
+    CLEANUP_STARTED("a cleanup has chosen its SSTables, and has not yet rewritten them"),
+    INDEX_CREATED("an index is created, and not yet built"),
+    TABLE_DROPPING("a table is dropped or truncated, and its files are not yet deleted"),
+    SEGMENT_DISCARDED("a commit log segment is discarded, and its directory is not yet fsynced"),
+    LOG_REPLAYED("a starting node replays writes from its commit log"),
+    LOG_TAIL_TORN("the commit log ends in a torn write"),
+    REPLAY_SKIPS_FLUSHED("the commit log replay skips writes that are in SSTables"),
+    REPLAY_SKIPS_DROPPED("the commit log replay skips writes to a dropped or truncated table"),
+    LOG_SYNC_FAILED("an fsync of the commit log fails"),
+    FLUSH_FAILED("a flush fails"),
+    COMPACTION_FAILED("a compaction fails with a disk error"),
+    PURGE_LIMITED("a compaction with tombstones finds the partition outside its inputs too"),
+    ORPHAN_SSTABLE_DELETED("a starting node deletes an SSTable that the manifest does not list"),
+    INDEX_BUILT("an index is built for an SSTable that is already live"),
+    INDEX_INCOMPLETE("an indexed read scans the table, because the index is not built yet"),
+
+    // Streaming
+    FILE_RECEIVED("a received file is complete, and not yet added to its table"),
+    FILES_ADDED("received files are added to their table, and the session is not yet complete"),
+    FILE_RETRIED("a file is sent again"),
+    FILE_RETRIED_FROM_OFFSET("a file is sent again from an offset"),
+    FILE_NOT_STORED("a received file cannot be stored"),
+    FILES_ABANDONED("complete files are deleted, because their session has failed"),
+    STREAMED_TABLE_DROPPED("a table is dropped or truncated while its files are received"),
+    SESSION_FAILED_PREPARING("a stream session fails before it sends or receives files"),
+    SESSION_FAILED_STREAMING("a stream session fails while it sends or receives files"),
+    SESSION_FAILED_COMPLETING("a stream session fails while it waits for completion"),
+    SESSION_TIMED_OUT("a stream session times out"),
+    SESSION_UNKNOWN("a message arrives for a stream session that the node does not have"),
+
+    // Membership and hosts
+    MEMBER_ISOLATED("a member reaches no peer, and returns to its contact points"),
+    MEMBER_EVICTED("a node is evicted from the membership table"),
+    CONTACT_POINT_STARTING("a starting node is welcomed by a contact point that is starting too"),
+    GOSSIP_REPAIRED("full-state gossip sends a state that the peer has missed"),
+    SHADOW_ROUND_REPEATED("a shadow round times out, and starts again"),
+    HOST_REJOINED("a host restarts its nodes to join the cluster again");
+
+    private final String description;
+
+    Probe(String description) {
+        this.description = description;
+    }
+
+    /** Returns the probe with the given {@linkplain #toString name}, or empty if there is none. */
+    public static Optional<Probe> named(String name) {
+        return Stream.of(values())
+                .filter(probe -> probe.toString().equals(name))
+                .findFirst();
+    }
+
+    /** Records that the calling node is in this situation. Does nothing outside a simulation. */
+    public void reach() {
+        Probes.reach(this);
+    }
+
+    /** Records that the calling node is in this situation, if the condition is true. */
+    public void reachIf(boolean condition) {
+        if (condition) {
+            reach();
+        }
+    }
+
+    /** Returns the situation as a sentence, such as {@code a file is sent again}. */
+    public String description() {
+        return description;
+    }
+
+    /** Returns the name in scenario files and reports, such as {@code file-retried}. */
+    @Override
+    public String toString() {
+        return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+}

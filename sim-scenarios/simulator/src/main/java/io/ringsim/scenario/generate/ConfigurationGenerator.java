@@ -1,0 +1,222 @@
+package io.ringsim.scenario.generate;
+
+import static io.ringsim.client.ConsistencyLevel.ALL;
+import static io.ringsim.client.ConsistencyLevel.EACH_QUORUM;
+import static io.ringsim.client.ConsistencyLevel.LOCAL_QUORUM;
+import static io.ringsim.client.ConsistencyLevel.ONE;
+import static io.ringsim.client.ConsistencyLevel.QUORUM;
+
+import io.ringsim.client.ConsistencyLevel;
+import io.ringsim.host.Profile;
+import io.ringsim.host.Setting;
+import io.ringsim.host.SettingTable;
+import io.ringsim.ring.Location;
+import io.ringsim.ring.NodeId;
+import io.ringsim.runtime.Randomness;
+import io.ringsim.runtime.SchedulingPolicy;
+import io.ringsim.scenario.KeyspaceSpec;
+import io.ringsim.scenario.RingSpec;
+import io.ringsim.scenario.Scenario;
+import io.ringsim.workload.Workload;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.TreeMap;
+import java.util.function.DoubleUnaryOperator;
+import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * Chooses the values of the keys that a scenario lists under {@code drawn:}. Each key has its own fork of the random
+ * source, so a seed keeps its other choices when one key is given a value.
+ */
+public final class ConfigurationGenerator {
+    public static final String DATACENTERS = "datacenters";
+    public static final String RACKS = "racks";
+    public static final String NUM_TOKENS = "num_tokens";
+    public static final String TOKEN_ALLOCATOR = "token_allocator";
+    public static final String REPLICATION = "replication";
+    public static final String CONSISTENCY = "consistency";
+    public static final String REQUESTS = "requests";
+    public static final String SCHEDULING = "scheduling";
+
+    /** The keys that can be drawn, in the order in which they are. */
+    public static final List<String> KEYS = Stream.concat(
+                    Stream.of(
+                            DATACENTERS,
+                            RACKS,
+                            NUM_TOKENS,
+                            TOKEN_ALLOCATOR,
+                            REPLICATION,
+                            CONSISTENCY,
+                            REQUESTS,
+                            SCHEDULING),
+                    SettingTable.all().stream().map(Setting::name))
+            .toList();
+
+    private static final double SECOND_DATACENTER = 0.25;
+    private static final int FACTOR_MAX = 3;
+
+    /** The probabilities with which a setting leaves its default. A seed uses one of them for all settings. */
+    private static final List<Double> TUNED_SHARES = List.of(0.0, 0.3, 0.5, 0.5, 0.7, 0.7, 0.9);
+
+    /** The levels of writes and reads. Each pair has a common replica, so that every read is checked. */
+    private static final List<List<ConsistencyLevel>> LEVELS = List.of(
+            List.of(QUORUM, QUORUM),
+            List.of(QUORUM, QUORUM),
+            List.of(QUORUM, QUORUM),
+            List.of(ALL, ONE),
+            List.of(ONE, ALL));
+
+    private static final List<List<ConsistencyLevel>> LOCAL_LEVELS =
+            List.of(List.of(QUORUM, QUORUM), List.of(LOCAL_QUORUM, LOCAL_QUORUM), List.of(EACH_QUORUM, LOCAL_QUORUM));
+
+    private ConfigurationGenerator() {}
+
+    /** Returns the scenario with the profile of the seed, and with values for its drawn keys. */
+    public static Scenario of(Scenario written, long seed) {
+        var random = Randomness.of(seed).fork("drawn configuration");
+        double tunedShare = random.fork("tuned share").pick(TUNED_SHARES);
+        var scenario = written.withProfileFor(seed).withDrawn(List.of());
+        for (var key : written.drawn()) {
+            var own = random.fork(key);
+            scenario = switch (key) {
+                case DATACENTERS ->
+                    own.withProbability(SECOND_DATACENTER) ? withSecondDatacenter(scenario, own) : scenario;
+                case RACKS -> withDatacenters(scenario, old -> layOut(old, racks(own), old.numTokens()));
+                case NUM_TOKENS -> withNumTokens(scenario, own.pick(List.of(1, 2, 4)));
+                case TOKEN_ALLOCATOR -> withAllocator(scenario, own);
+                case REPLICATION -> withReplication(scenario, own);
+                case CONSISTENCY -> withLevels(scenario, own);
+                case REQUESTS -> withWorkloads(scenario, workload -> workload.with(subset(workload.mix(), own)));
+                case SCHEDULING ->
+                    own.nextBoolean() ? scenario.with(scenario.model().with(SchedulingPolicy.PRIORITIES)) : scenario;
+                default -> own.withProbability(tunedShare) ? withSetting(scenario, key, own) : scenario;
+            };
+        }
+        return scenario;
+    }
+
+    private static Scenario withSecondDatacenter(Scenario scenario, Randomness random) {
+        var first = scenario.ring().datacenters().get(0);
+        var name = first.name().equals("dc2") ? "dc1" : "dc2";
+        var nodes = IntStream.rangeClosed(1, 2 + random.nextInt(2))
+                .mapToObj(i -> new RingSpec.Node(
+                        new NodeId("n" + (first.nodes().size() + i)),
+                        new Location(name, first.racks().get(0)),
+                        1,
+                        List.of()))
+                .toList();
+        var second = layOut(new RingSpec.Datacenter(name, first.racks(), 1, nodes), first.racks(), first.numTokens());
+        return scenario.with(new RingSpec(scenario.ring().partitioner(), List.of(first, second)));
+    }
+
+    private static List<String> racks(Randomness random) {
+        return List.of("rack1", "rack2", "rack3").subList(0, 1 + random.nextInt(FACTOR_MAX));
+    }
+
+    private static Scenario withNumTokens(Scenario scenario, int count) {
+        return withDatacenters(
+                scenario, old -> layOut(old, old.racks(), scenario.profile() == Profile.V0_6 ? 1 : count));
+    }
+
+    private static Scenario withDatacenters(Scenario scenario, UnaryOperator<RingSpec.Datacenter> change) {
+        var ring = scenario.ring();
+        return scenario.with(new RingSpec(
+                ring.partitioner(), ring.datacenters().stream().map(change).toList()));
+    }
+
+    /** Assigns the nodes of a datacenter to the racks in turn. */
+    private static RingSpec.Datacenter layOut(RingSpec.Datacenter old, List<String> racks, int numTokens) {
+        var nodes = new ArrayList<RingSpec.Node>();
+        for (var node : old.nodes()) {
+            var location = new Location(old.name(), racks.get(nodes.size() % racks.size()));
+            nodes.add(new RingSpec.Node(node.node(), location, numTokens, List.of()));
+        }
+        return new RingSpec.Datacenter(old.name(), racks, numTokens, nodes);
+    }
+
+    /** Chooses between the profile's default and random tokens. Cassandra's allocator rejects two racks for three replicas. */
+    private static Scenario withAllocator(Scenario scenario, Randomness random) {
+        var plugins = scenario.model().plugins();
+        boolean mayReject = scenario.profile() != Profile.RINGSIM
+                && plugins.usesCassandraAllocator(scenario.profile())
+                && scenario.ring().datacenters().stream()
+                        .anyMatch(any -> any.racks().size() > 1);
+        return mayReject || random.nextBoolean()
+                ? scenario.with(scenario.model().with(plugins.allocatingFor(OptionalInt.empty(), Optional.empty())))
+                : scenario;
+    }
+
+    private static Scenario withReplication(Scenario scenario, Randomness random) {
+        return scenario.withKeyspaces(scenario.keyspaces().stream()
+                .map(old -> new KeyspaceSpec(
+                        old.name(), replication(scenario.ring(), random), old.tables(), old.rowTables()))
+                .toList());
+    }
+
+    private static KeyspaceSpec.Replication replication(RingSpec ring, Randomness random) {
+        var options = new TreeMap<String, String>();
+        if (random.withProbability(0.25)) {
+            options.put("replication_factor", factor(ring.members().size(), random));
+            return new KeyspaceSpec.Replication("SimpleStrategy", options);
+        }
+        ring.datacenters()
+                .forEach(each -> options.put(each.name(), factor(each.nodes().size(), random)));
+        return new KeyspaceSpec.Replication("NetworkTopologyStrategy", options);
+    }
+
+    private static String factor(int nodes, Randomness random) {
+        return Integer.toString(
+                Math.min(nodes, random.pick(List.of(1, 2, 2, FACTOR_MAX, FACTOR_MAX, FACTOR_MAX, FACTOR_MAX))));
+    }
+
+    private static Scenario withLevels(Scenario scenario, Randomness random) {
+        boolean hasLocalReplicas = scenario.keyspaces().stream()
+                .allMatch(keyspace -> scenario.ring().datacenters().stream()
+                        .allMatch(each -> keyspace.replication().options().containsKey(each.name())));
+        return withWorkloads(scenario, workload -> {
+            var levels = random.pick(
+                    hasLocalReplicas && scenario.ring().datacenters().size() > 1 ? LOCAL_LEVELS : LEVELS);
+            return workload.at(levels.get(0), levels.get(1));
+        });
+    }
+
+    private static Scenario withWorkloads(Scenario scenario, UnaryOperator<Workload> change) {
+        return scenario.withWorkloads(scenario.workloads().stream().map(change).toList());
+    }
+
+    /** Keeps the plain writes and reads, and most of the other kinds of request. */
+    private static Workload.Mix subset(Workload.Mix mix, Randomness random) {
+        DoubleUnaryOperator maybe = share -> random.withProbability(0.7) ? share : 0;
+        return new Workload.Mix(
+                mix.writes(),
+                maybe.applyAsDouble(mix.deletes()),
+                maybe.applyAsDouble(mix.batches()),
+                maybe.applyAsDouble(mix.scans()),
+                maybe.applyAsDouble(mix.adds()),
+                maybe.applyAsDouble(mix.queues()),
+                maybe.applyAsDouble(mix.statements()));
+    }
+
+    private static Scenario withSetting(Scenario scenario, String key, Randomness random) {
+        var setting = SettingTable.all().stream()
+                .filter(any -> any.name().equals(key))
+                .findFirst()
+                .orElseThrow();
+        try {
+            var tuning = setting.read(
+                    random.pick(setting.samples()), scenario.model().tuning(), scenario.profile());
+            // Half a segment must hold the batchlog entry of the largest batch.
+            boolean fits = !setting.equals(SettingTable.COMMITLOG_SEGMENT)
+                    || scenario.workloads().stream()
+                            .allMatch(any -> (long) Integer.highestOneBit(any.valueBytes()) << 6
+                                    <= SettingTable.COMMITLOG_SEGMENT.get(tuning));
+            return fits ? scenario.with(scenario.model().with(tuning)) : scenario;
+        } catch (Setting.NoEffect absent) {
+            return scenario; // the profile lacks the feature
+        }
+    }
+}

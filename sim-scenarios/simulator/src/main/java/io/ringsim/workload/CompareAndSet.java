@@ -1,0 +1,48 @@
+package io.ringsim.workload;
+
+import static io.ringsim.workload.TableRequests.blob;
+import static io.ringsim.workload.TableRequests.quoted;
+
+import io.ringsim.client.CasRequest;
+import io.ringsim.client.ConditionalOutcome;
+import io.ringsim.data.Bytes;
+import io.ringsim.data.Cell;
+import io.ringsim.data.Key;
+import io.ringsim.data.Mutation;
+import io.ringsim.data.Partition;
+import io.ringsim.data.Row;
+import io.ringsim.data.TableId;
+import java.util.List;
+import java.util.Optional;
+import org.apiguardian.api.API;
+
+/** The conditional write that replaces the value of a register's row, if the row has the expected value. Immutable. */
+@API(status = API.Status.INTERNAL)
+public record CompareAndSet(TableId table, Key key, Bytes clustering, long expected, long next) implements CasRequest {
+
+    @Override
+    public Optional<Mutation> evaluate(Partition current, long timestamp) {
+        return SerialWorkload.value(current, clustering) == expected
+                ? Optional.of(Mutation.of(table, partition(Bytes.ofLong(next), timestamp)))
+                : Optional.empty();
+    }
+
+    private Partition partition(Bytes value, long timestamp) {
+        return Partition.of(key, Row.of(clustering, Cell.live(TableRequests.COLUMN, timestamp, value)));
+    }
+
+    /** Returns the equivalent CQL statement. Every second one is a conditional batch. */
+    public String cql() {
+        var update = "UPDATE " + quoted(table) + " SET value = " + blob(Bytes.ofLong(next)) + " WHERE key = "
+                + blob(key.bytes()) + " AND column1 = " + blob(clustering) + " IF value = "
+                + (expected == CasRegister.EMPTY ? "null" : blob(Bytes.ofLong(expected)));
+        return next % 2 == 0 ? update : "BEGIN BATCH " + update + "; APPLY BATCH";
+    }
+
+    /** Decodes the result of {@link #cql}: {@code [applied]}, and last the current value if the condition failed on one. */
+    public ConditionalOutcome outcome(List<Bytes> result) {
+        var last = result.get(result.size() - 1);
+        return new ConditionalOutcome.Decided(
+                result.get(0).at(0) != 0, last.size() == Long.BYTES ? partition(last, 0) : Partition.empty(key));
+    }
+}

@@ -1,0 +1,53 @@
+package io.ringsim.workload;
+
+import akka.actor.typed.ActorRef;
+import io.ringsim.client.ConsistencyLevel;
+import io.ringsim.client.RequestListener;
+import io.ringsim.data.Bytes;
+import io.ringsim.data.Key;
+import io.ringsim.data.TableId;
+import io.ringsim.ring.NodeId;
+import java.util.List;
+import java.util.Optional;
+import org.apiguardian.api.API;
+
+/**
+ * A CQL statement, or one page of a query, with the properties that determine which replicas it needs. Immutable.
+ *
+ * @param keys the partitions of the statement; empty for a scan or a schema change
+ */
+@API(status = API.Status.INTERNAL)
+public record CqlRequest(
+        String cql, RequestType type, TableId table, List<Key> keys, ConsistencyLevel level, Paging paging) {
+
+    /**
+     * The page that a request asks for.
+     *
+     * @param size the maximum number of rows
+     * @param state the paging state of the previous page; empty for the first page
+     */
+    public record Paging(int size, Optional<Bytes> state) {
+        /** All rows in one page. */
+        public static final Paging NONE = new Paging(Integer.MAX_VALUE, Optional.empty());
+    }
+
+    /**
+     * The outcome of a successful request. A failed one has a {@link TransportFailure}.
+     *
+     * @param rows the values of the result set; null is an empty value
+     * @param next the paging state; empty on the last page
+     */
+    public record Page(List<List<Bytes>> rows, Optional<Bytes> next) implements RequestListener.Outcome {
+        @Override
+        public RequestListener.Result result() {
+            return RequestListener.Result.OK;
+        }
+    }
+
+    /** The connections of a workload to the nodes. */
+    @FunctionalInterface
+    public interface Sender {
+        /** Sends a request, and returns the callback of its observer. */
+        RequestObserver.Pending send(NodeId coordinator, CqlRequest request, ActorRef<RequestListener.Outcome> replyTo);
+    }
+}

@@ -1,0 +1,260 @@
+package io.ringsim.workload;
+
+import io.ringsim.data.Amounts;
+import io.ringsim.data.Key;
+import io.ringsim.data.Partition;
+import io.ringsim.workload.SideWorkload.Violation;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/**
+ * The model of a CQL table with one client, which checks the result of a query cell by cell.
+ *
+ * <p>Every write has its own timestamp, so a cell holds the value of its newest acknowledged write, or of a newer write
+ * with an unknown outcome. A deletion of any extent writes {@link #NULL} to each cell that it covers. An expired write
+ * reads as null, and still shadows the older ones.
+ */
+final class TableModel {
+
+    static final int NULL = 0;
+
+    /** The row of the static column. A result shows it only for a partition that has no other row. */
+    static final int STATIC_ROW = 0;
+
+    /** The cells of a row. A query selects those after the marker, in this order. */
+    enum Column {
+        /** The liveness of the primary key, which only INSERT sets. */
+        MARKER("the row marker"),
+        COLOR("color"),
+        FIRST_TAG("tags[1]"),
+        SECOND_TAG("tags[2]"),
+        OWNER("owner");
+
+        static final List<Column> REGULAR = List.of(MARKER, COLOR, FIRST_TAG, SECOND_TAG);
+        static final List<Column> SELECTED = List.of(COLOR, FIRST_TAG, SECOND_TAG, OWNER);
+
+        private final String cql;
+
+        Column(String cql) {
+            this.cql = cql;
+        }
+
+        @Override
+        public String toString() {
+            return cql;
+        }
+    }
+
+    /** The address of a cell. {@code owner} is static, so all rows of a partition share its cell. */
+    record Cell(Key key, int id, Column column) {
+        Cell {
+            id = column == Column.OWNER ? STATIC_ROW : id;
+        }
+    }
+
+    /**
+     * An INSERT, UPDATE or DELETE.
+     *
+     * @param ttl the time to live; zero if the values never expire
+     */
+    record Write(String cql, Key key, long timestamp, Map<Cell, Integer> values, Duration ttl, Duration sent) {}
+
+    /** The restriction {@code column = value}. */
+    record Filter(Column column, int value) {}
+
+    /**
+     * A SELECT.
+     *
+     * @param keys the partitions, in the order of the result
+     * @param ids the selected rows of each partition, in the order of the result
+     */
+    record Query(List<Key> keys, List<Integer> ids, Optional<Filter> filter, int perPartition, int limit) {}
+
+    /** A row of a result, with the values of {@link Column#SELECTED}. */
+    record ResultRow(Key key, int id, List<Integer> values) {
+        int get(Column column) {
+            return values.get(Column.SELECTED.indexOf(column));
+        }
+
+        @Override
+        public String toString() {
+            return Clients.name(key) + "/" + (id == STATIC_ROW ? "static" : id);
+        }
+    }
+
+    /** A TTL counts in whole seconds, so a value can expire this much earlier. */
+    private static final Duration TTL_RESOLUTION = Duration.ofSeconds(1);
+
+    private final Map<Cell, NavigableMap<Long, Write>> writes = new HashMap<>();
+
+    /** The time of each acknowledgement, by the timestamp of the write. */
+    private final Map<Long, Duration> acknowledged = new HashMap<>();
+
+    private final Predicate<Duration> wereClocksRightSince;
+
+    /** Creates an empty model. The expiry of a write is unknown if any clock has been wrong since it was sent. */
+    TableModel(Predicate<Duration> wereClocksRightSince) {
+        this.wereClocksRightSince = wereClocksRightSince;
+    }
+
+    void sent(Write write) {
+        write.values().keySet().forEach(cell -> writesTo(cell).put(write.timestamp(), write));
+    }
+
+    void acknowledged(Write write, Duration now) {
+        acknowledged.put(write.timestamp(), now);
+    }
+
+    /** Records that a write has certainly had no effect. */
+    void rejected(Write write) {
+        write.values().keySet().forEach(cell -> writesTo(cell).remove(write.timestamp()));
+    }
+
+    private NavigableMap<Long, Write> writesTo(Cell cell) {
+        return writes.computeIfAbsent(cell, any -> new TreeMap<>(Comparator.reverseOrder()));
+    }
+
+    /** Continues after a possible loss: the outcome of each write that the replicas do not hold is now unknown. */
+    void resume(Partition held) {
+        var timestamps = StoredValues.of(held).timestamps();
+        writes.values().stream()
+                .flatMap(some -> some.values().stream())
+                .filter(write -> write.key().equals(held.key()) && !timestamps.contains(write.timestamp()))
+                .forEach(lost -> acknowledged.remove(lost.timestamp()));
+    }
+
+    /** Returns the first contradiction in all pages of a query that ran between the given times. */
+    Optional<Violation> check(Query query, List<ResultRow> rows, Duration began, Duration ended) {
+        var read = new Read(query, began, ended);
+        var unchecked = new ArrayDeque<>(rows);
+        for (var key : query.keys()) {
+            int found = 0;
+            for (int id : query.ids()) {
+                if (found == query.perPartition()
+                        || rows.size() - unchecked.size() == query.limit()
+                        || (id == STATIC_ROW && found > 0)) {
+                    break;
+                }
+                var next = unchecked.peek();
+                boolean isReturned = next != null && next.key().equals(key) && next.id() == id;
+                var violation = isReturned ? read.checkRow(unchecked.remove()) : read.checkAbsent(key, id);
+                if (violation.isPresent()) {
+                    return violation;
+                }
+                found += isReturned ? 1 : 0;
+            }
+        }
+        return unchecked.stream()
+                .findFirst()
+                .map(row -> new Violation(
+                        Anomaly.Kind.NOT_WRITTEN,
+                        row.key(),
+                        "row " + row + " is repeated, out of order, or outside the query's restrictions and limits"));
+    }
+
+    /** The state of the table as one query may see it. */
+    private final class Read {
+        private final Query query;
+        private final Duration began;
+        private final Duration ended;
+
+        Read(Query query, Duration began, Duration ended) {
+            this.query = query;
+            this.began = began;
+            this.ended = ended;
+        }
+
+        Optional<Violation> checkRow(ResultRow row) {
+            for (var column : row.id() == STATIC_ROW ? List.of(Column.OWNER) : Column.SELECTED) {
+                var cell = new Cell(row.key(), row.id(), column);
+                int value = row.get(column);
+                if (!possible(cell).contains(value)) {
+                    var kind = value == NULL ? Anomaly.Kind.LOST : Anomaly.Kind.CAME_BACK;
+                    return violation(kind, "row " + row + " has " + column + " = " + text(value), cell);
+                }
+            }
+            if (query.filter()
+                    .filter(filter -> row.get(filter.column()) != filter.value())
+                    .isPresent()) {
+                return Optional.of(
+                        new Violation(Anomaly.Kind.NOT_WRITTEN, row.key(), "row " + row + " does not match"));
+            }
+            var cells = cells(row.key(), row.id());
+            return cells.stream().allMatch(cell -> isCertain(cell, NULL))
+                    ? violation(Anomaly.Kind.CAME_BACK, "row " + row + " exists", cells.get(0))
+                    : Optional.empty();
+        }
+
+        Optional<Violation> checkAbsent(Key key, int id) {
+            var live = cells(key, id).stream()
+                    .filter(cell -> !possible(cell).contains(NULL))
+                    .findFirst();
+            var proof = live.flatMap(any -> query.filter().isEmpty() ? live : matching(key, id));
+            return proof.flatMap(cell ->
+                    violation(Anomaly.Kind.LOST, "row " + new ResultRow(key, id, List.of()) + " is missing", cell));
+        }
+
+        /** Returns the filtered cell of a row if it is certain to match. */
+        private Optional<Cell> matching(Key key, int id) {
+            var filter = query.filter().orElseThrow();
+            return Optional.of(new Cell(key, id, filter.column())).filter(cell -> isCertain(cell, filter.value()));
+        }
+
+        /** Returns the cells of which one must be live for the row to exist. */
+        private List<Cell> cells(Key key, int id) {
+            var columns = id == STATIC_ROW ? List.of(Column.OWNER) : Column.REGULAR;
+            return columns.stream().map(column -> new Cell(key, id, column)).toList();
+        }
+
+        private boolean isCertain(Cell cell, int value) {
+            return possible(cell).stream().allMatch(any -> any == value);
+        }
+
+        private SortedSet<Integer> possible(Cell cell) {
+            var values = new TreeSet<Integer>();
+            for (var write : writesTo(cell).values()) {
+                var response = acknowledged.get(write.timestamp());
+                boolean expires = !write.ttl().isZero();
+                boolean isTimed = expires && wereClocksRightSince.test(write.sent());
+                var earliest = write.sent().plus(write.ttl()).minus(TTL_RESOLUTION);
+                if (expires && (!isTimed || ended.compareTo(earliest) > 0)) {
+                    values.add(NULL);
+                }
+                if (!isTimed || response == null || began.compareTo(response.plus(write.ttl())) < 0) {
+                    values.add(write.values().get(cell));
+                }
+                if (response != null) {
+                    return values;
+                }
+            }
+            values.add(NULL);
+            return values;
+        }
+
+        private Optional<Violation> violation(Anomaly.Kind kind, String actual, Cell cell) {
+            var expected = possible(cell).stream().map(TableModel::text).collect(Collectors.joining(" or "));
+            var cause = writesTo(cell).values().stream()
+                    .filter(write -> acknowledged.containsKey(write.timestamp()))
+                    .findFirst()
+                    .map(write -> write.cql() + ", sent at " + Amounts.timestamp(write.sent()) + ", was acknowledged")
+                    .orElse("no write to it was acknowledged");
+            return Optional.of(new Violation(
+                    kind, cell.key(), actual + ", but " + cell.column() + " must be " + expected + " (" + cause + ")"));
+        }
+    }
+
+    private static String text(int value) {
+        return value == NULL ? "null" : Integer.toString(value);
+    }
+}

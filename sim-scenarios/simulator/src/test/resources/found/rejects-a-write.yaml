@@ -1,0 +1,12 @@
+# A replica with a full disk rejected writes that succeeded on the others. It got no hints, and never received them.
+ringsim: 1
+name: rejects-a-write
+ring: { datacenters: { dc1: { nodes: 3, num_tokens: 2 } } }
+keyspaces:
+  shop:
+    replication: { class: SimpleStrategy, replication_factor: 3 }
+    tables: { orders: { rows: 5, row: 10B } }
+model: { storage: { memtable: 1KiB, commitlog_segment: 4KiB } }
+workload: { clients: 2, rate: 8/s, mix: { writes: 100%, deletes: 0% }, keys: { count: 40 }, value: 10B, for: 10s }
+timeline:
+  - { at: 1s, fault: disk-full, node: n1, for: 10s }
