@@ -78,8 +78,10 @@
     <errorprone.version>2.42.0</errorprone.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <jackson.version>2.22.4</jackson.version>
-    <!-- The version that Akka brings. Its CBOR module works with every later jackson-core that an application may have. -->
+    <!-- The version that Akka brings, and that the libraries pass on for all modules. The command has the newest. -->
     <jackson.oldest.version>2.11.4</jackson.oldest.version>
+    <!-- The version that Pekko brings. -->
+    <jackson.pekko.version>2.21.6</jackson.pekko.version>
     <javadriver.version>4.19.3</javadriver.version>
     <akkapersistencecassandra.version>1.0.6</akkapersistencecassandra.version>
     <jimfs.version>1.3.1</jimfs.version>

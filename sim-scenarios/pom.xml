@@ -27,13 +27,21 @@
     <profile>
       <id>full</id>
       <modules>
+        <module>host-pekko</module>
         <module>distribution</module>
       </modules>
     </profile>
     <profile>
       <id>release</id>
       <modules>
+        <module>host-pekko</module>
         <module>distribution</module>
+      </modules>
+    </profile>
+    <profile>
+      <id>pekko</id>
+      <modules>
+        <module>host-pekko</module>
       </modules>
     </profile>
   </profiles>

@@ -39,18 +39,10 @@
       <artifactId>akka-remote_${ringsim.scala.binary}</artifactId>
     </dependency>
     <dependency>
-      <!-- The format of messages between hosts, and of the schema on disk. -->
+      <!-- The format of messages between hosts, and of the schema on disk. It brings the other Jackson modules, in its own version. -->
       <groupId>com.fasterxml.jackson.dataformat</groupId>
       <artifactId>jackson-dataformat-cbor</artifactId>
       <version>${jackson.oldest.version}</version>
-    </dependency>
-    <dependency>
-      <groupId>com.fasterxml.jackson.core</groupId>
-      <artifactId>jackson-databind</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>com.fasterxml.jackson.core</groupId>
-      <artifactId>jackson-core</artifactId>
     </dependency>
     <dependency>
       <groupId>org.slf4j</groupId>

@@ -66,7 +66,7 @@
                         <!-- Messages and Javadoc, except for references to one version or issue. -->
                         <replaceregex pattern="\b([Aa])n Akka\b" replace="\1 Pekko" flags="g"/>
                         <replaceregex pattern="\bAkka\b(?! (\d|issue|or Pekko|and Pekko))" replace="Pekko" flags="g"/>
-                        <replaceregex pattern="\bringsim-(agent|runtime)\b(?!-pekko)" replace="\0-pekko" flags="g"/>
+                        <replaceregex pattern="\bringsim-(agent|runtime|host)\b(?!-pekko)" replace="\0-pekko" flags="g"/>
                       </tokenfilter>
                     </filterchain>
                   </copy>

@@ -25,10 +25,15 @@
       <version>${akka.release}</version>
     </dependency>
     <dependency>
+      <!-- Only for ring.conf, which keeps the accounts in an embedded ring. -->
+      <groupId>io.ringsim</groupId>
+      <artifactId>ringsim-host</artifactId>
+      <version>0.1.0</version>
+    </dependency>
+    <dependency>
       <groupId>io.ringsim</groupId>
       <artifactId>ringsim-runtime</artifactId>
       <version>0.1.0</version>
-      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>io.ringsim</groupId>

@@ -32,6 +32,15 @@
       <artifactId>rocksdbjni</artifactId>
     </dependency>
     <dependency>
+      <groupId>com.typesafe.akka</groupId>
+      <artifactId>akka-persistence-typed_${ringsim.scala.binary}</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>com.typesafe.akka</groupId>
+      <artifactId>akka-persistence-cassandra_${ringsim.scala.binary}</artifactId>
+      <scope>compile</scope>
+    </dependency>
+    <dependency>
       <groupId>io.ringsim</groupId>
       <artifactId>ringsim-planner</artifactId>
       <type>test-jar</type>
@@ -67,6 +76,16 @@
             <configuration>
               <outputFile>${ringsim.root}/sim-scenarios/target/ringsim-bench.jar</outputFile>
               <createDependencyReducedPom>false</createDependencyReducedPom>
+              <artifactSet>
+                <!-- ringsim.jar has the rest of Akka. -->
+                <includes>
+                  <include>io.ringsim:*</include>
+                  <include>org.rocksdb:*</include>
+                  <include>*:akka-persistence*</include>
+                  <include>*:akka-stream-typed*</include>
+                  <include>*:akka-stream-alpakka*</include>
+                </includes>
+              </artifactSet>
               <filters>
                 <filter>
                   <artifact>*:*</artifact>
@@ -78,6 +97,9 @@
                 </filter>
               </filters>
               <transformers>
+                <transformer implementation="org.apache.maven.plugins.shade.resource.AppendingTransformer">
+                  <resource>reference.conf</resource>
+                </transformer>
                 <transformer implementation="org.apache.maven.plugins.shade.resource.ServicesResourceTransformer"/>
               </transformers>
             </configuration>

@@ -30,6 +30,22 @@
       <artifactId>ringsim-streaming</artifactId>
     </dependency>
     <dependency>
+      <!-- For the persistence plugins, which only an application with Akka Persistence loads. -->
+      <groupId>com.typesafe.akka</groupId>
+      <artifactId>akka-persistence-query_${ringsim.scala.binary}</artifactId>
+      <scope>provided</scope>
+      <optional>true</optional>
+    </dependency>
+    <dependency>
+      <groupId>com.typesafe.akka</groupId>
+      <artifactId>akka-persistence-typed_${ringsim.scala.binary}</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>com.typesafe.akka</groupId>
+      <artifactId>akka-cluster-sharding-typed_${ringsim.scala.binary}</artifactId>
+    </dependency>
+    <dependency>
       <groupId>io.ringsim</groupId>
       <artifactId>ringsim-runtime</artifactId>
       <type>test-jar</type>

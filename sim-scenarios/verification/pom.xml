@@ -87,6 +87,7 @@
           <classpathDependencyExcludes>
             <exclude>io.ringsim:ringsim-runtime-pekko</exclude>
             <exclude>io.ringsim:ringsim-agent-pekko</exclude>
+            <exclude>io.ringsim:ringsim-host-pekko</exclude>
           </classpathDependencyExcludes>
         </configuration>
         <executions>
@@ -126,12 +127,46 @@
   <profiles>
     <profile>
       <id>full</id>
+      <dependencies>
+        <dependency>
+          <!-- For the example that it translates. -->
+          <groupId>io.ringsim</groupId>
+          <artifactId>ringsim-host-pekko</artifactId>
+          <version>${project.version}</version>
+          <scope>test</scope>
+          <exclusions>
+            <exclusion>
+              <groupId>*</groupId>
+              <artifactId>*</artifactId>
+            </exclusion>
+          </exclusions>
+        </dependency>
+      </dependencies>
       <build>
         <plugins>
           <plugin>
             <!-- Installs the artifacts in a scratch repository, and runs the projects in examples/ against it. -->
             <artifactId>maven-invoker-plugin</artifactId>
             <version>3.10.1</version>
+            <configuration>
+              <scope>test</scope>
+              <projectsDirectory>${ringsim.root}/examples</projectsDirectory>
+              <cloneProjectsTo>${project.build.directory}/examples</cloneProjectsTo>
+              <localRepositoryPath>${project.build.directory}/repository</localRepositoryPath>
+              <settingsFile>src/test/resources/examples-settings.xml</settingsFile>
+              <mergeUserSettings>true</mergeUserSettings>
+              <goals>
+                <goal>test</goal>
+              </goals>
+              <properties>
+                <failIfNoTests>true</failIfNoTests>
+                <argLine>-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=256m ${ringsim.machine.jvm}</argLine>
+              </properties>
+              <parallelThreads>2</parallelThreads>
+              <timeoutInSeconds>600</timeoutInSeconds>
+              <failIfNoProjects>true</failIfNoProjects>
+              <streamLogsOnFailures>true</streamLogsOnFailures>
+            </configuration>
             <executions>
               <execution>
                 <id>examples</id>
@@ -140,24 +175,36 @@
                   <goal>install</goal>
                   <goal>run</goal>
                 </goals>
+              </execution>
+              <execution>
+                <id>embedding-on-akka-2.8</id>
+                <phase>integration-test</phase>
+                <goals>
+                  <goal>run</goal>
+                </goals>
                 <configuration>
-                  <scope>test</scope>
-                  <projectsDirectory>${ringsim.root}/examples</projectsDirectory>
-                  <cloneProjectsTo>${project.build.directory}/examples</cloneProjectsTo>
-                  <localRepositoryPath>${project.build.directory}/repository</localRepositoryPath>
-                  <settingsFile>src/test/resources/examples-settings.xml</settingsFile>
-                  <mergeUserSettings>true</mergeUserSettings>
-                  <goals>
-                    <goal>test</goal>
-                  </goals>
+                  <cloneProjectsTo>${project.build.directory}/embedding-on-akka-2.8</cloneProjectsTo>
+                  <reportsDirectory>${project.build.directory}/embedding-on-akka-2.8-reports</reportsDirectory>
+                  <invokerTest>embedding</invokerTest>
                   <properties>
-                    <failIfNoTests>true</failIfNoTests>
-                    <argLine>-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=256m ${ringsim.machine.jvm}</argLine>
+                    <akka.release>2.8.5</akka.release>
+                    <ringsim.seeds>2</ringsim.seeds>
                   </properties>
-                  <parallelThreads>2</parallelThreads>
-                  <timeoutInSeconds>600</timeoutInSeconds>
-                  <failIfNoProjects>true</failIfNoProjects>
-                  <streamLogsOnFailures>true</streamLogsOnFailures>
+                </configuration>
+              </execution>
+              <execution>
+                <id>embedding-on-pekko</id>
+                <phase>integration-test</phase>
+                <goals>
+                  <goal>run</goal>
+                </goals>
+                <configuration>
+                  <cloneProjectsTo>${project.build.directory}/embedding-on-pekko</cloneProjectsTo>
+                  <reportsDirectory>${project.build.directory}/embedding-on-pekko-reports</reportsDirectory>
+                  <projectsDirectory>${ringsim.root}/sim-scenarios/host-pekko/target/generated-sources/pekko/examples</projectsDirectory>
+                  <properties>
+                    <ringsim.seeds>2</ringsim.seeds>
+                  </properties>
                 </configuration>
               </execution>
             </executions>

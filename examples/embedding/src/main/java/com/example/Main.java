@@ -7,10 +7,12 @@ import com.typesafe.config.ConfigFactory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletionStage;
 
-/** Runs three members of the shop in one JVM. The oldest has no ring role. */
+/** Runs the members of the shop in one JVM. The oldest has no ring role. */
 public final class Main {
     private Main() {}
 
@@ -18,26 +20,36 @@ public final class Main {
         System.out.println("Order 1 is " + run(Files.createTempDirectory("shop")));
     }
 
-    /** Places an order, changes the ring, and returns the order as it is read afterwards. */
+    /** Places an order, replaces a member as a rolling update does, and returns the order as it is read afterwards. */
     static Order run(Path directory) {
         var web = member("web", "web", directory);
-        var left = member("left", "store", directory);
-        var members = List.of(web, left, member("right", "store", directory));
+        var members = new ArrayList<>(List.of(web));
         try {
-            members.forEach(member -> Cluster.get(member).manager().tell(new JoinSeedNodes(List.of(web.address()))));
+            List.of("a", "b", "c").forEach(name -> members.add(member(name, "store", directory)));
+            members.forEach(member -> join(member, web));
             var store = new OrderStore(web);
-            return store.ready()
-                    .thenCompose(ready -> Shop.place(web, "alice", "order 1", new Order("tea", 2)))
-                    .thenCompose(placed -> new OrderStore(left).swapNodes("left-3", "left-1"))
-                    .thenCompose(swapped -> store.find("order 1"))
-                    .toCompletableFuture()
-                    .join()
-                    .orElseThrow();
+            await(store.ready().thenCompose(ready -> Shop.place(web, "alice", "order 1", new Order("tea", 2))));
+
+            var next = member("d", "store", directory);
+            members.add(next);
+            join(next, web);
+            await(new OrderStore(next).ready());
+            members.get(1).terminate();
+            await(members.get(1).getWhenTerminated());
+
+            return await(store.find("order 1")).orElseThrow();
         } finally {
             members.forEach(ActorSystem::terminate);
-            members.forEach(
-                    member -> member.getWhenTerminated().toCompletableFuture().join());
+            members.forEach(member -> await(member.getWhenTerminated()));
         }
+    }
+
+    private static void join(ActorSystem<?> member, ActorSystem<?> seed) {
+        Cluster.get(member).manager().tell(new JoinSeedNodes(List.of(seed.address())));
+    }
+
+    private static <T> T await(CompletionStage<T> stage) {
+        return stage.toCompletableFuture().join();
     }
 
     private static ActorSystem<Void> member(String name, String role, Path directory) {

@@ -10,9 +10,9 @@ import org.junit.jupiter.api.io.TempDir;
 class MainTest {
     @Test
     @Timeout(value = 300, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
-    void anOrderSurvivesABootstrapAndADecommission(@TempDir Path directory) {
+    void anOrderSurvivesTheReplacementOfAMember(@TempDir Path directory) {
         assertThat(Main.run(directory)).isEqualTo(new Order("tea", 2));
         assertThat(directory.resolve("web")).doesNotExist();
-        assertThat(directory.resolve("left/left-3")).isNotEmptyDirectory();
+        assertThat(directory.resolve("d/d-1")).isNotEmptyDirectory();
     }
 }

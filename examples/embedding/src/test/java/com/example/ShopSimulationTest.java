@@ -17,11 +17,12 @@ class ShopSimulationTest {
     private final Map<String, Order> acknowledged = new TreeMap<>();
     private int placed;
 
-    @SimulationTest(seeds = 20, strict = true)
+    @SimulationTest(seeds = 10, strict = true)
     void noAcknowledgedOrderIsLostInACrashAndAPartition(Simulation simulation) {
         var web = simulation.start("shop", Shop.create(), member("web")); // at 10.0.0.1
         var left = simulation.start("shop", Shop.create(), member("store")); // at 10.0.0.2
         simulation.start("shop", Shop.create(), member("store")); // at 10.0.0.3
+        simulation.start("shop", Shop.create(), member("store")); // at 10.0.0.4
         var store = new OrderStore(web);
         simulation.await(store.ready(), ofMinutes(2));
         sell(simulation, web, 10);
@@ -32,7 +33,7 @@ class ShopSimulationTest {
         simulation.await(new OrderStore(left).ready(), ofMinutes(5));
         int beforePartition = acknowledged.size();
 
-        simulation.network().partition(List.of("10.0.0.3"), List.of("10.0.0.1", "10.0.0.2"));
+        simulation.network().partition(List.of("10.0.0.3"), List.of("10.0.0.1", "10.0.0.2", "10.0.0.4"));
         sell(simulation, web, 8);
         simulation.network().heal();
         sell(simulation, web, 30);

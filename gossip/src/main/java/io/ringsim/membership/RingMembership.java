@@ -16,6 +16,7 @@ import io.ringsim.ring.Location;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.RingEvent;
 import io.ringsim.ring.TokenRing;
+import io.ringsim.spi.SerializationCheck;
 import java.util.List;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
@@ -56,6 +57,7 @@ public final class RingMembership implements Extension {
         defaultLocation = location(system.settings().config().getConfig(PATH));
         replies = new Replies(system.executionContext());
         var stopped = new CompletableFuture<Done>();
+        SerializationCheck.exemptRingSim(system);
         nodes = system.systemActorOf(LocalNodes.create(feed, replies, stopped), "ringsim-membership", Props.empty());
         CoordinatedShutdown.get(system)
                 .addTask(CoordinatedShutdown.PhaseBeforeClusterShutdown(), "ringsim-membership", () -> {

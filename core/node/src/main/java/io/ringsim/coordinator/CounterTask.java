@@ -30,7 +30,6 @@ import java.util.function.Consumer;
  * regained the range, so each completed topology change starts a new shard too.
  */
 final class CounterTask {
-    private static final long MICROS_PER_SECOND = 1_000_000;
 
     private sealed interface Event {}
 
@@ -118,8 +117,7 @@ final class CounterTask {
     }
 
     private Row onCounterApplied(Row increments, Row before, long deleted) {
-        var now = Clock.of(context.getSystem()).instant();
-        long micros = now.getEpochSecond() * MICROS_PER_SECOND + now.getNano() / 1_000;
+        long micros = Clock.of(context.getSystem()).timestampMicros();
         var own = Bytes.utf8(setup.self().value() + "@" + setup.generation()
                 + (setup.ringVersion() == 0 ? "" : "." + setup.ringVersion()));
         var cells = new ArrayList<Cell>();

@@ -38,7 +38,7 @@ import java.util.stream.Stream;
  * and so are hints older than {@code gc_grace_seconds}.
  *
  * <p>A new replica may stream a range from one that has not received its hints yet. If the topology comes from the
- * metadata log, each hint is therefore copied for the nodes that gain its key.
+ * metadata log, each hint is therefore copied for the nodes that gain its key, and deleted for a node that loses it.
  */
 final class Hints extends AbstractBehavior<Hints.Command> {
     /** The number of failed deliveries after which a hint is discarded: at least three hours with default settings. */
@@ -439,9 +439,14 @@ final class Hints extends AbstractBehavior<Hints.Command> {
 
     /** Sends the next hint, or ends the round if every remaining hint has already failed in this round. */
     private Behavior<Command> deliver(NodeId replica) {
+        followTopology();
         var hints = hintsFor(replica);
         while (isUp(replica) && !hints.isEmpty() && hints.getFirst().failedInRound() != round) {
             var hint = hints.getFirst();
+            if (hasLostKey(replica, hint.mutation())) {
+                remove(replica, hints.removeFirst());
+                continue;
+            }
             var live = Incarnations.withoutObsolete(hint.mutation(), schema);
             if (live.isPresent() && !isExpired(hint)) {
                 send(replica, hint.number(), live.get());
@@ -450,6 +455,12 @@ final class Hints extends AbstractBehavior<Hints.Command> {
             discardFirst(replica, live.isPresent() ? Discard.EXPIRED : Discard.OBSOLETE, "");
         }
         return endRound();
+    }
+
+    /** Returns whether the key has passed to other nodes, so that the hint would undo a cleanup of its node. */
+    private boolean hasLostKey(NodeId replica, Mutation mutation) {
+        var targets = targets(copiedFor, mutation).toList();
+        return copiedFor.epoch() > 0 && !targets.isEmpty() && !targets.contains(replica);
     }
 
     private void send(NodeId replica, long number, Mutation mutation) {

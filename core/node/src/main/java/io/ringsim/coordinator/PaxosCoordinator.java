@@ -44,7 +44,6 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -151,8 +150,7 @@ final class PaxosCoordinator {
 
     /** Advances the ballot to the current time, or just past the highest ballot seen if that is later. */
     private void nextBallot() {
-        var now = Clock.of(context.getSystem()).instant();
-        long micros = TimeUnit.SECONDS.toMicros(now.getEpochSecond()) + now.getNano() / 1_000;
+        long micros = Clock.of(context.getSystem()).timestampMicros();
         ballot = ballot.withMicros(Math.max(micros, ballot.micros() + 1));
     }
 

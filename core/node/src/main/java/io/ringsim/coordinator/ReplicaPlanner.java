@@ -71,7 +71,7 @@ record ReplicaPlanner(NodeId self, Schema schema, AcknowledgementRule acknowledg
 
     private Optional<NotCoordinated> rejection(String keyspace, List<TableId> tables, Coordinator.RingSnapshot ring) {
         if (!ring.view().ring().isMember(self)) {
-            return Optional.of(new NotCoordinated(self + " is not a member of the ring"));
+            return Optional.of(new NotCoordinated(new Rejection.NotAMember(self.value())));
         }
         if (schema.keyspace(keyspace).isEmpty()) {
             return Optional.of(new NotCoordinated("Keyspace " + keyspace + " does not exist"));

@@ -57,6 +57,7 @@ final class MembershipRecords {
 
     private @Nullable Candidacy candidacy;
     private boolean isProposing;
+    private boolean isVolunteering = true;
     private int attempts;
 
     MembershipRecords(MetadataLog.Setup setup, MetadataProposer proposer) {
@@ -111,6 +112,10 @@ final class MembershipRecords {
                 setup.timers().startSingleTimer(new JoinerTimedOut(node), JOINER_TIMEOUT);
             }
         }
+    }
+
+    void stopVolunteering() {
+        isVolunteering = false;
     }
 
     void on(JoinerTimedOut timedOut) {
@@ -174,7 +179,7 @@ final class MembershipRecords {
             return entry.with(entry.topology().withAborted(self));
         }
         if (!state().isVoter(self)) {
-            if (local.mode() != Mode.NORMAL) {
+            if (local.mode() != Mode.NORMAL || !isVolunteering) {
                 return entry;
             }
             var joined = withSelf(entry);

@@ -70,6 +70,8 @@ final class MetadataLog {
 
     record Requested(MetadataRequest request) implements Event {}
 
+    record Resigning(ActorRef<? super SchemaOutcome> replyTo) implements Event {}
+
     private enum Timer implements Event {
         CONNECTION_LOST,
         FETCH,
@@ -192,6 +194,10 @@ final class MetadataLog {
             onMessage(from.peer(), from.message());
         } else if (event instanceof Requested requested) {
             onRequest(requested.request());
+        } else if (event instanceof Resigning resigning) {
+            records.stopVolunteering();
+            proposer.submit(new MetadataRequest.ChangeTopology(
+                    (entry, voter) -> entry.withoutVoter(self), resigning.replyTo()));
         } else if (event instanceof Saved written) {
             onSaved(written.result());
         } else if (event instanceof TablesDefined defined) {
@@ -393,6 +399,9 @@ final class MetadataLog {
         }
         serve();
         acknowledge();
+        if (!isBehind()) {
+            releaseDiscovery();
+        }
     }
 
     private void retryLater(String action, String reason) {
@@ -509,7 +518,7 @@ final class MetadataLog {
     }
 
     private boolean isBehind() {
-        return !ahead.isEmpty() || servedEpoch < state().epoch() || forks.hasForeignPeers();
+        return !ahead.isEmpty() || servedEpoch < state().epoch() || forks.hasForeignPeers() || discards.isDiscarding();
     }
 
     private void releaseDiscovery() {

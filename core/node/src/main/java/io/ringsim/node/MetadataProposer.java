@@ -415,7 +415,7 @@ final class MetadataProposer {
                 "no majority for the cluster metadata: " + entry.majority() + " of the voters " + entry.voterNames()
                         + " are required, but " + missing + " did not respond to " + self
                         + ". Nothing was changed. Start or reconnect them; if"
-                        + " they are lost for good, see 'ringsim admin " + OperationKind.UNSAFE_RECOVER + "'");
+                        + " they are lost for good, see the operation " + OperationKind.UNSAFE_RECOVER);
     }
 
     private static SchemaOutcome unknownOutcome(ClusterMetadata entry, int accepted) {

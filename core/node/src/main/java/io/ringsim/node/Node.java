@@ -69,6 +69,7 @@ public final class Node extends AbstractBehavior<Node.Command> {
                     CancelOperation,
                     Reconfigure,
                     ChangeSchema,
+                    Resign,
                     Watch,
                     GetState,
                     RecordLoaded,
@@ -112,6 +113,13 @@ public final class Node extends AbstractBehavior<Node.Command> {
      * @param from the schema that the change is based on; the change is not applied if the current schema differs
      */
     public record ChangeSchema(Schema from, Schema to, ActorRef<? super SchemaOutcome> replyTo) implements Command {}
+
+    /**
+     * Gives up the node's vote on the cluster metadata until the node restarts, unless it is the only voter. The other nodes then
+     * keep their majority if this one is lost.
+     */
+    @API(status = API.Status.INTERNAL)
+    public record Resign(ActorRef<? super SchemaOutcome> replyTo) implements Command {}
 
     /** Subscribes to the node's state. The subscriber receives the current state, then every change. */
     public record Watch(ActorRef<? super State> watcher) implements Command {}
@@ -384,6 +392,7 @@ public final class Node extends AbstractBehavior<Node.Command> {
                 .onMessage(Watch.class, this::onWatch)
                 .onMessage(Reconfigure.class, this::onReconfigure)
                 .onMessage(ChangeSchema.class, this::onChangeSchema)
+                .onMessage(Resign.class, resign -> onMetadata(new MetadataLog.Resigning(resign.replyTo())))
                 .onMessage(PeerRequest.class, target -> onPeerRequest(target.message()))
                 .onMessage(MetadataLog.Event.class, this::onMetadata)
                 .onMessage(WrappedMembershipEvent.class, update -> {

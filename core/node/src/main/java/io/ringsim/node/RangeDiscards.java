@@ -17,8 +17,10 @@ import io.ringsim.spi.Maintenance;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.function.BinaryOperator;
 import java.util.stream.Stream;
 
 /**
@@ -29,6 +31,9 @@ import java.util.stream.Stream;
 final class RangeDiscards {
     /** How long the node keeps its former topology for a discard. Requests wait meanwhile, rather than being rejected. */
     private static final Duration PAUSE_MAX = Duration.ofMillis(500);
+
+    /** The pause also delays requests for other ranges, so it takes at most this fraction of a request timeout. */
+    private static final int PAUSES_PER_TIMEOUT = 4;
 
     private static final Duration RETRY_DELAY = Duration.ofSeconds(5);
 
@@ -168,11 +173,18 @@ final class RangeDiscards {
             local.set(saved.withDiscarding(
                     Stream.concat(saved.discarding().stream(), gained.stream()).toList()));
             if (!isRejecting) {
-                setup.timers().startSingleTimer(PauseEnded.INSTANCE, PAUSE_MAX);
+                setup.timers().startSingleTimer(PauseEnded.INSTANCE, pause());
             }
             Probe.DISCARD_STARTED.reach();
             begin(gained);
         }
+    }
+
+    private Duration pause() {
+        var requests = setup.settings().requests();
+        return Stream.of(requests.readRequestTimeout(), requests.writeRequestTimeout(), requests.rangeRequestTimeout())
+                .map(timeout -> timeout.dividedBy(PAUSES_PER_TIMEOUT))
+                .reduce(PAUSE_MAX, BinaryOperator.minBy(Comparator.naturalOrder()));
     }
 
     /**

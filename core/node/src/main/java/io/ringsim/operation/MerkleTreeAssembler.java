@@ -17,6 +17,7 @@ final class MerkleTreeAssembler {
 
     private final Partitioner partitioner;
     private final SortedMap<TableId, List<MerkleTree>> trees = new TreeMap<>();
+    private int expected;
 
     MerkleTreeAssembler(Partitioner partitioner) {
         this.partitioner = partitioner;
@@ -32,7 +33,7 @@ final class MerkleTreeAssembler {
                 for (int first = 0; first < tree.leaves(); first += MAX_LEAVES) {
                     int count = Math.min(MAX_LEAVES, tree.leaves() - first);
                     if (leaves + count > MAX_LEAVES) {
-                        messages.add(new Trees(id, parts, false));
+                        messages.add(new Trees(id, messages.size(), parts, false));
                         parts.clear();
                         leaves = 0;
                     }
@@ -41,19 +42,29 @@ final class MerkleTreeAssembler {
                 }
             }
         }
-        messages.add(new Trees(id, parts, true));
+        messages.add(new Trees(id, messages.size(), parts, true));
         return messages;
     }
 
-    /** Adds received parts. The parts of one tree must arrive consecutively and in order. */
-    void add(List<Part> parts) {
-        for (var part : parts) {
+    /**
+     * Adds a batch, and returns whether the trees are complete. Ignores a batch that is out of order. The first batch of
+     * a repeated response starts the trees again.
+     */
+    boolean add(Trees batch) {
+        if (batch.index() == 0) {
+            trees.clear();
+        } else if (batch.index() != expected) {
+            return false;
+        }
+        expected = batch.index() + 1;
+        for (var part : batch.parts()) {
             var ofTable = trees.computeIfAbsent(part.table(), any -> new ArrayList<>());
             if (part.first() == 0) {
                 ofTable.add(MerkleTree.over(part.range(), partitioner, part.depth()));
             }
             ofTable.get(ofTable.size() - 1).add(part.first(), part.hashes());
         }
+        return batch.isLast();
     }
 
     SortedMap<TableId, List<MerkleTree>> trees() {

@@ -62,8 +62,12 @@ sealed interface RepairMessage extends WireMessage {
         }
     }
 
-    /** One batch of the requested Merkle tree leaves. */
-    record Trees(long id, List<Part> parts, boolean isLast) implements Response {
+    /**
+     * One batch of the requested Merkle tree leaves.
+     *
+     * @param index the position of the batch in the response, from 0
+     */
+    record Trees(long id, int index, List<Part> parts, boolean isLast) implements Response {
         public Trees {
             parts = List.copyOf(parts);
         }

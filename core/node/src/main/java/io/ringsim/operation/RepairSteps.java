@@ -158,7 +158,10 @@ final class RepairSteps {
                             ? fail(change.now(), "Endpoint " + dead.get() + " died", after)
                             : awaiting(new Responses(change.now(), responses.trees()), pending, after, next);
                 })
-                .onMessage(Cancel.class, cancel -> steps.failed(cancel.reason()))
+                .onMessage(Cancel.class, cancel -> {
+                    operation.repairs().tell(Repairs.Abandon.INSTANCE);
+                    return steps.failed(cancel.reason());
+                })
                 .onAnyMessage(other -> Behaviors.same())
                 .build();
     }
@@ -171,6 +174,7 @@ final class RepairSteps {
 
     private Behavior<Command> fail(RingKnowledge now, String reason, Function<RingKnowledge, Behavior<Command>> after) {
         Probe.REPAIR_FAILED.reach();
+        operation.repairs().tell(Repairs.Abandon.INSTANCE);
         steps.report("Repair session failed: " + reason);
         failures.add(reason);
         return after.apply(now);

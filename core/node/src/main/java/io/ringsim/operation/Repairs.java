@@ -1,11 +1,14 @@
 package io.ringsim.operation;
 
+import static java.util.Objects.requireNonNull;
+
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.AbstractBehavior;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.Receive;
+import akka.actor.typed.javadsl.TimerScheduler;
 import io.ringsim.network.Inbox;
 import io.ringsim.network.Network;
 import io.ringsim.ring.NodeId;
@@ -13,6 +16,9 @@ import io.ringsim.ring.Partitioner;
 import io.ringsim.spi.LocalStore;
 import io.ringsim.spi.Maintenance;
 import io.ringsim.spi.RangeStreamer;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.LongFunction;
@@ -20,8 +26,13 @@ import java.util.function.LongFunction;
 /**
  * Handles repair messages on a node. As a replica, builds Merkle trees and syncs ranges for any repair coordinator. For
  * a repair that this node coordinates, sends the requests and collects the responses.
+ *
+ * <p>A request is repeated until it is answered, as in CASSANDRA-18816. A replica ignores a request that it is running.
  */
 public final class Repairs extends AbstractBehavior<Repairs.Command> {
+    private static final Duration RESEND_DELAY_MIN = Duration.ofSeconds(10);
+    private static final Duration RESEND_DELAY_MAX = Duration.ofMinutes(2);
+
     /**
      * The dependencies of the repair actor.
      *
@@ -55,9 +66,16 @@ public final class Repairs extends AbstractBehavior<Repairs.Command> {
             ActorRef<? super Operation.RepairResponded> replyTo)
             implements Command {}
 
+    /** Forgets all outstanding requests. A node coordinates one repair at a time. */
+    enum Abandon implements Command {
+        INSTANCE
+    }
+
     private record FromPeer(NodeId peer, RepairMessage message) implements Command {}
 
     private record ConnectionLost(NodeId peer) implements Command {}
+
+    private record Resend(long id, Duration waited) implements Command {}
 
     private record Hashed(NodeId requester, long id, Maintenance.Validation outcome) implements Command {}
 
@@ -69,16 +87,22 @@ public final class Repairs extends AbstractBehavior<Repairs.Command> {
     /** A sync that this node is running for a repair coordinator. */
     private record Exchange(NodeId requester, long id, Repair repair) {}
 
+    /** A request that this node is running as a replica. */
+    private record Running(NodeId requester, long id) {}
+
     private final Setup setup;
+    private final TimerScheduler<Command> timers;
+    private final Set<Running> running = new HashSet<>();
     private final SortedMap<Long, PendingRequest> pendingRequests = new TreeMap<>();
     private final SortedMap<String, Exchange> exchanges = new TreeMap<>();
     private final ActorRef<RangeStreamer.Event> streamed;
     private long nextId;
     private int plans;
 
-    private Repairs(ActorContext<Command> context, Setup setup) {
+    private Repairs(ActorContext<Command> context, TimerScheduler<Command> timers, Setup setup) {
         super(context);
         this.setup = setup;
+        this.timers = timers;
         this.nextId = (long) setup.generation() << Integer.SIZE;
         this.streamed = context.messageAdapter(RangeStreamer.Event.class, StreamEventReceived::new);
         setup.network()
@@ -90,24 +114,44 @@ public final class Repairs extends AbstractBehavior<Repairs.Command> {
 
     /** Creates the actor, which attaches itself to the node's repair channel. */
     public static Behavior<Command> create(Setup setup) {
-        return Behaviors.setup(context -> new Repairs(context, setup));
+        return Behaviors.setup(context -> Behaviors.withTimers(timers -> new Repairs(context, timers, setup)));
     }
 
     @Override
     public Receive<Command> createReceive() {
         return newReceiveBuilder()
                 .onMessage(SendRequest.class, this::onSendRequest)
+                .onMessage(Resend.class, this::onResend)
                 .onMessage(FromPeer.class, from -> onMessage(from.peer(), from.message()))
+                .onMessageEquals(Abandon.INSTANCE, this::onAbandon)
                 .onMessage(Hashed.class, this::onHashed)
                 .onMessage(StreamEventReceived.class, moved -> onStreamEvent(moved.event()))
                 .onMessage(ConnectionLost.class, this::onConnectionLost)
                 .build();
     }
 
+    /** Stops repeating the requests of a repair session that has failed, or of a repair that has ended. */
+    private Behavior<Command> onAbandon() {
+        pendingRequests.keySet().forEach(timers::cancel);
+        pendingRequests.clear();
+        return this;
+    }
+
     private Behavior<Command> onSendRequest(SendRequest ask) {
         long id = nextId++;
         pendingRequests.put(id, new PendingRequest(ask, new MerkleTreeAssembler(setup.partitioner())));
+        return request(id, ask, RESEND_DELAY_MIN);
+    }
+
+    private Behavior<Command> onResend(Resend resend) {
+        var ask = requireNonNull(pendingRequests.get(resend.id())).ask();
+        var delay = resend.waited().multipliedBy(2);
+        return request(resend.id(), ask, delay.compareTo(RESEND_DELAY_MAX) < 0 ? delay : RESEND_DELAY_MAX);
+    }
+
+    private Behavior<Command> request(long id, SendRequest ask, Duration resendDelay) {
         send(ask.replica(), ask.request().apply(id));
+        timers.startSingleTimer(id, new Resend(id, resendDelay), resendDelay);
         return this;
     }
 
@@ -120,6 +164,9 @@ public final class Repairs extends AbstractBehavior<Repairs.Command> {
     }
 
     private Behavior<Command> onMessage(NodeId peer, RepairMessage message) {
+        if (message instanceof RepairMessage.Request && !running.add(new Running(peer, message.id()))) {
+            return this;
+        }
         if (message instanceof RepairMessage.Validate validate) {
             validate(peer, validate);
         } else if (message instanceof RepairMessage.Sync sync) {
@@ -140,6 +187,7 @@ public final class Repairs extends AbstractBehavior<Repairs.Command> {
     }
 
     private Behavior<Command> onHashed(Hashed hashed) {
+        running.remove(new Running(hashed.requester(), hashed.id()));
         if (hashed.outcome() instanceof Maintenance.Validated validated) {
             MerkleTreeAssembler.messages(hashed.id(), validated.trees())
                     .forEach(message -> send(hashed.requester(), message));
@@ -165,6 +213,7 @@ public final class Repairs extends AbstractBehavior<Repairs.Command> {
         setup.subscriber().tell(new Streamed(exchange.repair(), event));
         if (event instanceof RangeStreamer.Finished finished) {
             exchanges.remove(event.plan());
+            running.remove(new Running(exchange.requester(), exchange.id()));
             send(
                     exchange.requester(),
                     finished.succeeded()
@@ -180,8 +229,7 @@ public final class Repairs extends AbstractBehavior<Repairs.Command> {
             return; // the request has already been abandoned
         }
         if (response instanceof RepairMessage.Trees trees) {
-            pending.parts().add(trees.parts());
-            if (trees.isLast()) {
+            if (pending.parts().add(trees)) {
                 end(response.id(), pending, new Operation.Trees(pending.parts().trees()));
             }
         } else if (response instanceof RepairMessage.Failure failure) {
@@ -195,6 +243,7 @@ public final class Repairs extends AbstractBehavior<Repairs.Command> {
 
     private void end(long id, PendingRequest pending, Operation.RepairResponse response) {
         pendingRequests.remove(id);
+        timers.cancel(id);
         var ask = pending.ask();
         ask.replyTo().tell(new Operation.RepairResponded(ask.replica(), ask.sequence(), response));
     }

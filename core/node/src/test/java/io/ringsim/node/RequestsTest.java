@@ -264,9 +264,9 @@ class RequestsTest {
 
             assertThat(quorum).containsExactly(new WriteTimedOut(ConsistencyLevel.QUORUM, 1, 2, WriteType.SIMPLE));
             assertThat(ring.write("n6", write(3), ConsistencyLevel.ONE))
-                    .containsExactly(new NotCoordinated("n6 is not a member of the ring"));
+                    .containsExactly(new NotCoordinated(new Rejection.NotAMember("n6")));
             assertThat(ring.read("n6", QUERY, ConsistencyLevel.ONE))
-                    .containsExactly(new NotCoordinated("n6 is not a member of the ring"));
+                    .containsExactly(new NotCoordinated(new Rejection.NotAMember("n6")));
         }
     }
 

@@ -313,6 +313,23 @@ public final class Partition {
         return (long) key.bytes().size() + staticRow.dataSize() + rowBytes;
     }
 
+    /** {@return the highest timestamp of any write or deletion in microseconds, or {@link Long#MIN_VALUE} if there is none} */
+    public long maxTimestamp() {
+        long max = deletion().markedForDeleteAt();
+        for (var range : rangeTombstones()) {
+            max = Math.max(max, range.deletion().markedForDeleteAt());
+        }
+        for (int i = -1; i < rowCount(); i++) {
+            var row = i < 0 ? staticRow() : row(i);
+            max = Math.max(
+                    max, Math.max(row.liveness().timestamp(), row.deletion().markedForDeleteAt()));
+            for (var cell : row.cells()) {
+                max = Math.max(max, cell.timestamp());
+            }
+        }
+        return max;
+    }
+
     @Override
     public boolean equals(Object other) {
         return other instanceof Partition that

@@ -28,6 +28,19 @@ public sealed interface Rejection {
     }
 
     /**
+     * The coordinator has not joined the ring yet, or has left it. Another node can serve the request.
+     *
+     * @param node the name of the coordinator
+     */
+    @API(status = API.Status.EXPERIMENTAL)
+    record NotAMember(String node) implements Rejection {
+        @Override
+        public String toString() {
+            return node + " is not a member of the ring";
+        }
+    }
+
+    /**
      * A reason that no node handles specially, such as a disk error.
      *
      * @param message the message for the client

@@ -1,9 +1,9 @@
 package io.ringsim.runtime;
 
 import akka.actor.ActorPath;
-import akka.actor.ActorRef;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.Map;
 
 /**
@@ -12,32 +12,33 @@ import java.util.Map;
  */
 final class ActorClockOffsets {
     private final EventLoop loop;
-    private final Map<ActorPath, Long> ahead = new HashMap<>();
+
+    /** By the identity of the root path, because the local paths of two systems with one name are equal. */
+    private final IdentityHashMap<ActorPath, Map<ActorPath, Long>> bySystem = new IdentityHashMap<>();
 
     ActorClockOffsets(EventLoop loop) {
         this.loop = loop;
     }
 
-    /** Sets an actor's offset. An offset of zero removes it. */
-    void set(ActorRef actor, Duration ahead) {
-        if (ahead.isZero()) {
-            this.ahead.remove(actor.path());
-        } else {
-            this.ahead.put(actor.path(), ahead.toNanos());
+    /** Sets the offset of an actor, or of a whole system if the path is its root. An offset of zero removes it. */
+    void set(ActorPath path, Duration ahead) {
+        var offsets = bySystem.computeIfAbsent(path.root(), any -> new HashMap<>());
+        offsets.compute(path, (any, before) -> ahead.isZero() ? null : ahead.toNanos());
+        if (offsets.isEmpty()) {
+            bySystem.remove(path.root());
         }
     }
 
     /** Returns the offset of the running actor in nanoseconds. */
     long nanosAhead() {
-        if (ahead.isEmpty() || !(loop.turn() instanceof VirtualMailbox mailbox)) {
+        var path = !bySystem.isEmpty() && loop.turn() instanceof VirtualMailbox mailbox ? mailbox.path() : null;
+        var offsets = path == null ? null : bySystem.get(path.root());
+        if (path == null || offsets == null) {
             return 0;
         }
-        for (var path = mailbox.path(); path != null && !path.equals(path.parent()); path = path.parent()) {
-            var offset = ahead.get(path);
-            if (offset != null) {
-                return offset;
-            }
+        while (!offsets.containsKey(path) && !path.equals(path.parent())) {
+            path = path.parent();
         }
-        return 0;
+        return offsets.getOrDefault(path, 0L);
     }
 }

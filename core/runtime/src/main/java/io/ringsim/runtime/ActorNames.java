@@ -22,6 +22,8 @@ record ActorNames(List<String> processes) {
             "/system/sharding/([^/]+)(?<!Coordinator|[rR]eplicator)/[^/]+/(?!RememberEntitiesStore|HandOffStopper)");
     private static final Pattern SINGLETON = Pattern.compile("/system/singletonManager[^/]*/");
     private static final Pattern PLUGIN = Pattern.compile("/system/[^/]*?(journal|snapshot-store).*");
+    private static final Pattern RING =
+            Pattern.compile("[^/]*/system/(ring-|ringsim-|ringsim\\.persistence\\.[^/]*/).*");
     private static final Pattern USER = Pattern.compile("^[^/]*/user(/|$)");
 
     static ActorNames of(Stream<String> names) {
@@ -53,6 +55,11 @@ record ActorNames(List<String> processes) {
                 || isProbe(name)
                 || ENTITY.matcher(name).find()
                 || SINGLETON.matcher(name).find();
+    }
+
+    /** Returns whether a full name or a path is that of an internal actor of an embedded ring. */
+    static boolean isRing(String name) {
+        return RING.matcher(name).matches();
     }
 
     static boolean isStream(String name) {

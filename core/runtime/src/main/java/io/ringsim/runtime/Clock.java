@@ -40,4 +40,17 @@ public interface Clock {
     default Duration offset() {
         return Duration.ZERO;
     }
+
+    /** {@return how far write timestamps are ahead of the clocks of other processes} It is at least the {@link #offset}. */
+    @API(status = API.Status.INTERNAL)
+    default Duration timestampOffset() {
+        return offset();
+    }
+
+    /** {@return the current write timestamp, in microseconds since the epoch} */
+    @API(status = API.Status.INTERNAL)
+    default long timestampMicros() {
+        var now = instant().plus(timestampOffset().minus(offset()));
+        return now.getEpochSecond() * 1_000_000 + now.getNano() / 1_000;
+    }
 }

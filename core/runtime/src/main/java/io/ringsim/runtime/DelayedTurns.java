@@ -145,6 +145,7 @@ final class DelayedTurns implements ReadyTurns {
                 || isSpinning
                 || next.resumption != null
                 || next.party.kind() == Party.Kind.TEST
+                || next.party.isHidden
                 || (envelope != null && envelope.message().getClass().getName().startsWith(GUARDIAN_START))) {
             return false;
         }
@@ -203,10 +204,10 @@ final class DelayedTurns implements ReadyTurns {
 
     private Party partyOf(ActorCell actor) {
         if (!(actor instanceof VirtualActorCell own)) {
-            return otherActors.computeIfAbsent(actor, Party::of);
+            return otherActors.computeIfAbsent(actor, cell -> Party.of(cell, world));
         }
         if (own.party == null) {
-            own.party = Party.of(own);
+            own.party = Party.of(own, world);
         }
         return own.party;
     }

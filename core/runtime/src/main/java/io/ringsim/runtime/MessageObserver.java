@@ -374,6 +374,9 @@ final class MessageObserver {
     // ---- selection
 
     boolean isShown(String from, String to, Object message) {
+        if (world.hides(to) || (world.hides(from) && !isApplication(to))) {
+            return false;
+        }
         return switch (kind(message)) {
             case APPLICATION -> true;
             case TOOLKIT -> isApplication(from) || isApplication(to);
@@ -386,7 +389,7 @@ final class MessageObserver {
     }
 
     private boolean isApplication(String name) {
-        return isApplication.computeIfAbsent(name, ActorNames::isApplication);
+        return isApplication.computeIfAbsent(name, any -> ActorNames.isApplication(name) && !world.hides(name));
     }
 
     private boolean isForwarder(String name) {

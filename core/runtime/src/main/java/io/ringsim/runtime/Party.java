@@ -12,7 +12,7 @@ final class Party {
     enum Kind {
         /** The test, its threads and the actors of its test kit, which are never delayed. */
         TEST,
-        /** Akka's internal actors, which get only short delays. */
+        /** The internal actors of Akka, which get only short delays, and those of an embedded ring. */
         INTERNAL,
         /** A persistence plugin, which may be paused, but not until its own circuit breaker times out. */
         PLUGIN,
@@ -25,6 +25,9 @@ final class Party {
     private static final Pattern SERIAL = Pattern.compile("\\$[^/]*|[\\da-f]*\\d[\\da-f]*");
 
     private record Sent(Envelope envelope, Cause cause) {}
+
+    /** Whether the party is an embedded ring that the test has not asked about. It gets no delays. */
+    boolean isHidden;
 
     final String name;
     final long id; // a hash of the name
@@ -44,8 +47,11 @@ final class Party {
         this.kind = kind;
     }
 
-    static Party of(ActorCell actor) {
-        return new Party(StableNames.of(actor), kindOf(actor));
+    static Party of(ActorCell actor, World world) {
+        var name = StableNames.of(actor);
+        var party = new Party(name, world.hides(name) ? Kind.INTERNAL : kindOf(actor));
+        party.isHidden = world.hides(name);
+        return party;
     }
 
     private static Kind kindOf(ActorCell actor) {
@@ -99,6 +105,7 @@ final class Party {
         if (tasks == null) {
             tasks = new Party("a task of " + name, kind == Kind.TEST ? Kind.APPLICATION : kind);
             tasks.tasks = tasks;
+            tasks.isHidden = isHidden;
         }
         return tasks;
     }

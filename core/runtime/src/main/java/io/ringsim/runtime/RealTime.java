@@ -7,6 +7,8 @@ import akka.actor.Extension;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
 import org.apiguardian.api.API;
 
 /** The system clock and the random number generator of an actor system that runs outside a simulation. */
@@ -19,6 +21,7 @@ public final class RealTime implements Extension, Clock {
     private final long startNanos = System.nanoTime();
     private final Randomness randomness;
     private volatile Duration offset = Duration.ZERO;
+    private volatile Duration timestampOffset = Duration.ZERO;
 
     private RealTime(ExtendedActorSystem system) {
         var config = system.settings().config();
@@ -48,14 +51,28 @@ public final class RealTime implements Extension, Clock {
         return offset;
     }
 
+    @Override
+    public Duration timestampOffset() {
+        return timestampOffset;
+    }
+
     /**
-     * Moves the wall-clock time of one actor system. Monotonic time and timers are not affected.
+     * Moves the wall-clock time of one actor system. Monotonic time and timers are not affected. Write timestamps follow
+     * only forward, so that later writes still win.
      *
      * @param system an actor system outside a simulation
      * @param offset the difference to the system clock from now on
      */
     public static void setOffset(ClassicActorSystemProvider system, Duration offset) {
-        ID.get(system).offset = offset;
+        var time = ID.get(system);
+        time.timestampOffset = Collections.max(List.of(time.timestampOffset, offset));
+        time.offset = offset;
+    }
+
+    /** Makes write timestamps follow the wall-clock time again. No data with later timestamps may remain. */
+    public static void resetTimestamps(ClassicActorSystemProvider system) {
+        var time = ID.get(system);
+        time.timestampOffset = time.offset;
     }
 
     /** The Akka extension ID. */

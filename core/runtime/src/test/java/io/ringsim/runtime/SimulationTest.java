@@ -152,6 +152,21 @@ class SimulationTest {
         }
     }
 
+    @Test
+    void clockSkewSparesAnotherSystemOfTheSameName() {
+        try (var simulation = Simulation.seeded(1)) {
+            var seen = new TreeMap<String, Instant>();
+            var skewed = simulation.start("shop", dated("skewed", seen));
+            var other = simulation.start("shop", dated("other", seen));
+
+            simulation.setClock(skewed, Duration.ofSeconds(5));
+            List.of(skewed, other).forEach(system -> system.tell("look"));
+            simulation.run();
+
+            assertThat(Duration.between(seen.get("other"), seen.get("skewed"))).hasSeconds(5);
+        }
+    }
+
     private static Behavior<String> dated(String name, Map<String, Instant> seen) {
         return Behaviors.receive((context, message) -> {
             seen.put(name, Clock.of(context.getSystem()).instant());

@@ -4,10 +4,12 @@ import akka.actor.typed.ActorSystem;
 import akka.serialization.SerializationExtension;
 import akka.serialization.Serializers;
 import io.ringsim.cql.type.CqlValue;
+import io.ringsim.cql.type.SimpleType;
 import io.ringsim.data.Bytes;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BiFunction;
@@ -16,12 +18,21 @@ import java.util.function.Function;
 /**
  * Converts the keys or the values of a {@link Table} to bytes and back. Equal keys must have equal bytes, on all members
  * and in all versions of the application. Immutable and thread-safe.
+ *
+ * <p>Every codec fits a {@code blob} column. A request fails as {@code INVALID} if a codec does not fit its column. With
+ * {@link #bytes} and {@link #of}, the bytes must be a valid value of the column's type.
  */
 public final class Codec<T> {
     private final BiFunction<ActorSystem<?>, T, byte[]> encoder;
     private final BiFunction<ActorSystem<?>, byte[], T> decoder;
 
-    private Codec(BiFunction<ActorSystem<?>, T, byte[]> encoder, BiFunction<ActorSystem<?>, byte[], T> decoder) {
+    private final List<SimpleType> columnTypes;
+
+    private Codec(
+            BiFunction<ActorSystem<?>, T, byte[]> encoder,
+            BiFunction<ActorSystem<?>, byte[], T> decoder,
+            SimpleType... columnTypes) {
+        this.columnTypes = List.of(columnTypes);
         this.encoder = encoder;
         this.decoder = decoder;
     }
@@ -38,18 +49,32 @@ public final class Codec<T> {
 
     /** {@return the codec for strings in UTF-8, which is also the format of CQL's {@code text}} */
     public static Codec<String> utf8() {
-        return of(text -> text.getBytes(StandardCharsets.UTF_8), bytes -> new String(bytes, StandardCharsets.UTF_8));
+        return new Codec<>(
+                (system, text) -> text.getBytes(StandardCharsets.UTF_8),
+                (system, bytes) -> new String(bytes, StandardCharsets.UTF_8),
+                SimpleType.TEXT,
+                SimpleType.ASCII,
+                SimpleType.BLOB);
     }
 
     /** {@return the codec for longs in 8 big-endian bytes, which is also the format of CQL's {@code bigint}} */
     public static Codec<Long> longs() {
-        return of(number -> Bytes.ofLong(number).toArray(), bytes -> {
-            if (bytes.length != Long.BYTES) {
-                throw new RingException(
-                        RingException.Kind.INVALID, "a long has 8 bytes, but the stored value has " + bytes.length);
-            }
-            return Bytes.wrap(bytes).longAt(0);
-        });
+        return new Codec<>(
+                (system, number) -> Bytes.ofLong(number).toArray(),
+                (system, bytes) -> longOf(bytes),
+                SimpleType.BIGINT,
+                SimpleType.COUNTER,
+                SimpleType.TIMESTAMP,
+                SimpleType.TIME,
+                SimpleType.BLOB);
+    }
+
+    private static long longOf(byte[] bytes) {
+        if (bytes.length != Long.BYTES) {
+            throw new RingException(
+                    RingException.Kind.INVALID, "a long has 8 bytes, but the stored value has " + bytes.length);
+        }
+        return Bytes.wrap(bytes).longAt(0);
     }
 
     /** {@return the codec that stores byte arrays as they are} */
@@ -65,10 +90,10 @@ public final class Codec<T> {
      * @param type the class, or a supertype of the classes, of the objects
      */
     public static <T> Codec<T> serialized(Class<T> type) {
-        return new Codec<>(Codec::serialize, (system, bytes) -> type.cast(deserialize(system, bytes)));
+        return new Codec<>(Codec::serialize, (system, bytes) -> type.cast(deserialize(system, bytes)), SimpleType.BLOB);
     }
 
-    private static byte[] serialize(ActorSystem<?> system, Object value) {
+    static byte[] serialize(ActorSystem<?> system, Object value) {
         var serialization = SerializationExtension.get(system);
         var serialized = serialization.serialize(value);
         if (serialized.isFailure()) {
@@ -88,7 +113,7 @@ public final class Codec<T> {
                 .array();
     }
 
-    private static Object deserialize(ActorSystem<?> system, byte[] bytes) {
+    static Object deserialize(ActorSystem<?> system, byte[] bytes) {
         int header = 2 * Integer.BYTES;
         var stored = Bytes.wrap(bytes);
         int length = bytes.length < header ? -1 : stored.intAt(Integer.BYTES);
@@ -103,6 +128,11 @@ public final class Codec<T> {
                         stored.intAt(0),
                         stored.slice(header, length).toUtf8())
                 .get();
+    }
+
+    /** Returns the types of the columns that this codec fits, or an empty list if it fits all. */
+    List<SimpleType> columnTypes() {
+        return columnTypes;
     }
 
     CqlValue encode(ActorSystem<?> system, T value) {

@@ -14,6 +14,7 @@ import io.ringsim.ring.Token;
 import io.ringsim.runtime.Randomness;
 import io.ringsim.spi.NodeRecord;
 import io.ringsim.storage.NodeRecordFile;
+import io.ringsim.storage.disk.Disk;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -53,7 +54,7 @@ final class FoundingNodes {
         var keyspaces = ring.keyspaces().stream().map(Object::toString).sorted();
         boolean hasMembers = false;
         for (var node : starts.nodes()) {
-            hasMembers |= records(node).read().isMember();
+            hasMembers |= isMember(node);
         }
         return new FormationSettings(
                 ring.partitioner(),
@@ -118,6 +119,39 @@ final class FoundingNodes {
             }
         }
         return found.prepared(disk);
+    }
+
+    boolean isMember(NodeId node) throws IOException {
+        return records(node).read().isMember();
+    }
+
+    /**
+     * Empties the disk of a node that was decommissioned or removed, and returns whether it was. The record goes last, so the
+     * next start repeats an interrupted deletion.
+     */
+    boolean deleteIfLeft(NodeId node) throws IOException {
+        var stage = records(node).read().stage();
+        if (stage != NodeRecord.Stage.DECOMMISSIONED && stage != NodeRecord.Stage.REMOVED) {
+            return false;
+        }
+        var disk = disks.of(node).disk();
+        deleteData(disk, "");
+        disk.delete(NodeRecordFile.NAME);
+        disk.syncDirectory("");
+        return true;
+    }
+
+    private static void deleteData(Disk disk, String directory) throws IOException {
+        for (var name : disk.list(directory)) {
+            var path = (directory.isEmpty() ? "" : directory + "/") + name.replace("/", "");
+            if (name.endsWith("/")) {
+                deleteData(disk, path);
+            }
+            if (!path.equals(NodeRecordFile.NAME)) {
+                disk.delete(path);
+            }
+        }
+        disk.syncDirectory(directory);
     }
 
     /** Returns whether no node has begun to join a ring. */

@@ -1,6 +1,7 @@
 package io.ringsim.host;
 
 import io.ringsim.cql.server.DirectSession;
+import io.ringsim.cql.type.SimpleType;
 import io.ringsim.network.Channel;
 import io.ringsim.network.WireMessage;
 import io.ringsim.ring.NodeId;
@@ -19,6 +20,9 @@ sealed interface GatewayMessage extends WireMessage {
 
     /** Requests the recipient's status, now and whenever it changes, until the connection breaks. */
     record Subscribe() implements GatewayMessage {}
+
+    /** Tells the hosts how far the sender's coordinated shutdown has come. */
+    record Stopping(MemberShutdown.Stage stage) implements GatewayMessage {}
 
     /**
      * The state of a member's host, and the ring as its coordinator sees it.
@@ -40,22 +44,46 @@ sealed interface GatewayMessage extends WireMessage {
         }
     }
 
-    /** The kinds of request. All but CQL statements are idempotent, because the client has chosen their timestamp. */
+    /** The kinds of request. */
     enum Action {
         CQL,
         PUT,
         GET,
         DELETE,
-        SCAN
+        SCAN,
+        /** Writes a value if the key has another one, or none. */
+        PUT_IF,
+        /** Reads the highest timestamp of a key, including that of a deletion. */
+        GET_TIMESTAMP
     }
 
     /**
-     * A request to coordinate.
+     * What a request does.
      *
      * @param text the CQL statement, or else the name of the table as {@code keyspace.table}
+     * @param isIdempotent whether the request may be repeated after an attempt with an unknown outcome
+     * @param ttl the time to live of a written value in seconds, or 0 for the table's default
+     * @param keyTypes the column types that fit the codec of the keys; empty if all do
+     * @param valueTypes the same for the values
      */
-    record Execute(long id, Action action, String text, DirectSession.Parameters parameters)
-            implements GatewayMessage {}
+    record Call(
+            Action action,
+            String text,
+            boolean isIdempotent,
+            int ttl,
+            List<SimpleType> keyTypes,
+            List<SimpleType> valueTypes) {
+        static Call of(String cql, boolean isIdempotent) {
+            return new Call(Action.CQL, cql, isIdempotent, 0, List.of(), List.of());
+        }
+
+        boolean isRead() {
+            return action == Action.GET || action == Action.SCAN || action == Action.GET_TIMESTAMP;
+        }
+    }
+
+    /** A request to coordinate. */
+    record Execute(long id, Call call, DirectSession.Parameters parameters) implements GatewayMessage {}
 
     sealed interface Reply extends GatewayMessage {
         long id();

@@ -71,6 +71,10 @@ final class GatewayOutlet {
         return stage;
     }
 
+    boolean isClosed() {
+        return isClosed;
+    }
+
     void close() {
         var reason = "the actor system has terminated";
         isClosed = true;

@@ -1,5 +1,6 @@
 package io.ringsim.host;
 
+import akka.Done;
 import akka.actor.InvalidActorNameException;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
@@ -43,6 +44,7 @@ import io.ringsim.ring.NodeId;
 import io.ringsim.runtime.Clock;
 import io.ringsim.runtime.Randomness;
 import io.ringsim.spi.Maintenance;
+import io.ringsim.spi.NodeRecord;
 import io.ringsim.spi.StartupLog;
 import java.io.IOException;
 import java.time.Duration;
@@ -53,6 +55,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -72,6 +75,9 @@ final class HostActor extends AbstractBehavior<Command> {
     }
 
     private record FormationProgressed(ClusterFormation.Progress progress) implements Internal {}
+
+    /** Passes the shutdown of an application on to the {@link ClusterFollower}. */
+    record HandOver(ClusterFollower.HandOver request) implements Internal {}
 
     private record NodeEvent(Node.Event event) implements Internal {}
 
@@ -110,6 +116,13 @@ final class HostActor extends AbstractBehavior<Command> {
     private final HostedNodes nodes;
     private final Optional<CqlListeners> listeners;
     private final Optional<ActorRef<SchemaFileUpdater.Command>> schemaFile;
+    private final Optional<Following> following;
+    private final Optional<ActorRef<ClusterFollower.Command>> follower;
+    private final ActorRef<ReadinessLogger.Command> readiness;
+
+    /** The nodes that have left the ring while it follows its cluster, and that start again as new nodes once they have stopped. */
+    private final Set<NodeId> renewing = new TreeSet<>();
+
     private final HostStreams streams = new HostStreams();
     private final Set<ActorRef<? super Node.Event>> watchers = new LinkedHashSet<>();
     private final List<Waiter> awaitingStart = new ArrayList<>();
@@ -152,8 +165,13 @@ final class HostActor extends AbstractBehavior<Command> {
                 ClusterLayerSettings.defaults().withRole(settings.role().orElse("")));
         this.links = HostLinks.open(system, settings, layer.hosts());
         this.wiring = new HostWiring(settings, parts, layer, links);
-        this.nodes = new HostedNodes(starts.nodes());
-        context.spawn(ReadinessLogger.create(context.getSelf(), settings, supervisor.isPresent()), "readiness");
+        this.nodes = new HostedNodes(starts.nodes(), supervisor.isPresent());
+        this.readiness = context.spawn(
+                ReadinessLogger.create(context.getSelf(), settings, supervisor.isPresent(), layer.hosts()),
+                "readiness");
+        this.following = supervisor.flatMap(any -> Following.of(system));
+        this.follower = following.map(rules -> context.spawn(
+                ClusterFollower.create(context.getSelf(), settings.name(), rules, absentNodes(rules)), "follower"));
         this.schemaFile =
                 SchemaFileUpdater.create(system, settings).map(updater -> context.spawn(updater, "schema-file"));
         var opened = context.messageAdapter(CqlListener.ListenerState.class, ListenerChanged::new);
@@ -202,10 +220,22 @@ final class HostActor extends AbstractBehavior<Command> {
                 .onMessage(Watch.class, this::onWatch)
                 .onMessage(Drain.class, this::onDrain)
                 .onMessage(Flushed.class, this::onFlushed)
+                .onMessage(HandOver.class, handOver -> onHandOver(handOver.request()))
                 .onSignal(ChildFailed.class, this::onFailed)
                 .onSignal(Terminated.class, this::onTerminated)
                 .onSignal(PostStop.class, stop -> onPostStop())
                 .build();
+    }
+
+    private AbsentNodes absentNodes(Following rules) {
+        return new AbsentNodes(getContext().getSystem(), settings, rules, layer.hosts());
+    }
+
+    private Behavior<Command> onHandOver(ClusterFollower.HandOver request) {
+        follower.filter(any -> !nodes.running().isEmpty())
+                .ifPresentOrElse(
+                        actor -> actor.tell(request), () -> request.done().complete(Done.getInstance()));
+        return this;
     }
 
     private Behavior<Command> onStartFormation() throws IOException {
@@ -253,9 +283,27 @@ final class HostActor extends AbstractBehavior<Command> {
 
     private void start(NodeId node) {
         try {
+            if (following.isPresent() && founders.deleteIfLeft(node)) {
+                getContext()
+                        .getLog()
+                        .warn(
+                                "{} is no longer a member of the ring, so it has deleted its data and joins as a new node",
+                                node);
+            }
+            var founding = founders.beforeStartOf(node);
+            if (supervisor.isPresent() && formation.isPresent() && !founders.isMember(node)) {
+                var system = getContext().getSystem();
+                var refusal = MemberPlacement.refusal(
+                        system,
+                        settings,
+                        MemberPlacement.storingMembers(system, settings).size());
+                if (refusal.isPresent()) {
+                    throw new IOException(refusal.get());
+                }
+            }
             wiring.prepareLaunch(getContext().getSystem(), node, starts.joiningTokens(node), starts.tokenOrigin(node));
             var own = starts.settingsOf(node);
-            spawn(node, founders.beforeStartOf(node).map(own::withFounding).orElse(own));
+            spawn(node, founding.map(own::withFounding).orElse(own));
         } catch (IOException failed) {
             getContext().getLog().error("{} cannot start: {}", node, failed.getMessage());
             nodes.failedToStart(node, String.valueOf(failed.getMessage()));
@@ -275,6 +323,14 @@ final class HostActor extends AbstractBehavior<Command> {
     private Behavior<Command> onNodeState(Node.State state) {
 
         nodes.observe(state);
+        nodes.actor(state.node())
+                .ifPresent(actor -> follower.ifPresent(each -> each.tell(new ClusterFollower.Observed(actor, state))));
+        if (following.isPresent()
+                && state.record().stage() == NodeRecord.Stage.REMOVED
+                && nodes.actor(state.node()).isPresent()
+                && renewing.add(state.node())) {
+            flushAndStop(state.node());
+        }
         if (state.mode() == Mode.NORMAL) {
             schemaFile.ifPresent(updater -> nodes.actor(state.node())
                     .ifPresent(node -> updater.tell(new SchemaFileUpdater.Observed(node, state.schema()))));
@@ -295,7 +351,15 @@ final class HostActor extends AbstractBehavior<Command> {
             }
             var attempt = getContext().messageAdapter(HostJoin.JoinResult.class, JoinAttempted::new);
             join = getContext()
-                    .spawn(HostJoin.create(candidates, settings.joining().retry(), attempt), "ring-join");
+                    .spawn(
+                            HostJoin.create(
+                                    candidates,
+                                    new HostJoin.Setup(
+                                            settings.joining().retry(),
+                                            following.map(this::absentNodes),
+                                            supervisor.isPresent(),
+                                            attempt)),
+                            "ring-join");
             getContext().watch(join);
         }
     }
@@ -326,6 +390,9 @@ final class HostActor extends AbstractBehavior<Command> {
         nodes.onEvent(event);
         if (event instanceof Node.ModeChanged changed) {
             var node = changed.node();
+            if (supervisor.isPresent() && changed.mode() == Mode.NORMAL) {
+                readiness.tell(ReadinessLogger.Poll.INSTANCE);
+            }
             if (listeners.isEmpty() && changed.mode() == Mode.NORMAL) {
                 wiring.startupLog(node).ended(StartupLog.Step.CLIENT_SERVER, "skipped: the host has no CQL port");
             }
@@ -403,6 +470,8 @@ final class HostActor extends AbstractBehavior<Command> {
         var node = command.node();
         if (phase != Phase.RUNNING) {
             return refuse(command.replyTo(), "this host is " + phase);
+        } else if (following.isPresent() && !nodes.has(node)) {
+            return refuse(command.replyTo(), "follow-cluster needs one node per member; start another member instead");
         } else if (nodes.canRetryAddition(node)
                 && starts.locationOf(node).equals(command.location())
                 && command.tokens().isEmpty()) {
@@ -670,6 +739,9 @@ final class HostActor extends AbstractBehavior<Command> {
             replyToStopWaiters(ended);
             joinOnceAllLoaded();
             replyIfDrained();
+            if (renewing.remove(ended) && phase == Phase.RUNNING) {
+                start(ended);
+            }
         });
         return node;
     }

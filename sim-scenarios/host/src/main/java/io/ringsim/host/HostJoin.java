@@ -30,6 +30,14 @@ final class HostJoin {
     /** The result of a node's latest attempt to join. The problem is empty if the node joined. */
     record JoinResult(NodeId node, Operation.Outcome outcome, Optional<String> problem) {}
 
+    /**
+     * The collaborators of a join.
+     *
+     * @param retryAfter the delay before a failed join is retried
+     * @param absent present if the ring follows its cluster, so that a new node replaces one that is gone
+     */
+    record Setup(Duration retryAfter, Optional<AbsentNodes> absent, boolean isEmbedded, ActorRef<JoinResult> owner) {}
+
     interface Command {}
 
     private record Ended(Operation.Outcome outcome) implements Command {}
@@ -49,30 +57,22 @@ final class HostJoin {
      */
     private static final Duration REJECTED_RETRY_DELAY = Duration.ofSeconds(2);
 
+    private static final Duration DISCOVERY_POLL = Duration.ofMillis(250);
+
     private final ActorContext<Command> context;
     private final TimerScheduler<Command> timers;
-    private final Duration retryAfter;
-    private final ActorRef<JoinResult> owner;
+    private final Setup setup;
 
-    private HostJoin(
-            ActorContext<Command> context,
-            TimerScheduler<Command> timers,
-            Duration retryAfter,
-            ActorRef<JoinResult> owner) {
+    private HostJoin(ActorContext<Command> context, TimerScheduler<Command> timers, Setup setup) {
         this.context = context;
         this.timers = timers;
-        this.retryAfter = retryAfter;
-        this.owner = owner;
+        this.setup = setup;
     }
 
-    /**
-     * Returns an actor that joins the candidates in list order.
-     *
-     * @param retryAfter the delay before a failed join is retried
-     */
-    static Behavior<Command> create(List<Candidate> candidates, Duration retryAfter, ActorRef<JoinResult> owner) {
-        return Behaviors.setup(context -> Behaviors.withTimers(
-                timers -> new HostJoin(context, timers, retryAfter, owner).next(List.copyOf(candidates))));
+    /** Returns an actor that joins the candidates in list order. */
+    static Behavior<Command> create(List<Candidate> candidates, Setup setup) {
+        return Behaviors.setup(context ->
+                Behaviors.withTimers(timers -> new HostJoin(context, timers, setup).next(List.copyOf(candidates))));
     }
 
     private Behavior<Command> next(List<Candidate> waiting) {
@@ -82,12 +82,29 @@ final class HostJoin {
         var candidate = waiting.get(0);
         var rest = waiting.subList(1, waiting.size());
         context.watchWith(candidate.actor(), new NodeTerminated(candidate.node()));
-        return tell(candidate, rest, "");
+        if (setup.absent().isEmpty()) {
+            return tell(candidate.request(), candidate, rest, "");
+        }
+        context.getSelf().tell(Retry.INSTANCE);
+        return joining(candidate, rest, "");
     }
 
-    private Behavior<Command> tell(Candidate candidate, List<Candidate> rest, String logged) {
+    private Behavior<Command> onInspected(Node.State state, Candidate candidate, List<Candidate> rest, String logged) {
+        if (state.record().isMember()) {
+            return onEnded(new Operation.Completed(List.of()), candidate, rest, logged);
+        } else if (setup.absent().isPresent() && !state.knowledge().ringDiscovered()) {
+            timers.startSingleTimer(Retry.INSTANCE, Retry.INSTANCE, DISCOVERY_POLL);
+            return Behaviors.same();
+        }
+        var request = setup.absent()
+                .map(absent -> absent.joining(state, candidate.request()))
+                .orElse(candidate.request());
+        return tell(request, candidate, rest, logged);
+    }
+
+    private Behavior<Command> tell(Request request, Candidate candidate, List<Candidate> rest, String logged) {
         var outcome = context.messageAdapter(Operation.Outcome.class, Ended::new);
-        candidate.actor().tell(new Node.Operate(candidate.request(), outcome));
+        candidate.actor().tell(new Node.Operate(request, outcome));
         return joining(candidate, rest, logged);
     }
 
@@ -99,11 +116,7 @@ final class HostJoin {
                     candidate.actor().tell(new Node.GetState(context.messageAdapter(Node.State.class, Inspected::new)));
                     return Behaviors.same();
                 })
-                .onMessage(
-                        Inspected.class,
-                        inspected -> inspected.state().record().isMember()
-                                ? onEnded(new Operation.Completed(List.of()), candidate, rest, logged)
-                                : tell(candidate, rest, logged))
+                .onMessage(Inspected.class, inspected -> onInspected(inspected.state(), candidate, rest, logged))
                 .onMessage(NodeTerminated.class, gone -> {
                     timers.cancel(Retry.INSTANCE);
                     return next(rest);
@@ -127,16 +140,18 @@ final class HostJoin {
                     .missing()
                     .forEach(data -> context.getLog()
                             .warn(
-                                    "{}; run 'ringsim admin repair --node {}' once all nodes are up",
+                                    setup.isEmbedded()
+                                            ? "{}; call RingHost.node(\"{}\").repair() once all nodes are up"
+                                            : "{}; run 'ringsim admin repair --node {}' once all nodes are up",
                                     data,
                                     data.replica()));
-            owner.tell(new JoinResult(candidate.node(), outcome, Optional.empty()));
+            setup.owner().tell(new JoinResult(candidate.node(), outcome, Optional.empty()));
             context.unwatch(candidate.actor());
             return next(rest);
         }
         var reason = withRemedy(outcome, candidate.node());
-        owner.tell(new JoinResult(candidate.node(), outcome, Optional.of(reason)));
-        var retry = outcome instanceof Operation.Refused ? REJECTED_RETRY_DELAY : retryAfter;
+        setup.owner().tell(new JoinResult(candidate.node(), outcome, Optional.of(reason)));
+        var retry = outcome instanceof Operation.Refused ? REJECTED_RETRY_DELAY : setup.retryAfter();
         if (!reason.equals(logged)) {
             context.getLog()
                     .warn(

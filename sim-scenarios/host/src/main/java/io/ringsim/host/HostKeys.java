@@ -44,6 +44,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
@@ -133,6 +134,7 @@ public final class HostKeys {
         if (application.isEmpty()) {
             reject("role", "remove it");
             reject("request-timeout", "set the timeout in the client");
+            Stream.of("follow-cluster", "remove-after", "repair-interval").forEach(key -> reject(key, "remove it"));
             return;
         }
         reject("listen-address", "set akka.remote.artery.canonical.hostname");
@@ -150,6 +152,22 @@ public final class HostKeys {
                         "use a duration such as 20s")
                 < 1) {
             invalid("request-timeout", "is too short", "use 1s or more");
+        }
+        checkFollowing();
+    }
+
+    private void checkFollowing() {
+        var following = read(
+                "follow-cluster",
+                Optional.of(true),
+                config -> Following.Volumes.of(config).map(any -> true),
+                "use off, persistent-volumes or ephemeral-volumes");
+        for (var key : List.of("remove-after", "repair-interval")) {
+            if (following.isEmpty() && isChanged(key)) {
+                invalid(key, "has no effect while follow-cluster is off", "set follow-cluster, or remove it");
+            } else if (read(key, 1L, config -> config.getDuration(key).toSeconds(), "use a duration such as 5m") < 1) {
+                invalid(key, "is too short", "use 1s or more");
+            }
         }
     }
 
@@ -355,7 +373,9 @@ public final class HostKeys {
             for (var table : read(
                     path + ".tables",
                     List.<String>of(),
-                    config -> name.getValue().getStringList("tables"),
+                    config -> name.getValue().hasPath("tables")
+                            ? name.getValue().getStringList("tables")
+                            : List.<String>of(),
                     "use the form tables = [NAME, ...]")) {
                 schema.add(TableMetadata.standard(new TableId(name.getKey(), table)));
             }
@@ -433,7 +453,8 @@ public final class HostKeys {
 
     private OptionalInt initialHosts(List<String> seeds) {
         var key = "initial-hosts";
-        var remedy = "use the number of hosts that found the ring, or manual to found it with ringsim admin init";
+        var remedy = "use the number of hosts that found the ring, or manual to found it with "
+                + (application.isEmpty() ? "ringsim admin init" : "RingHost.foundRing()");
         var text = read(key, "manual", config -> config.getString(key), remedy);
         if (text.equals("manual")) {
             return OptionalInt.of(0);
@@ -551,7 +572,11 @@ public final class HostKeys {
     }
 
     private SyncMode sync(Config config) {
-        var mode = config.getString("commitlog-sync");
+        boolean isDefault = "reference.conf"
+                .equals(config.getValue("commitlog-sync").origin().resource());
+        var mode = isDefault && application.filter(PersistenceStart::isSelected).isPresent()
+                ? "batch"
+                : config.getString("commitlog-sync");
         return switch (mode) {
             case "periodic" -> new SyncMode.Periodic(config.getDuration("commitlog-sync-period"));
             case "batch" -> SyncMode.batch();

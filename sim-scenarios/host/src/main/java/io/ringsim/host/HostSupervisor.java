@@ -28,10 +28,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 
 /**
  * Does for an embedded host what the process does for a deployed one, without touching the application's actor system.
@@ -60,8 +58,8 @@ final class HostSupervisor extends AbstractBehavior<Object> {
     private static final int STASH_CAPACITY = 10_000;
 
     /**
-     * The drain starts after the shard regions have stopped, because their entities may write until then. Each further phase
-     * gives a slow flush more time, without a change of the application's timeouts.
+     * The phases that wait for the drain, which {@link MemberShutdown} starts after the shard regions have stopped. Each
+     * further phase gives a slow flush more time, without a change of the application's timeouts.
      */
     private static final List<String> SHUTDOWN_PHASES = List.of(
             CoordinatedShutdown.PhaseClusterLeave(),
@@ -109,15 +107,15 @@ final class HostSupervisor extends AbstractBehavior<Object> {
         this.gateway = gateway;
         this.terminated = terminated;
         var self = context.getSelf();
-        Supplier<CompletionStage<Done>> stop = () -> {
-            if (!released.isDone()) {
-                self.tell(Signal.STOP);
-            }
-            return released;
-        };
         this.shutdownTasks = SHUTDOWN_PHASES.stream()
-                .map(phase ->
-                        CoordinatedShutdown.get(context.getSystem()).addCancellableTask(phase, "ringsim-drain", stop))
+                .map(phase -> CoordinatedShutdown.get(context.getSystem())
+                        .addCancellableTask(phase, "ringsim-drain", () -> {
+                            if (phase.equals(CoordinatedShutdown.PhaseBeforeActorSystemTerminate())
+                                    && !released.isDone()) {
+                                self.tell(Signal.STOP);
+                            }
+                            return released;
+                        }))
                 .toList();
     }
 
@@ -141,6 +139,7 @@ final class HostSupervisor extends AbstractBehavior<Object> {
                 .onMessageEquals(Signal.START, this::onStart)
                 .onMessageEquals(Signal.SETTLED, this::onSettled)
                 .onMessageEquals(Signal.STOP, this::onStop)
+                .onMessage(ClusterFollower.HandOver.class, this::onHandOver)
                 .onMessage(RingHost.Command.class, this::onCommand)
                 .onMessage(Run.class, this::onRun)
                 .onMessage(HostView.class, this::onView)
@@ -160,6 +159,14 @@ final class HostSupervisor extends AbstractBehavior<Object> {
         }
         try {
             disks = Optional.of(openDisks());
+            // A host that has data must be able to start, if only to hand it over.
+            int founders = disks.get().nodes().isEmpty()
+                    ? settings.joining().initialHosts().orElse(0)
+                    : 0;
+            var refusal = MemberPlacement.refusal(getContext().getSystem(), settings, founders);
+            if (refusal.isPresent()) {
+                return fail(refusal.get());
+            }
         } catch (IOException unusable) {
             return fail(String.valueOf(unusable.getMessage()));
         }
@@ -177,6 +184,7 @@ final class HostSupervisor extends AbstractBehavior<Object> {
         if (hasDefaultName && !stored.isEmpty() && !stored.get(0).equals(settings.name())) {
             settings = settings.withNodes(stored.get(0), settings.nodes().size());
         }
+        settings = MemberPlacement.withOwnRack(system, settings);
         if (simulated.isPresent()) {
             settings = settings.withoutChannels(); // they use blocking sockets
             HostDirectory.claim(settings, opened);
@@ -205,6 +213,14 @@ final class HostSupervisor extends AbstractBehavior<Object> {
 
     private Behavior<Object> onCommand(RingHost.Command command) {
         host.ifPresentOrElse(actor -> actor.tell(command), () -> early.stash(command));
+        return this;
+    }
+
+    private Behavior<Object> onHandOver(ClusterFollower.HandOver handOver) {
+        var unused = released.thenAccept(handOver.done()::complete);
+        host.ifPresentOrElse(
+                actor -> actor.tell(new HostActor.HandOver(handOver)),
+                () -> handOver.done().complete(Done.getInstance()));
         return this;
     }
 

@@ -42,7 +42,10 @@ final class HostedNodes {
     /** The running nodes that do not join until they are resumed. */
     private final SortedSet<NodeId> cancelled = new TreeSet<>();
 
-    HostedNodes(Collection<NodeId> nodes) {
+    private final boolean isEmbedded;
+
+    HostedNodes(Collection<NodeId> nodes, boolean isEmbedded) {
+        this.isEmbedded = isEmbedded;
         nodes.forEach(node -> known.put(node, HostedNode.of(node)));
     }
 
@@ -119,6 +122,7 @@ final class HostedNodes {
     HostView view(RingHost.Phase phase) {
         var coordinator = states.values().stream()
                 .filter(state -> phase == RingHost.Phase.RUNNING && COORDINATING.contains(state.mode()))
+                .filter(state -> state.knowledge().view().ring().isMember(state.node()))
                 .min(Comparator.comparing((Node.State state) -> COORDINATING.indexOf(state.mode()))
                         .thenComparing(state -> -state.knowledge().up().size()))
                 .map(state -> new HostView.Member(actor(state.node()).orElseThrow(), state));
@@ -154,7 +158,8 @@ final class HostedNodes {
             cancelled.add(node);
             problem(
                     node,
-                    Optional.of("its join was cancelled; run ringsim admin resume --node " + node
+                    Optional.of("its join was cancelled; "
+                            + (isEmbedded ? "call RingHost.addNode" : "run ringsim admin resume --node " + node)
                             + ", or restart the host"));
         } else if (isNew && !added.contains(node)) {
             newNodes.add(node);

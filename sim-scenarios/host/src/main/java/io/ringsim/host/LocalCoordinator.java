@@ -10,9 +10,10 @@ import io.ringsim.cql.schema.CqlTable;
 import io.ringsim.cql.server.DirectSession;
 import io.ringsim.cql.system.CqlClusterInfo;
 import io.ringsim.cql.type.CqlName;
+import io.ringsim.cql.type.CqlValue;
 import io.ringsim.cql.type.SimpleType;
-import io.ringsim.data.TableId;
 import io.ringsim.host.GatewayMessage.Action;
+import io.ringsim.host.GatewayMessage.Call;
 import io.ringsim.host.GatewayMessage.Execute;
 import io.ringsim.host.GatewayMessage.HostStatus;
 import io.ringsim.host.GatewayMessage.Reply;
@@ -35,11 +36,14 @@ final class LocalCoordinator {
     /** How long a new coordinator waits for peers that are down before it serves, as in {@link PeerWait}. */
     private static final Duration PEER_TIMEOUT = Duration.ofSeconds(10);
 
+    private static final int KEY_BYTES_MAX = 0xFFFF;
+
     private final HostSettings settings;
     private final ActorRef<Node.Command> actor;
     private final DirectSession session;
     private final Clock clock;
     private final Duration waitsUntil;
+    private final boolean hasEphemeralVolume;
     private Node.State state;
     private Optional<String> withoutQuorum;
     private boolean isServing;
@@ -57,6 +61,9 @@ final class LocalCoordinator {
         this.session = new DirectSession(
                 system, actor, new CqlClusterInfo(settings.ring().cluster(), any -> Optional.empty()), state);
         this.clock = Clock.of(system);
+        this.hasEphemeralVolume = Following.of(system)
+                .filter(rules -> rules.volumes() == Following.Volumes.EPHEMERAL)
+                .isPresent();
         this.waitsUntil = clock.now().plus(PEER_TIMEOUT);
         this.withoutQuorum = withoutQuorum();
     }
@@ -131,31 +138,64 @@ final class LocalCoordinator {
 
     /** Executes a request. The stage never fails. */
     CompletionStage<Reply> execute(Execute request) {
-        return statement(request)
-                .thenCompose(statement -> session.execute(statement, request.parameters()))
+        if (!request.call().isRead() && isDoomed()) {
+            return CompletableFuture.completedFuture(new GatewayMessage.Failed(
+                    request.id(),
+                    Kind.UNAVAILABLE,
+                    state.node()
+                            + " cannot reach a majority of the ring, and its volume is ephemeral; these nodes are down: "
+                            + down()));
+        }
+        return run(request.call(), request.parameters())
                 .handle((page, failure) -> failure == null
                         ? new GatewayMessage.Succeeded(request.id(), page)
                         : failed(request.id(), failure));
     }
 
-    private CompletionStage<String> statement(Execute request) {
-        if (request.action() == Action.CQL) {
-            return CompletableFuture.completedFuture(request.text());
+    /** The members of a minority are about to be downed. Without volumes, a write that only they acknowledge is then lost. */
+    private boolean isDoomed() {
+        return hasEphemeralVolume
+                && state.record()
+                        .metadata()
+                        .committed()
+                        .filter(entry -> !entry.hasMajority(state.knowledge().alive(state.node())))
+                        .isPresent();
+    }
+
+    private CompletionStage<DirectSession.Page> run(Call call, DirectSession.Parameters parameters) {
+        if (call.action() == Action.CQL) {
+            return session.execute(call.text(), parameters);
         }
-        int dot = request.text().indexOf('.');
-        return session.table(new TableId(
-                        request.text().substring(0, dot), request.text().substring(dot + 1)))
-                .thenApply(
-                        table -> statement(
-                                request.action(),
-                                table.orElseThrow(
-                                        () -> CqlError.invalid(
-                                                "table " + request.text()
-                                                        + " does not exist; create it with CREATE TABLE, or list it in ringsim.host.keyspaces before the ring is founded"))));
+        return session.table(Ring.tableId(call.text())).thenCompose(found -> {
+            var table = found.orElseThrow(() -> CqlError.invalid("table " + call.text()
+                    + " does not exist; create it with CREATE TABLE, or list it in ringsim.host.keyspaces"));
+            var statement = statement(call, table);
+            return call.action() == Action.GET_TIMESTAMP
+                    ? timestamp(table, parameters)
+                    : session.execute(statement, parameters);
+        });
+    }
+
+    private CompletionStage<DirectSession.Page> timestamp(CqlTable table, DirectSession.Parameters parameters) {
+        var key = parameters.values().get(0).serialize(SimpleType.BLOB).orElseThrow();
+        CqlError.check(!key.isEmpty(), "Key may not be empty");
+        CqlError.check(
+                key.size() <= KEY_BYTES_MAX,
+                "Key length of " + key.size() + " is longer than maximum of " + KEY_BYTES_MAX);
+        return session.latestTimestamp(table.id(), key, parameters.level())
+                .thenApply(micros -> new DirectSession.Page(
+                        List.of("timestamp"), List.of(List.of(CqlValue.of(micros))), Optional.empty(), List.of()));
+    }
+
+    private static void checkCodec(CqlTable table, Column column, List<SimpleType> fitting) {
+        if (!fitting.isEmpty() && fitting.stream().noneMatch(type -> type == column.type())) {
+            throw CqlError.invalid("the column " + column.name() + " of " + table + " has the type " + column.type()
+                    + ", but its codec is for " + fitting + "; use another codec, or Ring.execute");
+        }
     }
 
     /** A configured table has a clustering column of type blob. Its entries are the rows in which that column is 0x00. */
-    private static String statement(Action action, CqlTable table) {
+    private static String statement(Call call, CqlTable table) {
         var values = table.columns(Column.Kind.REGULAR);
         var row = table.clustering().stream()
                 .filter(column -> column.type() == SimpleType.BLOB)
@@ -167,13 +207,18 @@ final class LocalCoordinator {
                     table
                             + " does not consist of one key column and one value column of native types; use Ring.execute for it");
         }
+        checkCodec(table, table.partitionKey().get(0), call.keyTypes());
+        checkCodec(table, values.get(0), call.valueTypes());
         var key = CqlName.quoted(table.partitionKey().get(0).name());
         var value = CqlName.quoted(values.get(0).name());
         var isEntry = row.map(column -> CqlName.quoted(column.name()) + " = 0x00");
         var where = " WHERE " + key + " = ?" + isEntry.map(" AND "::concat).orElse("");
-        return switch (action) {
-            case PUT -> "UPDATE " + table + " SET " + value + " = ?" + where;
-            case GET -> "SELECT " + value + " FROM " + table + where;
+        var update = "UPDATE " + table + (call.ttl() == 0 ? "" : " USING TTL " + call.ttl()) + " SET " + value + " = ?"
+                + where;
+        return switch (call.action()) {
+            case PUT -> update;
+            case PUT_IF -> update + " IF " + value + " = ?";
+            case GET, GET_TIMESTAMP -> "SELECT " + value + " FROM " + table + where;
             case DELETE -> "DELETE FROM " + table + where;
             case SCAN ->
                 "SELECT " + key + ", " + value + " FROM " + table
@@ -186,7 +231,9 @@ final class LocalCoordinator {
     private static Reply failed(long id, Throwable thrown) {
         var cause = thrown instanceof CompletionException && thrown.getCause() != null ? thrown.getCause() : thrown;
         if (cause instanceof CqlError error) {
-            return new GatewayMessage.Failed(id, kindOf(error.response().code), error.response().message);
+            return error.response().code == ErrorCode.IS_BOOTSTRAPPING
+                    ? new GatewayMessage.Abandoned(id, false) // the node has just left the ring
+                    : new GatewayMessage.Failed(id, kindOf(error.response().code), error.response().message);
         } else if (cause instanceof TimeoutException) { // a running node always replies
             return new GatewayMessage.Abandoned(id, true);
         }

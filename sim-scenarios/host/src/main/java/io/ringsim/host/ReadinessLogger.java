@@ -8,21 +8,22 @@ import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.Receive;
 import akka.actor.typed.javadsl.TimerScheduler;
 import io.ringsim.host.config.HostConfig;
+import io.ringsim.network.remote.Hosts;
 import io.ringsim.node.Mode;
 import io.ringsim.node.Node;
-import io.ringsim.schema.Schema;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
 /**
  * Polls the host, and logs when it becomes ready or not ready for clients, with the reason. Also logs when a problem of
- * a disk or a table starts and ends, and where the configured schema differs from the live one.
+ * a disk or a table starts and ends, where the configured schema differs from the live one, and which keyspaces of an embedded ring need all of its members.
  */
 final class ReadinessLogger extends AbstractBehavior<ReadinessLogger.Command> {
     sealed interface Command {}
 
-    private enum Poll implements Command {
+    enum Poll implements Command {
         INSTANCE
     }
 
@@ -36,17 +37,20 @@ final class ReadinessLogger extends AbstractBehavior<ReadinessLogger.Command> {
 
     private final ActorRef<RingHost.Command> host;
     private final HostSettings settings;
+    private final Hosts hosts;
 
     /** An embedded host has its own definition of readiness, which its {@link RingGateway} logs. */
     private final boolean isEmbedded;
 
     private Optional<String> lastLogged = Optional.of("");
     private StoreProblems problems = StoreProblems.NONE;
-    private List<String> drift = List.of();
+    private List<String> warnings = List.of();
+    private Optional<Node.State> checked = Optional.empty();
 
-    static Behavior<Command> create(ActorRef<RingHost.Command> host, HostSettings settings, boolean isEmbedded) {
-        return Behaviors.setup(context ->
-                Behaviors.withTimers(timers -> new ReadinessLogger(context, timers, host, settings, isEmbedded)));
+    static Behavior<Command> create(
+            ActorRef<RingHost.Command> host, HostSettings settings, boolean isEmbedded, Hosts hosts) {
+        return Behaviors.setup(context -> Behaviors.withTimers(
+                timers -> new ReadinessLogger(context, timers, host, settings, isEmbedded, hosts)));
     }
 
     private ReadinessLogger(
@@ -54,8 +58,10 @@ final class ReadinessLogger extends AbstractBehavior<ReadinessLogger.Command> {
             TimerScheduler<Command> timers,
             ActorRef<RingHost.Command> host,
             HostSettings settings,
-            boolean isEmbedded) {
+            boolean isEmbedded,
+            Hosts hosts) {
         super(context);
+        this.hosts = hosts;
         this.isEmbedded = isEmbedded;
         this.host = host;
         this.settings = settings;
@@ -102,7 +108,7 @@ final class ReadinessLogger extends AbstractBehavior<ReadinessLogger.Command> {
     private Behavior<Command> onNodeState(RingHost.State state, Optional<Node.State> node) {
         var ring = settings.ring();
         var reason = Readiness.notReadyReason(new LiveRing(ring.partitioner(), state, node));
-        node.filter(member -> member.mode() == Mode.NORMAL).ifPresent(member -> logDrift(member.schema()));
+        node.filter(member -> member.mode() == Mode.NORMAL).ifPresent(this::logWarnings);
         if (!isEmbedded && state.phase() == RingHost.Phase.RUNNING && !reason.equals(lastLogged)) {
             if (reason.isEmpty()) {
                 getContext().getLog().info("ready for clients");
@@ -116,14 +122,22 @@ final class ReadinessLogger extends AbstractBehavior<ReadinessLogger.Command> {
         return this;
     }
 
-    private void logDrift(Schema live) {
-        if (getContext().getSystem().settings().config().hasPath(HostConfig.STORAGE_CONF)) {
-            return; // SchemaFileUpdater logs the differences
+    private void logWarnings(Node.State node) {
+        var system = getContext().getSystem();
+        if (system.settings().config().hasPath(HostConfig.STORAGE_CONF) // SchemaFileUpdater logs the differences
+                || checked.filter(last -> last.schema().equals(node.schema())
+                                && last.knowledge().equals(node.knowledge()))
+                        .isPresent()) {
+            return;
         }
-        var now = SchemaDrift.between(settings.ring(), live);
+        var now = new ArrayList<>(SchemaDrift.between(settings.ring(), node.schema(), isEmbedded));
+        if (isEmbedded && HostLinks.hasArtery(system)) {
+            now.addAll(MemberPlacement.warnings(node.knowledge(), hosts));
+        }
         now.stream()
-                .filter(difference -> !drift.contains(difference))
-                .forEach(difference -> getContext().getLog().warn("{}", difference));
-        drift = now;
+                .filter(warning -> !warnings.contains(warning))
+                .forEach(warning -> getContext().getLog().warn("{}", warning));
+        warnings = now;
+        checked = Optional.of(node);
     }
 }

@@ -4,7 +4,6 @@ import akka.actor.typed.ActorSystem;
 import akka.actor.typed.Scheduler;
 import io.ringsim.cql.server.DirectSession;
 import io.ringsim.data.Amounts;
-import io.ringsim.host.GatewayMessage.Action;
 import io.ringsim.host.GatewayMessage.Execute;
 import io.ringsim.host.GatewayMessage.HostStatus;
 import io.ringsim.host.GatewayMessage.Reply;
@@ -51,6 +50,7 @@ final class RequestRouter {
         private final Duration deadline;
         private final CompletableFuture<DirectSession.Page> result;
         private int retries;
+        private boolean wasAbandoned;
         private @Nullable NodeId host;
         /** Why the outcome of an earlier attempt is unknown. */
         private @Nullable String lost;
@@ -59,10 +59,6 @@ final class RequestRouter {
             this.request = request;
             this.deadline = deadline;
             this.result = result;
-        }
-
-        private boolean isRead() {
-            return request.action() == Action.GET || request.action() == Action.SCAN;
         }
     }
 
@@ -159,9 +155,7 @@ final class RequestRouter {
 
     void submit(RingGateway.Submit submit) {
         var pending = new Pending(
-                new Execute(0, submit.action(), submit.text(), submit.parameters()),
-                clock.now().plus(timeout),
-                submit.result());
+                new Execute(0, submit.call(), submit.parameters()), clock.now().plus(timeout), submit.result());
         if (waiting.size() + untilNextTick.size() >= WAITING_MAX) {
             fail(
                     pending,
@@ -187,7 +181,7 @@ final class RequestRouter {
             } else {
                 pending.host = host;
                 inFlight.put(lastId, pending);
-                send.accept(host, new Execute(lastId, request.action(), request.text(), request.parameters()));
+                send.accept(host, new Execute(lastId, request.call(), request.parameters()));
             }
         }
     }
@@ -203,7 +197,10 @@ final class RequestRouter {
             onFailed(pending, failed);
         } else if (reply instanceof GatewayMessage.Abandoned abandoned && abandoned.started()) {
             retry(pending, "the coordinator stopped");
+        } else if (pending.wasAbandoned) {
+            untilNextTick.add(pending); // the host's new status has not arrived yet
         } else {
+            pending.wasAbandoned = true;
             waiting.addFirst(pending);
         }
         dispatch();
@@ -225,7 +222,7 @@ final class RequestRouter {
     private void onFailed(Pending pending, GatewayMessage.Failed failed) {
         boolean isUnavailable = failed.type() == Kind.UNAVAILABLE;
         boolean isRepeatable =
-                pending.request.action() != Action.CQL && (isUnavailable || failed.type() == Kind.TIMEOUT);
+                pending.request.call().isIdempotent() && (isUnavailable || failed.type() == Kind.TIMEOUT);
         if (isRepeatable && ((isUnavailable && !wasReady) || pending.retries++ < RETRIES_MAX)) {
             pending.lost = isUnavailable ? pending.lost : failed.reason();
             untilNextTick.add(pending);
@@ -235,7 +232,7 @@ final class RequestRouter {
     }
 
     private void retry(Pending pending, String reason) {
-        if (pending.request.action() == Action.CQL) {
+        if (!pending.request.call().isIdempotent()) {
             fail(pending, Kind.TIMEOUT, "the outcome of the statement is unknown: " + reason);
         } else {
             pending.lost = reason;
@@ -268,11 +265,13 @@ final class RequestRouter {
 
     /** UNAVAILABLE promises that nothing has changed, which is not known of a write that an earlier host had started. */
     private void fail(Pending pending, Kind kind, String reason) {
+        var call = pending.request.call();
         var failure = pending.lost == null
-                ? new RingException(kind, reason)
+                ? new RingException(kind, reason, call.isIdempotent())
                 : new RingException(
-                        pending.isRead() ? kind : Kind.TIMEOUT,
-                        reason + ". An earlier attempt had no response: " + pending.lost);
+                        call.isRead() ? kind : Kind.TIMEOUT,
+                        reason + ". An earlier attempt had no response: " + pending.lost,
+                        call.isIdempotent());
         callbacks.execute(() -> pending.result.completeExceptionally(failure));
     }
 }

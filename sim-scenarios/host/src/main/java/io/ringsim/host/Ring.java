@@ -8,24 +8,29 @@ import akka.actor.typed.Extension;
 import akka.actor.typed.ExtensionId;
 import akka.actor.typed.Props;
 import akka.japi.Pair;
+import akka.pattern.Patterns;
 import akka.stream.javadsl.Source;
 import io.ringsim.client.ConsistencyLevel;
 import io.ringsim.cql.server.DirectSession;
 import io.ringsim.cql.server.TimestampGenerator;
 import io.ringsim.cql.type.CqlValue;
 import io.ringsim.data.Bytes;
-import io.ringsim.host.GatewayMessage.Action;
+import io.ringsim.data.TableId;
+import io.ringsim.host.GatewayMessage.Call;
 import io.ringsim.ring.RingEvent;
+import io.ringsim.spi.SerializationCheck;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
-import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
 
 /**
  * The Akka extension that embeds a ring in an application. Call {@link #init()} on every member. The members with the role
@@ -33,7 +38,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <pre>{@code
  * ring = Ring.get(system);
- * host = ring.init(HostSettings.create(system));
+ * ring.init();
  * orders = ring.table("shop.orders", Codec.utf8(), Codec.serialized(Order.class));
  * }</pre>
  *
@@ -46,6 +51,7 @@ import org.jspecify.annotations.Nullable;
 public final class Ring implements Extension {
     static final int PAGE_SIZE = 100;
 
+    private static final Duration CREATION_RETRY = Duration.ofSeconds(10);
     private static final Pattern TABLE_NAME = Pattern.compile("\\w+\\.\\w+");
 
     private static final ExtensionId<Ring> ID = new ExtensionId<>() {
@@ -59,15 +65,21 @@ public final class Ring implements Extension {
     private final TimestampGenerator timestamps;
     private final GatewayOutlet outlet = new GatewayOutlet();
     private final ActorRef<RingGateway.Command> gateway;
+    private final WriteOrder writes;
+    private final DeclaredTables tables = new DeclaredTables(this);
     private @Nullable RingHost host;
+    private Optional<HostSettings> started = Optional.empty();
     private int starts;
 
     private Ring(ActorSystem<?> system) {
         HostLinks.requireLocalOrCluster(system);
         this.system = system;
+        SerializationCheck.exemptRingSim(system);
+        this.writes = new WriteOrder(system.executionContext());
         this.timestamps = new TimestampGenerator(system, "extension");
         var timeout = system.settings().config().getDuration("ringsim.host.request-timeout");
         this.gateway = system.systemActorOf(RingGateway.create(timeout, outlet), "ringsim-gateway", Props.empty());
+        MemberShutdown.addTasks(system, gateway, outlet);
     }
 
     /**
@@ -99,15 +111,37 @@ public final class Ring implements Extension {
     public synchronized RingHost init(HostSettings settings) {
         if (host == null || !host.isActive()) {
             host = RingHost.start(system, settings, "ringsim-host-" + ++starts, gateway);
+            declareTables(settings);
         } else if (!host.has(settings)) {
             throw new IllegalStateException("a host is already running with other settings; stop it first");
         }
         return host;
     }
 
+    /** Starts a host with the settings in {@code ringsim.host}, unless the application has started one, even if that has stopped. */
+    synchronized void initOnce() {
+        if (started.isEmpty()) {
+            init();
+        }
+    }
+
+    /** Returns the settings of the latest host, or else those in {@code ringsim.host}. */
+    synchronized HostSettings settings() {
+        return started.orElseGet(() -> HostSettings.create(system));
+    }
+
+    /** Creates the configured tables that the ring lacks, as soon as it is ready. */
+    synchronized void declareTables(HostSettings settings) {
+        started = Optional.of(settings);
+        tables.declare(settings.ring());
+        if (!settings.ring().schema().isEmpty()) {
+            var unused = ready();
+        }
+    }
+
     /**
      * Waits until this member's nodes have joined the ring, and every range of the configured keyspaces has a quorum of
-     * replicas that are up. If no keyspace is configured, all keyspaces count. There is no timeout. Within ten seconds,
+     * replicas that are up. If no keyspace is configured, all keyspaces count. Then creates the configured tables that the ring lacks. There is no timeout. Within ten seconds,
      * a warning with the {@link #notReadyReason} is logged.
      *
      * @return a stage that completes as soon as the ring is ready, or fails if this member's host has failed
@@ -115,7 +149,18 @@ public final class Ring implements Extension {
     public CompletionStage<Done> ready() {
         var stage = outlet.<Done>newStage();
         gateway.tell(new RingGateway.AwaitReady(stage));
-        return stage;
+        return stage.thenCompose(ready -> tables.ensureAll().exceptionallyCompose(this::afterFailedCreation));
+    }
+
+    private CompletionStage<Done> afterFailedCreation(Throwable thrown) {
+        var cause = thrown instanceof CompletionException ? thrown.getCause() : thrown;
+        if (outlet.isClosed() || !(cause instanceof RingException failure)) {
+            return CompletableFuture.failedFuture(thrown);
+        }
+        LoggerFactory.getLogger(Ring.class).warn("cannot create the configured tables: {}", failure.getMessage());
+        return failure.isRetryable()
+                ? Patterns.after(CREATION_RETRY, system, this::ready)
+                : CompletableFuture.failedFuture(failure);
     }
 
     /** {@return what {@link #ready} would wait for now, or empty if the ring is ready} Suits a readiness probe. */
@@ -138,9 +183,14 @@ public final class Ring implements Extension {
         return new Table<>(system, this, name, keys, values);
     }
 
+    static TableId tableId(String name) {
+        int dot = name.indexOf('.');
+        return new TableId(name.substring(0, dot), name.substring(dot + 1));
+    }
+
     /**
      * Executes a CQL statement without a socket or a login. Statements are prepared once and cached, and are not repeated if
-     * their coordinator is lost. Warnings are logged.
+     * their coordinator is lost. Warnings are logged. An unconditional write has the timestamp of the caller's clock, as with a driver.
      *
      * @param cql one statement with qualified table names, and {@code ?} for each value
      * @param level the consistency level. A condition uses LOCAL_SERIAL if the level is local, and SERIAL otherwise
@@ -148,8 +198,17 @@ public final class Ring implements Extension {
      * @return all rows of the result, as an unmodifiable list; use {@link #select} for large results
      */
     public CompletionStage<List<CqlRow>> execute(String cql, ConsistencyLevel level, @Nullable Object... values) {
+        return collect(statement(Call.of(cql, false), level, PAGE_SIZE, values));
+    }
+
+    /** Like {@link #execute}, but repeats the statement as if it were a request of a {@link Table}. */
+    CompletionStage<List<CqlRow>> executeIdempotent(String cql, ConsistencyLevel level, @Nullable Object... values) {
+        return collect(statement(Call.of(cql, true), level, PAGE_SIZE, values));
+    }
+
+    private CompletionStage<List<CqlRow>> collect(PageReader reader) {
         var result = outlet.<List<CqlRow>>newStage();
-        collect(statement(cql, level, values), Optional.empty(), new ArrayList<>(), result);
+        collect(reader, Optional.empty(), new ArrayList<>(), result);
         return result;
     }
 
@@ -177,7 +236,7 @@ public final class Ring implements Extension {
      * @return the rows. Each materialization executes the statement again
      */
     public Source<CqlRow, NotUsed> select(String cql, ConsistencyLevel level, @Nullable Object... values) {
-        return pages(statement(cql, level, values)).mapConcat(CqlRow::of);
+        return pages(statement(Call.of(cql, false), level, PAGE_SIZE, values)).mapConcat(CqlRow::of);
     }
 
     /**
@@ -195,10 +254,12 @@ public final class Ring implements Extension {
         CompletionStage<DirectSession.Page> read(Optional<Bytes> from);
     }
 
-    private PageReader statement(String cql, ConsistencyLevel level, @Nullable Object[] values) {
+    PageReader statement(Call call, ConsistencyLevel level, int pageSize, @Nullable Object... values) {
+        Objects.requireNonNull(call.text(), "the statement");
+        Objects.requireNonNull(level, "the consistency level");
         try {
             var bound = Arrays.stream(values).map(CqlValue::of).toList();
-            return from -> submit(Action.CQL, cql, () -> bound, level, PAGE_SIZE, from);
+            return from -> submit(call, new DirectSession.Parameters(bound, level, now(), pageSize, from));
         } catch (IllegalArgumentException unsupported) {
             return from -> CompletableFuture.failedFuture(
                     new RingException(RingException.Kind.INVALID, String.valueOf(unsupported.getMessage())));
@@ -214,22 +275,23 @@ public final class Ring implements Extension {
                                 .thenApply(page -> Optional.of(Pair.create(Optional.of(page), page))));
     }
 
-    /** Sends a request. An exception of {@code values}, which runs the application's codecs, fails the stage. */
-    CompletionStage<DirectSession.Page> submit(
-            Action action,
-            String text,
-            Supplier<List<CqlValue>> values,
-            ConsistencyLevel level,
-            int pageSize,
-            Optional<Bytes> from) {
-        Objects.requireNonNull(text, "the statement");
-        Objects.requireNonNull(level, "the consistency level");
-        return CompletableFuture.completedFuture(values).thenCompose(encode -> {
-            var parameters = new DirectSession.Parameters(encode.get(), level, timestamps.micros(), pageSize, from);
-            var stage = outlet.<DirectSession.Page>newStage();
-            gateway.tell(new RingGateway.Submit(action, text, parameters, stage));
-            return stage;
-        });
+    CompletionStage<DirectSession.Page> submit(Call call, DirectSession.Parameters parameters) {
+        var stage = outlet.<DirectSession.Page>newStage();
+        gateway.tell(new RingGateway.Submit(call, parameters, stage));
+        return stage;
+    }
+
+    /** Returns a new timestamp by the caller's clock, in microseconds. */
+    long now() {
+        return timestamps.micros();
+    }
+
+    WriteOrder writes() {
+        return writes;
+    }
+
+    DeclaredTables tables() {
+        return tables;
     }
 
     ActorRef<RingGateway.Command> gateway() {

@@ -21,13 +21,34 @@ public final class RingException extends RuntimeException {
     /** The kind of failure. */
     private final Kind kind;
 
+    /** Whether the request has the same effect if it is applied twice. */
+    private final boolean isIdempotent;
+
     RingException(Kind kind, String message) {
+        this(kind, message, false);
+    }
+
+    RingException(Kind kind, String message, boolean isIdempotent) {
         super(message, null, true, false);
         this.kind = kind;
+        this.isIdempotent = isIdempotent;
     }
 
     /** {@return the kind of failure} */
     public Kind kind() {
         return kind;
+    }
+
+    /**
+     * {@return whether the same call can be repeated safely, and may then succeed} It is true if nothing has changed, unless
+     * the call is {@code INVALID}. After a {@code TIMEOUT} or {@code FAILED}, it is true only for the reads and the
+     * unconditional writes of a {@link Table}. After any other call, read to find out whether it was applied.
+     */
+    public boolean isRetryable() {
+        return switch (kind) {
+            case INVALID -> false;
+            case UNAVAILABLE, REFUSED -> true;
+            case TIMEOUT, FAILED -> isIdempotent;
+        };
     }
 }

@@ -13,7 +13,6 @@ import akka.actor.typed.javadsl.Receive;
 import akka.actor.typed.receptionist.Receptionist;
 import akka.actor.typed.receptionist.ServiceKey;
 import io.ringsim.cql.server.DirectSession;
-import io.ringsim.host.GatewayMessage.Action;
 import io.ringsim.host.GatewayMessage.Execute;
 import io.ringsim.host.GatewayMessage.HostStatus;
 import io.ringsim.host.GatewayMessage.Reply;
@@ -44,13 +43,10 @@ import java.util.concurrent.CompletableFuture;
  * messages use a {@link HostNetwork}, which fragments large values and reports lost connections.
  */
 final class RingGateway extends AbstractBehavior<RingGateway.Command> {
-    sealed interface Command {}
+    interface Command {}
 
     record Submit(
-            Action action,
-            String text,
-            DirectSession.Parameters parameters,
-            CompletableFuture<DirectSession.Page> result)
+            GatewayMessage.Call call, DirectSession.Parameters parameters, CompletableFuture<DirectSession.Page> result)
             implements Command {}
 
     record AwaitReady(CompletableFuture<Done> result) implements Command {}
@@ -90,6 +86,7 @@ final class RingGateway extends AbstractBehavior<RingGateway.Command> {
     private final NodeId self;
     private final Optional<HostNetwork> network;
     private final RequestRouter router;
+    private final MemberShutdown shutdown;
     private final Deque<Register> supervisors = new ArrayDeque<>();
     private final Set<Execution> executions = new LinkedHashSet<>();
     private final SortedSet<NodeId> subscribers = new TreeSet<>();
@@ -119,6 +116,7 @@ final class RingGateway extends AbstractBehavior<RingGateway.Command> {
         this.published = published;
         this.self = idOf(system.address());
         this.router = new RequestRouter(system, timeout, self, this::send);
+        this.shutdown = new MemberShutdown(system);
         this.network = HostLinks.hasArtery(system)
                 ? Optional.of(HostNetwork.create(
                         system,
@@ -154,6 +152,7 @@ final class RingGateway extends AbstractBehavior<RingGateway.Command> {
                 .onMessage(HostChanged.class, changed -> onHostChanged(changed.view()))
                 .onMessage(HostsListed.class, hosts -> onListing(hosts.listing()))
                 .onMessage(ConnectionLost.class, this::onConnectionLost)
+                .onMessage(MemberShutdown.Reached.class, this::onShutdownReached)
                 .onMessageEquals(Tick.INSTANCE, this::onTick)
                 .onSignal(PostStop.class, stop -> onPostStop())
                 .build();
@@ -179,7 +178,11 @@ final class RingGateway extends AbstractBehavior<RingGateway.Command> {
             router.onReply(reply);
         } else if (message instanceof GatewayMessage.Subscribe) {
             subscribers.add(from);
+            shutdown.forget(from); // it may have restarted
             send(from, status);
+        } else if (message instanceof GatewayMessage.Stopping stopping) {
+            shutdown.onAnnounced(from, stopping.stage());
+            return publish();
         } else if (message instanceof HostStatus theirs && subscribed.contains(from)) {
             router.update(from, theirs);
             return publish();
@@ -289,15 +292,23 @@ final class RingGateway extends AbstractBehavior<RingGateway.Command> {
         for (var host : listed) {
             if (subscribed.add(host)) {
                 send(host, new GatewayMessage.Subscribe());
+                shutdown.announcement().ifPresent(stopping -> send(host, stopping));
             }
         }
     }
 
     private Behavior<Command> onConnectionLost(ConnectionLost lost) {
         subscribers.remove(lost.peer());
+        shutdown.forget(lost.peer());
         subscribed.remove(lost.peer());
         executions.removeIf(execution -> execution.client().equals(lost.peer()));
         router.lose(lost.peer(), lost.reason());
+        return publish();
+    }
+
+    private Behavior<Command> onShutdownReached(MemberShutdown.Reached reached) {
+        shutdown.begin(reached);
+        subscribed.forEach(host -> send(host, shutdown.announcement().orElseThrow()));
         return publish();
     }
 
@@ -364,6 +375,7 @@ final class RingGateway extends AbstractBehavior<RingGateway.Command> {
         if (reason.isEmpty() || failure.isPresent()) {
             completeReady(failure);
         }
+        shutdown.proceed(listed, Optional.ofNullable(supervisors.peek()).map(Register::supervisor));
         return this;
     }
 

@@ -312,6 +312,7 @@ public final class RingHost {
     public static Behavior<Command> create(HostSettings settings) {
         return Behaviors.setup(context -> {
                     var gateway = Ring.get(context.getSystem()).gateway();
+                    Ring.get(context.getSystem()).declareTables(settings);
                     gateway.tell(new RingGateway.Register(context.getSelf(), settings));
                     return HostSupervisor.create(settings, gateway, Optional.empty());
                 })

@@ -2,7 +2,9 @@ package io.ringsim.host;
 
 import io.ringsim.data.TableMetadata;
 import io.ringsim.ring.Keyspace;
+import io.ringsim.schema.ColumnDefinition;
 import io.ringsim.schema.Schema;
+import io.ringsim.schema.TableDefinition;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -10,25 +12,38 @@ import java.util.List;
 final class SchemaDrift {
     private SchemaDrift() {}
 
-    /** Describes each configured keyspace or table that the live schema lacks, or defines differently, with a remedy. */
-    static List<String> between(HostSettings.RingSettings configured, Schema live) {
+    /**
+     * Describes each configured keyspace or table that the live schema lacks, or defines differently, with a remedy.
+     *
+     * @param isEmbedded whether the host's {@link Ring} creates what is missing, and uses the tables as {@link Table}s
+     */
+    static List<String> between(HostSettings.RingSettings configured, Schema live, boolean isEmbedded) {
         var differences = new ArrayList<String>();
         for (var keyspace : configured.keyspaces()) {
             var actual = live.keyspace(keyspace.name()).map(found -> replication(found.keyspace()));
-            if (actual.isEmpty()) {
+            if (actual.isEmpty() && !isEmbedded) {
                 differences.add("the configured keyspace " + keyspace.name() + " is not in the live schema"
                         + remedy("use CREATE KEYSPACE"));
-            } else if (!actual.get().equals(replication(keyspace))) {
+            } else if (actual.isPresent() && !actual.get().equals(replication(keyspace))) {
                 differences.add("keyspace " + keyspace.name() + " is configured with " + replication(keyspace)
                         + ", but has " + actual.get() + " in the live schema" + remedy("use ALTER KEYSPACE"));
             }
         }
         for (var table : configured.schema()) {
-            if (live.keyspace(table.id().keyspace()).isPresent()
+            if (!(isEmbedded && table.equals(TableMetadata.standard(table.id())))
+                    && live.keyspace(table.id().keyspace()).isPresent()
                     && live.table(table.id()).isEmpty()) {
                 differences.add("the configured table " + table.id() + " is not in the live schema"
                         + remedy("use CREATE TABLE"));
             }
+            live.table(table.id())
+                    .filter(found -> isEmbedded && !found.columns().isEmpty() && !hasOneValue(found))
+                    .ifPresent(found -> differences.add(
+                            "table " + table.id() + " is configured with keys and values, but has the columns "
+                                    + found.columns().stream()
+                                            .map(ColumnDefinition::name)
+                                            .toList() + " in the live schema"
+                                    + remedy("use DROP TABLE, which deletes its data, and restart")));
             live.table(table.id())
                     .filter(found -> found.columns().isEmpty()) // otherwise a client has created the table
                     .map(found -> layout(found.metadata()))
@@ -38,6 +53,14 @@ final class SchemaDrift {
                             + remedy("replace the table with DROP TABLE, which deletes its data, and CREATE TABLE")));
         }
         return differences;
+    }
+
+    private static boolean hasOneValue(TableDefinition table) {
+        return table.columns().size() <= 3
+                && table.columns().stream()
+                                .filter(column -> column.kind() == ColumnDefinition.Kind.REGULAR)
+                                .count()
+                        == 1;
     }
 
     private static String remedy(String withCql) {

@@ -7,37 +7,98 @@ import akka.stream.javadsl.Source;
 import io.ringsim.client.ConsistencyLevel;
 import io.ringsim.cql.server.DirectSession;
 import io.ringsim.cql.type.CqlValue;
+import io.ringsim.data.Cell;
 import io.ringsim.host.GatewayMessage.Action;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 
 /**
- * A replicated table of keys and values, from {@link Ring#table}. Thread-safe, and no method blocks. Stages and sources
+ * A replicated table of keys and values, from {@link Ring#table}. Immutable and thread-safe, and no method blocks. Stages and sources
  * fail with a {@link RingException}, or with the exception of a codec.
  *
- * <p>As in Cassandra, the write with the highest timestamp wins. Timestamps come from the clock of the calling member, and
- * increase with each call. If the coordinating host is lost, the request is repeated on another one. It is also repeated twice if the
- * replicas are unavailable or time out.
+ * <p>A write supersedes the earlier writes of its key, whatever the clocks of their members say. To that end it first reads
+ * the key's timestamp at its own consistency level. The levels of the two writes must overlap, as QUORUM does with itself. The
+ * unconditional writes of one member take effect in the order of the calls. A write that failed with {@code TIMEOUT} may still be applied, and may then
+ * supersede later writes of other members for as long as its clock was ahead.
+ *
+ * <p>If the coordinating host is lost, a request is repeated on another one. It is also repeated twice if the replicas are
+ * unavailable or time out. Conditional writes are never repeated.
  *
  * @param <K> the type of the keys, whose encoding has 1 to 65,535 bytes
- * @param <V> the type of the values, whose encoding has less than 16 MiB
+ * @param <V> the type of the values, whose encoding has less than 16 MiB, or 7 MiB in a conditional write
  */
 public final class Table<K, V> {
+    /**
+     * What the {@code with} methods change.
+     *
+     * @param ttl in seconds, or 0 for the table's default
+     */
+    private record Options(ConsistencyLevel level, int ttl, boolean readsBeforeWrite) {}
+
     private final ActorSystem<?> system;
     private final Ring ring;
     private final String name;
     private final Codec<K> keys;
     private final Codec<V> values;
+    private final Options options;
 
     Table(ActorSystem<?> system, Ring ring, String name, Codec<K> keys, Codec<V> values) {
+        this(system, ring, name, keys, values, new Options(ConsistencyLevel.QUORUM, 0, true));
+    }
+
+    private Table(ActorSystem<?> system, Ring ring, String name, Codec<K> keys, Codec<V> values, Options options) {
         this.system = system;
         this.ring = ring;
         this.name = name;
         this.keys = keys;
         this.values = values;
+        this.options = options;
+    }
+
+    private Table<K, V> with(Options changed) {
+        return new Table<>(system, ring, name, keys, values, changed);
+    }
+
+    /**
+     * {@return a view of the table with another default consistency level}
+     *
+     * @param level the level of the calls that name none; QUORUM by default
+     */
+    public Table<K, V> withLevel(ConsistencyLevel level) {
+        return with(new Options(
+                Objects.requireNonNull(level, "the consistency level"), options.ttl(), options.readsBeforeWrite()));
+    }
+
+    /**
+     * {@return a view of the table whose written values expire} The clocks of the nodes decide when.
+     *
+     * @param ttl the time to live, in whole seconds from 1 second to 20 years. By default, that of the table applies
+     * @throws IllegalArgumentException if the time is out of range, or has a fraction of a second
+     */
+    public Table<K, V> withTtl(Duration ttl) {
+        if (ttl.toSeconds() < 1 || ttl.toSeconds() > Cell.MAX_TTL || ttl.toNanosPart() != 0) {
+            throw new IllegalArgumentException("a TTL has whole seconds, from 1 second to 20 years, not " + ttl);
+        }
+        return with(new Options(options.level(), (int) ttl.toSeconds(), options.readsBeforeWrite()));
+    }
+
+    /**
+     * {@return a view of the table that writes without reading first} As in Cassandra, the timestamp then comes from the caller's clock, and a
+     * write is acknowledged but has no effect if the key has a higher timestamp. Use it for keys that are written only once.
+     */
+    public Table<K, V> withoutReadBeforeWrite() {
+        return with(new Options(options.level(), options.ttl(), false));
+    }
+
+    /** {@return the result of {@link #put(Object, Object, ConsistencyLevel)} at the default level} */
+    public CompletionStage<Done> put(K key, V value) {
+        return put(key, value, options.level());
     }
 
     /**
@@ -49,8 +110,47 @@ public final class Table<K, V> {
      * @return a stage that completes when they have
      */
     public CompletionStage<Done> put(K key, V value, ConsistencyLevel level) {
-        return request(Action.PUT, level, () -> List.of(values.encode(system, value), keys.encode(system, key)))
-                .thenApply(page -> Done.getInstance());
+        return write(Action.PUT, level, () -> List.of(values.encode(system, value), keys.encode(system, key)));
+    }
+
+    /**
+     * Inserts a value if the key has none, as a lightweight transaction. It needs a quorum of replicas at any level.
+     *
+     * @param key the key, not null
+     * @param value the value, not null
+     * @return whether the value was inserted. After a {@code TIMEOUT}, that is unknown
+     */
+    public CompletionStage<Boolean> putIfAbsent(K key, V value) {
+        return putIf(key, CqlValue.Null::new, value);
+    }
+
+    /**
+     * Replaces a value if it is the expected one, as a lightweight transaction. It needs a quorum of replicas at any level.
+     *
+     * @param key the key, not null
+     * @param expected the current value, not null. Its encoded bytes are compared
+     * @param value the new value, not null
+     * @return whether the value was replaced. After a {@code TIMEOUT}, that is unknown
+     */
+    public CompletionStage<Boolean> replace(K key, V expected, V value) {
+        return putIf(key, () -> values.encode(system, expected), value);
+    }
+
+    private CompletionStage<Boolean> putIf(K key, Supplier<CqlValue> expected, V value) {
+        return request(
+                        Action.PUT_IF,
+                        options.level(),
+                        () -> List.of(values.encode(system, value), keys.encode(system, key), expected.get()))
+                .thenApply(page -> first(page, Boolean.class));
+    }
+
+    private static <T> T first(DirectSession.Page page, Class<T> type) {
+        return type.cast(Objects.requireNonNull(page.rows().get(0).get(0).toJava()));
+    }
+
+    /** {@return the result of {@link #get(Object, ConsistencyLevel)} at the default level} */
+    public CompletionStage<Optional<V>> get(K key) {
+        return get(key, options.level());
     }
 
     /**
@@ -65,6 +165,11 @@ public final class Table<K, V> {
                 .thenApply(page -> page.rows().stream().findFirst().flatMap(row -> values.decode(system, row.get(0))));
     }
 
+    /** {@return the result of {@link #delete(Object, ConsistencyLevel)} at the default level} */
+    public CompletionStage<Done> delete(K key) {
+        return delete(key, options.level());
+    }
+
     /**
      * Deletes the value of a key, if it has one.
      *
@@ -73,8 +178,12 @@ public final class Table<K, V> {
      * @return a stage that completes when they have
      */
     public CompletionStage<Done> delete(K key, ConsistencyLevel level) {
-        return request(Action.DELETE, level, () -> List.of(keys.encode(system, key)))
-                .thenApply(page -> Done.getInstance());
+        return write(Action.DELETE, level, () -> List.of(keys.encode(system, key)));
+    }
+
+    /** {@return the result of {@link #scan(ConsistencyLevel)} at the default level} */
+    public Source<Map.Entry<K, V>, NotUsed> scan() {
+        return scan(options.level());
     }
 
     /**
@@ -99,7 +208,8 @@ public final class Table<K, V> {
         if (pageSize < 1) {
             throw new IllegalArgumentException("the page size must be at least 1, not " + pageSize);
         }
-        return Ring.pages(from -> ring.submit(Action.SCAN, name, List::of, level, pageSize, from))
+        return Ring.pages(from ->
+                        submit(Action.SCAN, new DirectSession.Parameters(List.of(), level, ring.now(), pageSize, from)))
                 .mapConcat(DirectSession.Page::rows)
                 .mapConcat(row -> values
                         .decode(system, row.get(1))
@@ -110,6 +220,46 @@ public final class Table<K, V> {
 
     private CompletionStage<DirectSession.Page> request(
             Action action, ConsistencyLevel level, Supplier<List<CqlValue>> bound) {
-        return ring.submit(action, name, bound, level, Ring.PAGE_SIZE, Optional.empty());
+        return encoded(bound, level).thenCompose(all -> submit(action, all, level, ring.now()));
+    }
+
+    /** The key is the last of the bound values. */
+    private CompletionStage<Done> write(Action action, ConsistencyLevel level, Supplier<List<CqlValue>> bound) {
+        if (!options.readsBeforeWrite()) {
+            return request(action, level, bound).thenApply(page -> Done.getInstance());
+        }
+        return encoded(bound, level).thenCompose(all -> {
+            var key = all.get(all.size() - 1);
+            long now = ring.now();
+            var stored = submit(
+                            Action.GET_TIMESTAMP,
+                            List.of(key),
+                            level == ConsistencyLevel.ANY ? ConsistencyLevel.ONE : level,
+                            now)
+                    .thenApply(page -> first(page, Long.class));
+            return ring.writes()
+                    .write(
+                            List.of(name, key),
+                            now,
+                            stored,
+                            timestamp -> submit(action, all, level, timestamp).thenApply(page -> Done.getInstance()));
+        });
+    }
+
+    /** Runs the application's codecs on the calling thread. Their exceptions fail the stage. */
+    private static CompletionStage<List<CqlValue>> encoded(Supplier<List<CqlValue>> bound, ConsistencyLevel level) {
+        Objects.requireNonNull(level, "the consistency level");
+        return CompletableFuture.completedFuture(bound).thenApply(Supplier::get);
+    }
+
+    private CompletionStage<DirectSession.Page> submit(
+            Action action, List<CqlValue> bound, ConsistencyLevel level, long timestamp) {
+        return submit(action, new DirectSession.Parameters(bound, level, timestamp, Ring.PAGE_SIZE, Optional.empty()));
+    }
+
+    private CompletionStage<DirectSession.Page> submit(Action action, DirectSession.Parameters parameters) {
+        var call = new GatewayMessage.Call(
+                action, name, action != Action.PUT_IF, options.ttl(), keys.columnTypes(), values.columnTypes());
+        return ring.tables().ensure(Ring.tableId(name)).thenCompose(exists -> ring.submit(call, parameters));
     }
 }

@@ -141,7 +141,8 @@ class ClusteredRingTest {
     @Test
     void aDirectoryOfAnotherRingStopsOnlyItsHost() {
         startRing();
-        var address = "ringsim.host { name = d, nodes = 2 }, akka.remote.artery.canonical.hostname = 10.0.0.9";
+        var address =
+                "ringsim.host { name = d, nodes = 2, rack = d }, akka.remote.artery.canonical.hostname = 10.0.0.9";
         var other = members.start(address);
         Ring.get(other).init();
         members.await(Ring.get(other).ready());

@@ -20,7 +20,7 @@ class HostedNodesTest {
     private static final NodeId B = new NodeId("b");
     private static final Request REMOVAL = new RemoveNode(new NodeId("dead"));
 
-    private final HostedNodes nodes = new HostedNodes(List.of(A, B));
+    private final HostedNodes nodes = new HostedNodes(List.of(A, B), false);
     private final TestInbox<Node.Command> a = TestInbox.create("a");
     private final TestInbox<Node.Command> b = TestInbox.create("b");
 

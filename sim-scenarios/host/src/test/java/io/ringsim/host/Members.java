@@ -13,16 +13,48 @@ import io.ringsim.runtime.Simulation;
 import java.math.BigInteger;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CompletionStage;
+import java.util.stream.Stream;
 
 /** The members of an application in a simulation. */
 final class Members implements AutoCloseable {
     static final String SHOP =
             "ringsim.host.keyspaces.shop { replication { class = SimpleStrategy, replication_factor = 3 }, tables = [orders] }\n";
 
-    final Simulation simulation = Simulation.seeded(Long.getLong("ringsim.seed", 1));
+    /** A cluster whose only seed is the first member, with the split brain resolver. */
+    static final String CLUSTER = """
+        akka.actor { provider = cluster, allow-java-serialization = on, warn-about-java-serializer-usage = off }
+        akka.cluster.seed-nodes = ["akka://shop@10.0.0.1:25520"]
+        akka.cluster.downing-provider-class = "akka.cluster.sbr.SplitBrainResolverProvider"
+        ringsim.host { initial-hosts = 3, commitlog-sync = batch, ring-delay = 3s }
+        """;
+
+    final Simulation simulation;
+
+    Members() {
+        this(Simulation.seeded(Long.getLong("ringsim.seed", 1)));
+    }
+
+    Members(Simulation simulation) {
+        this.simulation = simulation;
+    }
+
+    /** Starts a member and its host. */
+    ActorSystem<Void> host(String configuration) {
+        var member = start(configuration);
+        Ring.get(member).init();
+        return member;
+    }
+
+    /** Starts members and their hosts, and waits until they are ready. */
+    List<ActorSystem<Void>> hosts(int count, String configuration) {
+        var all = Stream.generate(() -> host(configuration)).limit(count).toList();
+        all.forEach(member -> simulation.await(Ring.get(member).ready(), Duration.ofMinutes(10)));
+        return new ArrayList<>(all);
+    }
 
     ActorSystem<Void> start(String configuration) {
         return simulation.start(

@@ -87,7 +87,7 @@ class ReadinessTest {
     @Test
     void aHostOfAnotherHistorySaysWhyItIsNotReady() {
         var node = new NodeId("n1");
-        var nodes = new HostedNodes(List.of(node));
+        var nodes = new HostedNodes(List.of(node), false);
         nodes.onEvent(new Node.Diverged(node, "it has another history"));
         var drained = List.of(nodes.all().get(0).running(true).with(Mode.DRAINED));
         var host = new RingHost.State(RingHost.Phase.RUNNING, drained, List.of(), List.of(), host().metrics());

@@ -31,7 +31,7 @@ class RingRestartTest {
         akka.actor.provider = cluster
         akka.remote.artery { canonical { hostname = 127.0.0.1, port = 0 }, bind.bind-timeout = 60s }
         akka.cluster { seed-node-timeout = 100ms, jmx.enabled = off }
-        ringsim.host { initial-hosts = 1, nodes = 2 }
+        ringsim.host { initial-hosts = 1, nodes = 2, rack = a }
         ringsim.blocking-io-dispatcher.thread-pool-executor.keep-alive-time = 200ms
         """));
         try {

@@ -24,7 +24,7 @@ class SchemaDriftTest {
     private static List<String> drift(List<Keyspace> live, List<TableMetadata> tables) {
         var configured =
                 new HostSettings.RingSettings("Shop", Partitioner.MURMUR3, List.of(keyspace("shop", "3")), ORDERS);
-        return SchemaDrift.between(configured, Schema.configured("", live, tables));
+        return SchemaDrift.between(configured, Schema.configured("", live, tables), false);
     }
 
     @Test

@@ -73,6 +73,8 @@ final class Engine {
 
         void advanceClock(Duration time);
 
+        void resetClock();
+
         Instant now();
 
         void flush();

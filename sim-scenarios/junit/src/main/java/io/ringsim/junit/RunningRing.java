@@ -121,6 +121,7 @@ final class RunningRing {
 
     synchronized void reset() {
         var unused = Engine.bridge().clearRules(handle);
+        nodes.resetClock();
         nodes.recover();
         numbers(nodes.contactPoints()).forEach(number -> awaitSessions(number, true));
         checkAllFired(unused);

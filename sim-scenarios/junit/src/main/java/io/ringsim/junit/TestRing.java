@@ -215,7 +215,7 @@ public sealed class TestRing implements AutoCloseable permits JupiterRing {
 
     /**
      * Clears all injected faults: removes the rules and the recorded statements, heals the partition, and resumes and restarts all
-     * nodes. Blocks until they serve clients. Data, members and the clock stay. Does nothing unless the ring is running.
+     * nodes. Sets the clock back to the real time. Blocks until the nodes serve clients. Data and members stay. Does nothing unless the ring is running.
      *
      * @throws AssertionError if a rule never fired; the faults are cleared anyway
      */
@@ -389,7 +389,7 @@ public sealed class TestRing implements AutoCloseable permits JupiterRing {
 
     /**
      * Moves the clock of all nodes forward, for TTLs, {@code gc_grace_seconds} and {@code now()}. Timeouts and the application's clock
-     * are not affected. The clock keeps running, and never moves back.
+     * are not affected. The clock keeps running. {@link #reset} sets it back, and so does the end of a test.
      *
      * @throws IllegalArgumentException if the time is negative, or the clock would reach the year 2038
      */

@@ -12,6 +12,7 @@ import com.datastax.oss.driver.api.core.servererrors.OverloadedException;
 import com.datastax.oss.driver.api.core.servererrors.UnavailableException;
 import com.datastax.oss.driver.api.core.servererrors.WriteTimeoutException;
 import java.time.Duration;
+import java.time.Instant;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -55,6 +56,32 @@ class TestRingTest {
         var all = SimpleStatement.newInstance("SELECT * FROM orders WHERE who = 'frank'")
                 .setConsistencyLevel(DefaultConsistencyLevel.ALL);
         assertThat(session.execute(all).all()).hasSize(2);
+    }
+
+    @Test
+    void aResetSetsTheClockBackAndLaterWritesStillWin(CqlSession session) {
+        session.execute("CREATE TABLE clock (k int PRIMARY KEY, v text)");
+        RING.advanceClock(Duration.ofDays(30));
+        session.execute("INSERT INTO clock (k, v) VALUES (1, 'future')");
+        session.execute("SELECT now() FROM clock");
+
+        RING.reset();
+        session.execute(quorum("INSERT INTO clock (k, v) VALUES (1, 'plain')"));
+        session.execute(quorum("UPDATE clock SET v = 'conditional' WHERE k = 1 IF v = 'plain'"));
+
+        var tomorrow = Instant.now().plus(Duration.ofDays(1));
+        var row = session.execute(quorum("SELECT v, toTimestamp(now()) FROM clock"))
+                .all()
+                .get(0);
+        assertThat(row.getString(0)).isEqualTo("conditional");
+        assertThat(row.getInstant(1)).isBefore(tomorrow);
+        RING.truncateAll();
+        session.execute(quorum("INSERT INTO clock (k, v) VALUES (1, 'again')"));
+        long written = session.execute(quorum("SELECT writetime(v) FROM clock"))
+                .all()
+                .get(0)
+                .getLong(0);
+        assertThat(Instant.ofEpochMilli(written / 1_000)).isBefore(tomorrow);
     }
 
     @Test

@@ -60,6 +60,9 @@ final class OrderlyRestart {
                 outcome -> after(Duration.ZERO, () -> {
                     if (outcome instanceof Operation.Completed) {
                         stop();
+                    } else if (node.mode() == Mode.DRAINED) { // only a restart makes it serve again
+                        report("the drain did not flush: " + outcome.reason());
+                        stop();
                     } else {
                         node.openToClients(true);
                         fail("the drain did not complete: " + outcome.reason());

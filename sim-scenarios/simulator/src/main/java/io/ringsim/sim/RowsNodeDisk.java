@@ -331,12 +331,12 @@ final class RowsNodeDisk implements NodeDisk {
     }
 
     /**
-     * Inspects the storage engine. Returns empty while the node is still opening it. If the node is down, opens a
+     * Inspects the storage engine. Returns empty while the node is still opening it, or its host is stopping. If the node is down, opens a
      * temporary engine, as a restart would.
      */
     private <T> Optional<T> inspect(EngineAction<T> inspect) {
         if (running) {
-            return engine.map(opened -> untimed(() -> inspect.at(opened)));
+            return engine.filter(opened -> !opened.isClosed()).map(opened -> untimed(() -> inspect.at(opened)));
         }
         return Optional.of(untimed(() -> {
             try (var opened = StorageEngine.open(

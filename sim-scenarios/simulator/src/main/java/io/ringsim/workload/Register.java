@@ -151,6 +151,8 @@ final class Register {
                         weak,
                         known.withPossibleLoss(
                                 STALE_VIEW.formatted(known.proof().coordinator())));
+            } else if (common > 0 && missedPendingReplica(known, read)) {
+                weak = later(weak, known.withPossibleLoss("the write failed while the key moved to a new replica"));
             } else if (common > 0) {
                 weak = later(weak, known);
                 boolean areQuorums = overlap.isQuorum(entry.getKey()) && overlap.isQuorum(reach(read));
@@ -160,6 +162,19 @@ final class Register {
             }
         }
         return new Floor(firm, weak);
+    }
+
+    /**
+     * Returns whether a version was only read, from the former replicas, and its write failed while a present replica was
+     * pending. Streaming may have preceded that write, and read repair does not reach a pending replica.
+     */
+    private boolean missedPendingReplica(Guaranteed known, Attempt read) {
+        var source = written.get(known.version().number());
+        return source != null
+                && !source.attempt.result().isSuccess()
+                && read.known().nodes().stream()
+                        .anyMatch(node -> source.attempt.wasKnownReplica(node)
+                                && !known.proof().wasKnownReplica(node));
     }
 
     private static Guaranteed later(@Nullable Guaranteed one, Guaranteed other) {

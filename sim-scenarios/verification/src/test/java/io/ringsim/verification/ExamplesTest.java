@@ -38,7 +38,9 @@ class ExamplesTest {
     @ParameterizedTest
     @MethodSource("projects")
     void anExampleInheritsNothingFromThisBuild(String project) {
-        assertThat(Repository.read(project + "pom.xml")).doesNotContain("<parent>", "<scope>import</scope>");
+        assertThat(Repository.read(project + "pom.xml"))
+                .doesNotContain("<parent>")
+                .doesNotContainPattern("(?s)<groupId>io.ringsim</groupId>((?!</dependency>).)*<scope>import</scope>");
     }
 
     @ParameterizedTest

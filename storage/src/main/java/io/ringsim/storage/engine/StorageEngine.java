@@ -369,6 +369,10 @@ public final class StorageEngine implements Closeable {
         return settings.streamsSurviveSchemaChanges();
     }
 
+    public boolean isClosed() {
+        return stopped;
+    }
+
     /** Acknowledges all later writes only after an fsync, whatever the sync mode. */
     public void syncEveryWrite() {
         syncsEveryWrite = true;

@@ -14,6 +14,7 @@ import akka.actor.typed.Props;
 import io.ringsim.network.remote.HostNetwork;
 import io.ringsim.network.remote.HostNetworkSettings;
 import io.ringsim.ring.NodeId;
+import io.ringsim.spi.SerializationCheck;
 import io.ringsim.streaming.files.FileStreamingException.Reason;
 import java.util.ArrayList;
 import java.util.List;
@@ -65,6 +66,7 @@ public final class FileStreaming implements Extension {
         final ActorRef<FileStreamingService.Command> service;
 
         Incarnation(String name) {
+            SerializationCheck.exemptRingSim(system);
             network = HostNetwork.create(
                     system, "files", node -> Optional.ofNullable(senders.get(node)), HostNetworkSettings.defaults());
             var behavior = FileStreamingService.create(network, offers, calls, settings, () -> onStopped(this));

@@ -53,7 +53,25 @@ public record PreparedSchemaStatement(
         var to = change.to()
                 .map(new AutomaticGrants(statement, currentKeyspace, login)::appliedTo)
                 .orElse(from);
-        return ask(from, to, micros, login, outcome -> onOutcome(outcome, change));
+        return ask(
+                from,
+                to,
+                micros,
+                login,
+                outcome -> change.to().isEmpty() && isCreation()
+                        ? new StatementStep.Done(change.response())
+                        : onOutcome(outcome, change));
+    }
+
+    /** Applications repeat {@code IF NOT EXISTS} at each start. As in Cassandra 5.0, that needs no majority. */
+    private boolean isCreation() {
+        return statement instanceof Statement.CreateKeyspace
+                || statement instanceof Statement.CreateTable
+                || statement instanceof Statement.CreateType
+                || statement instanceof Statement.CreateIndex
+                || statement instanceof Statement.CreateRole
+                || (statement instanceof Statement.AlterTable alter
+                        && alter.alteration() instanceof Statement.AddColumns);
     }
 
     /** Proposes a change, and starts again if the schema that it is based on is not the newest. */

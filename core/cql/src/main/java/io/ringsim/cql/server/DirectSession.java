@@ -4,6 +4,7 @@ import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
 import com.datastax.oss.protocol.internal.request.query.QueryOptions;
 import io.ringsim.client.ConsistencyLevel;
+import io.ringsim.client.ReadOutcome;
 import io.ringsim.cql.response.CqlError;
 import io.ringsim.cql.response.CqlResponse;
 import io.ringsim.cql.schema.CqlTable;
@@ -17,8 +18,12 @@ import io.ringsim.cql.term.Variables;
 import io.ringsim.cql.type.CqlValue;
 import io.ringsim.cql.type.InvalidValueException;
 import io.ringsim.data.Bytes;
+import io.ringsim.data.Key;
+import io.ringsim.data.PartitionQuery;
+import io.ringsim.data.Slice;
 import io.ringsim.data.TableId;
 import io.ringsim.node.Node;
+import java.net.InetAddress;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -28,7 +33,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
-/** Executes CQL statements on a node of this process, without a socket and without a login. Thread-safe. */
+/**
+ * Executes CQL statements on a node of this process, without a socket and without a login. A conditional write always
+ * supersedes the rows that it has read, whatever their timestamps. Thread-safe.
+ */
 public final class DirectSession {
     /**
      * The bound values and the options of one execution.
@@ -56,7 +64,7 @@ public final class DirectSession {
         this.requests = new RequestExecutor(
                 processor,
                 new PreparedCache(),
-                new TimestampGenerator(system, "direct " + state.node()),
+                new TimestampGenerator(system, "direct " + state.node(), true),
                 Interceptor.NONE,
                 new Authorizer(() -> processor.state().schema(), CqlAccessSettings.OPEN));
     }
@@ -69,6 +77,21 @@ public final class DirectSession {
     /** Returns a table of the live schema, or empty if it does not exist. */
     public CompletionStage<Optional<CqlTable>> table(TableId id) {
         return node.table(id);
+    }
+
+    /**
+     * Returns the highest timestamp among the first two rows of a partition, and the tombstones and expired cells before
+     * them. The stage fails with a {@link CqlError} if the read fails.
+     */
+    public CompletionStage<Long> latestTimestamp(TableId table, Bytes key, ConsistencyLevel level) {
+        var query = PartitionQuery.slice(
+                table, Key.of(node.state().knowledge().view().ring().partitioner(), key), Slice.ALL, 2);
+        return node.read(query, level).thenApply(outcome -> {
+            if (outcome instanceof ReadOutcome.Found found) {
+                return found.partition().maxTimestamp();
+            }
+            throw ConsistencyCodes.error(outcome, replica -> InetAddress.getLoopbackAddress());
+        });
     }
 
     /** Executes a statement. The stage fails with a {@link CqlError} if the statement is invalid or fails. */

@@ -3,6 +3,8 @@ package io.ringsim.cql.server;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.javadsl.AskPattern;
+import io.ringsim.client.ConsistencyLevel;
+import io.ringsim.client.ReadOutcome;
 import io.ringsim.client.RequestTrace;
 import io.ringsim.client.TracedRequest;
 import io.ringsim.cql.response.CqlResponse;
@@ -12,10 +14,12 @@ import io.ringsim.cql.statement.StatementStep;
 import io.ringsim.cql.syntax.Statement;
 import io.ringsim.cql.system.CqlClusterInfo;
 import io.ringsim.cql.system.CqlServerInfo;
+import io.ringsim.data.PartitionQuery;
 import io.ringsim.data.TableId;
 import io.ringsim.node.ClientCommand;
 import io.ringsim.node.Node;
 import io.ringsim.runtime.Clock;
+import io.ringsim.runtime.Stages;
 import io.ringsim.schema.SchemaOutcome;
 import java.time.Duration;
 import java.util.Optional;
@@ -113,6 +117,11 @@ final class QueryProcessor {
         CompletionStage<O> reply = AskPattern.ask(
                 node, (ActorRef<O> replyTo) -> ask.request().apply(replyTo), ASK_TIMEOUT, system.scheduler());
         return reply.thenComposeAsync(outcome -> run(ask.resume(outcome)), DIRECT_EXECUTOR);
+    }
+
+    CompletionStage<ReadOutcome> read(PartitionQuery query, ConsistencyLevel level) {
+        return Stages.direct(AskPattern.<Node.Command, ReadOutcome>ask(
+                node, replyTo -> new ClientCommand.Read(query, level, replyTo), ASK_TIMEOUT, system.scheduler()));
     }
 
     /** Starts a trace for a request. */

@@ -25,17 +25,29 @@ public final class TimestampGenerator implements EvaluationScope.TimeSource {
 
     private final Randomness random;
     private final long node;
+    private final boolean followsStoredTimestamps;
+    // Both are without the clock's offset, which a test can take back.
     private long lastMicros;
     private long lastTime;
 
     public TimestampGenerator(ActorSystem<?> system, String name) {
+        this(system, name, false);
+    }
+
+    TimestampGenerator(ActorSystem<?> system, String name, boolean followsStoredTimestamps) {
         // Without the time, a node that restarts within its actor system would repeat its UUIDs.
         this(
                 Clock.of(system),
-                Randomness.of(system, "cql " + name + " " + Clock.of(system).nanos()));
+                Randomness.of(system, "cql " + name + " " + Clock.of(system).nanos()),
+                followsStoredTimestamps);
     }
 
     public TimestampGenerator(Clock clock, Randomness random) {
+        this(clock, random, false);
+    }
+
+    private TimestampGenerator(Clock clock, Randomness random, boolean followsStoredTimestamps) {
+        this.followsStoredTimestamps = followsStoredTimestamps;
         this.clock = clock;
 
         this.random = random;
@@ -53,11 +65,11 @@ public final class TimestampGenerator implements EvaluationScope.TimeSource {
      * application, and is kept.
      */
     long fromClient(long micros) {
-        long offset = TimeUnit.MICROSECONDS.convert(clock.offset());
+        long offset = offsetMicros();
         if (offset == 0) {
             return micros;
         }
-        long real = now() - offset;
+        long real = clock.timestampMicros() - offset;
         boolean isRealTime =
                 micros >= real - CLIENT_LAG_MICROS && micros <= real + Math.min(CLIENT_LEAD_MICROS, offset / 2);
         return isRealTime ? micros + offset : micros;
@@ -65,8 +77,18 @@ public final class TimestampGenerator implements EvaluationScope.TimeSource {
 
     @Override
     public synchronized long micros() {
-        lastMicros = Math.max(lastMicros + 1, now());
-        return lastMicros;
+        long offset = offsetMicros();
+        lastMicros = Math.max(lastMicros + 1, clock.timestampMicros() - offset);
+        return lastMicros + offset;
+    }
+
+    private long offsetMicros() {
+        return TimeUnit.MICROSECONDS.convert(clock.timestampOffset());
+    }
+
+    @Override
+    public boolean followsStoredTimestamps() {
+        return followsStoredTimestamps;
     }
 
     @Override
@@ -81,8 +103,9 @@ public final class TimestampGenerator implements EvaluationScope.TimeSource {
 
     @Override
     public synchronized UUID timeUuid() {
-        lastTime = Math.max(lastTime + 1, now() * 10 + GREGORIAN);
-        return new UUID(
-                lastTime << 32 | (lastTime & 0xFFFF_0000_0000L) >>> 16 | 0x1000 | (lastTime >>> 48 & 0x0FFF), node);
+        long offset = TimeUnit.MICROSECONDS.convert(clock.offset()) * 10;
+        lastTime = Math.max(lastTime + 1, now() * 10 + GREGORIAN - offset);
+        long time = lastTime + offset;
+        return new UUID(time << 32 | (time & 0xFFFF_0000_0000L) >>> 16 | 0x1000 | (time >>> 48 & 0x0FFF), node);
     }
 }

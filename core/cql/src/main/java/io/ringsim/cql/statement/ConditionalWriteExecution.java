@@ -158,9 +158,12 @@ final class ConditionalWriteExecution {
      * Evaluates the conditions and returns the mutation to propose, if any. The node calls this during the Paxos round.
      * An exception is saved and rethrown when the outcome arrives.
      */
-    private Optional<Mutation> decide(Partition current, long timestamp) {
+    private Optional<Mutation> decide(Partition current, long ballot) {
         try {
-            return changes(current, timestamp);
+            // A partition deletion takes one microsecond less.
+            return changes(
+                    current,
+                    request.moment().followsStoredTimestamps() ? Math.max(ballot, current.maxTimestamp() + 2) : ballot);
         } catch (
                 RuntimeException e) { // must not fail the node's actor, or other requests for this partition would wait
             // forever
@@ -184,7 +187,9 @@ final class ConditionalWriteExecution {
                 .reduce((one, other) -> one.merge(other, table.metadata()))
                 .map(changes -> {
                     warnings = SaiTerms.validate(table, changes, request.login());
-                    return Mutation.of(table.id(), changes);
+                    var mutation = Mutation.of(table.id(), changes);
+                    WriteLimits.checkConditionalSize(mutation, table);
+                    return mutation;
                 });
     }
 

@@ -2,6 +2,8 @@ package io.ringsim.cql.statement;
 
 import static io.ringsim.cql.response.CqlError.invalid;
 
+import com.datastax.oss.protocol.internal.ProtocolConstants.ErrorCode;
+import com.datastax.oss.protocol.internal.response.Error;
 import com.datastax.oss.protocol.internal.response.error.ReadFailure;
 import com.datastax.oss.protocol.internal.response.error.ReadTimeout;
 import com.datastax.oss.protocol.internal.response.error.WriteFailure;
@@ -70,7 +72,7 @@ public final class ConsistencyCodes {
         return error(outcome, replica -> InetAddress.getLoopbackAddress());
     }
 
-    static CqlError error(ReadOutcome outcome, Function<NodeId, InetAddress> addresses) {
+    public static CqlError error(ReadOutcome outcome, Function<NodeId, InetAddress> addresses) {
         if (outcome instanceof ReadOutcome.ReadTimedOut timeout) {
             return new CqlError(new ReadTimeout(
                     timeoutMessage(timeout.received()),
@@ -125,7 +127,11 @@ public final class ConsistencyCodes {
                     unavailable.alive()));
         }
         if (outcome instanceof NotCoordinated rejected) {
-            return invalid(rejected.reason().toString());
+            var reason = rejected.reason().toString();
+            // Drivers answer IS_BOOTSTRAPPING by trying the next node.
+            return rejected.reason() instanceof Rejection.NotAMember
+                    ? new CqlError(new Error(ErrorCode.IS_BOOTSTRAPPING, reason))
+                    : invalid(reason);
         }
         throw new IllegalStateException("expected the outcome of a failed request, got " + outcome);
     }

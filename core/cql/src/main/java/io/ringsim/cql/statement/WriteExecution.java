@@ -1,7 +1,11 @@
 package io.ringsim.cql.statement;
 
+import com.datastax.oss.protocol.internal.ProtocolConstants.ErrorCode;
+import com.datastax.oss.protocol.internal.response.Error;
+import io.ringsim.client.NotCoordinated;
 import io.ringsim.client.ReadOutcome;
 import io.ringsim.client.WriteOutcome;
+import io.ringsim.cql.response.CqlError;
 import io.ringsim.cql.response.CqlResponse;
 import io.ringsim.cql.schema.CqlTable;
 import io.ringsim.cql.syntax.Statement.BatchKind;
@@ -167,6 +171,11 @@ final class WriteExecution {
                         ? new ClientCommand.Write(deltas.get(next), level, replyTo)
                         : new ClientCommand.Count(deltas.get(next), level, replyTo),
                 outcome -> {
+                    if (outcome instanceof NotCoordinated rejected && (next > 0 || counterStatementsStarted > 1)) {
+                        // Another node must not repeat the updates that are applied already.
+                        throw new CqlError(new Error(
+                                ErrorCode.SERVER_ERROR, "only some counters were updated: " + rejected.reason()));
+                    }
                     checkWritten(outcome);
                     return count(deltas, next + 1);
                 });

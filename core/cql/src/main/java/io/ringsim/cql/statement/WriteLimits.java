@@ -24,6 +24,10 @@ final class WriteLimits {
     private static final int WARN_THRESHOLD_BYTES = 5 * 1024;
     private static final int FAIL_THRESHOLD_BYTES = 50 * 1024;
     private static final int MAX_MUTATION_BYTES = 16 << 20;
+
+    /** A replica stores the last commit and the next proposal in one mutation. Cassandra stores them separately. */
+    private static final int MAX_CONDITIONAL_BYTES = 7 << 20;
+
     private static final int UNLOGGED_PARTITIONS_WARN_THRESHOLD = 10;
 
     // Overhead in bytes, in addition to the values: timestamps, TTLs and deletion times.
@@ -35,16 +39,24 @@ final class WriteLimits {
     private WriteLimits() {}
 
     static void checkSize(Mutation mutation, Function<TableId, CqlTable> tables) {
+        checkSize(mutation, tables, MAX_MUTATION_BYTES);
+    }
+
+    static void checkConditionalSize(Mutation mutation, CqlTable table) {
+        checkSize(mutation, any -> table, MAX_CONDITIONAL_BYTES);
+    }
+
+    private static void checkSize(Mutation mutation, Function<TableId, CqlTable> tables, int limit) {
         long size = 0;
         for (var update : mutation.updates()) {
             size += update.partition().dataSize();
         }
-        if (size > MAX_MUTATION_BYTES) {
+        if (size > limit) {
             var keys = mutation.updates().stream()
                     .map(update -> keyText(mutation, tables.apply(update.table())))
                     .collect(Collectors.joining(", "));
-            throw CqlError.invalid("Rejected an oversized mutation (" + size + "/" + MAX_MUTATION_BYTES
-                    + ") for keyspace: " + mutation.keyspace() + ". Top keys are: " + keys);
+            throw CqlError.invalid("Rejected an oversized mutation (" + size + "/" + limit + ") for keyspace: "
+                    + mutation.keyspace() + ". Top keys are: " + keys);
         }
     }
 

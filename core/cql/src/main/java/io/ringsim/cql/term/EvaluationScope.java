@@ -40,6 +40,11 @@ public interface EvaluationScope {
             return Math.floorDiv(micros(), 1_000_000);
         }
 
+        /** Returns whether a conditional write gets a later timestamp than the rows that it read. Cassandra uses the ballot. */
+        default boolean followsStoredTimestamps() {
+            return false;
+        }
+
         UUID randomUuid();
 
         /** Returns a version 1 UUID that is greater than all UUIDs previously returned by this method. */

@@ -22,18 +22,22 @@ import io.ringsim.ring.NodeId;
 import io.ringsim.runtime.RealWorld;
 import java.net.InetSocketAddress;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
-/** Measures {@code Table.put} of the Ring extension, beside the Java driver on the same nodes and the same table. */
+/**
+ * Measures {@code Table.put} of the Ring extension, beside the Java driver on the same nodes and the same table, and the ring's
+ * journal, beside akka-persistence-cassandra on the same nodes.
+ */
 @RealWorld("measures real time")
 public record EmbeddingBench(TimeBudget budget) implements Bench {
     private static final int ROWS = BenchScale.of(20_000, 200);
     private static final int ROUNDS = BenchScale.of(3, 1);
     private static final int WARMUP_ROUNDS = BenchScale.of(3, 0);
     private static final int NODES = 3;
+    private static final int ENTITIES = 32;
 
     @Override
     public String name() {
@@ -42,7 +46,7 @@ public record EmbeddingBench(TimeBudget budget) implements Bench {
 
     @Override
     public List<BenchResult> run(Consumer<String> progress) {
-        budget.divideAmong(3);
+        budget.divideAmong(5);
         try (var folder = BenchFolder.fresh("embedding")) {
             var system = ActorSystem.create(Behaviors.<Void>empty(), "bench");
             try {
@@ -52,11 +56,16 @@ public record EmbeddingBench(TimeBudget budget) implements Bench {
                         .withDirectory(folder.path())
                         .withLocation(new Location("datacenter1", "rack1"))
                         .with(new HostSettings.ClientPorts("127.0.0.1", 0)));
-                try (var driver = new CqlLoad(contactPoints(system, host), NODES)) {
+                var contacts = contactPoints(system, host);
+                try (var driver = new CqlLoad(contacts, NODES)) {
                     var table = ring.table("ringsim_bench.rows", Codec.longs(), Codec.bytes());
-                    return Stream.of(128, 32, 1)
-                            .map(inFlight -> compare(table, driver, inFlight, progress))
-                            .toList();
+                    var results = new ArrayList<BenchResult>();
+                    for (int inFlight : List.of(128, 32, 1)) {
+                        results.add(compare("put-", table, driver, inFlight, progress));
+                    }
+                    results.add(compare("put-without-read-", table.withoutReadBeforeWrite(), driver, 32, progress));
+                    results.add(comparePersistence(system, contacts.get(0), progress));
+                    return results;
                 }
             } finally {
                 system.terminate();
@@ -86,7 +95,35 @@ public record EmbeddingBench(TimeBudget budget) implements Bench {
                 .toList();
     }
 
-    private BenchResult compare(Table<Long, byte[]> table, CqlLoad driver, int inFlight, Consumer<String> progress) {
+    private BenchResult comparePersistence(
+            ActorSystem<?> system, InetSocketAddress contact, Consumer<String> progress) {
+        progress.accept("persisted events");
+        var client = ActorSystem.create(Behaviors.<Void>empty(), "client", PersistenceLoad.cassandra(contact));
+        try {
+            var ours = new PersistenceLoad(system, "ringsim.persistence.journal", ENTITIES);
+            var reference = new PersistenceLoad(client, "akka.persistence.cassandra.journal", ENTITIES);
+            var measured = Alternation.of(
+                    budget,
+                    WARMUP_ROUNDS,
+                    ROUNDS,
+                    Alternation.Timer.WALL,
+                    () -> () -> ours.persist(ROWS / 4),
+                    () -> () -> reference.persist(ROWS / 4));
+            return new BenchResult(
+                    "persist-" + ENTITIES,
+                    "events/s",
+                    measured.ours(),
+                    measured.reference(),
+                    "akka-persistence-cassandra",
+                    true);
+        } finally {
+            client.terminate();
+            client.getWhenTerminated().toCompletableFuture().join();
+        }
+    }
+
+    private BenchResult compare(
+            String name, Table<Long, byte[]> table, CqlLoad driver, int inFlight, Consumer<String> progress) {
         progress.accept(inFlight + " in flight");
         int rows = inFlight == 1 ? ROWS / 10 : ROWS;
         var value = new byte[CqlLoad.BYTES];
@@ -101,6 +138,6 @@ public record EmbeddingBench(TimeBudget budget) implements Bench {
                 () -> () -> driver.insert(rows, inFlight, DefaultConsistencyLevel.QUORUM)
                         .nanos()
                         .size());
-        return new BenchResult("put-" + inFlight, "rows/s", measured.ours(), measured.reference(), "Java driver", true);
+        return new BenchResult(name + inFlight, "rows/s", measured.ours(), measured.reference(), "Java driver", true);
     }
 }

@@ -13,6 +13,7 @@ import com.datastax.oss.protocol.internal.ProtocolConstants.ErrorCode;
 import io.ringsim.client.ConsistencyLevel;
 import io.ringsim.client.RequestListener;
 import io.ringsim.coordinator.CoordinatorSettings;
+import io.ringsim.cql.ddl.DroppedColumn;
 import io.ringsim.cql.response.CqlError;
 import io.ringsim.cql.server.CqlAccessSettings;
 import io.ringsim.cql.server.CqlServer;
@@ -62,6 +63,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -676,6 +678,12 @@ public final class EmbeddedRing implements AutoCloseable {
                 && changed.late().stream().anyMatch(running::containsKey)) {
             throw new IllegalStateException(changed.late() + " did not acknowledge the truncation" + remedy);
         }
+        if (except.length == 0
+                && tables.stream()
+                        .flatMap(table -> truncated.table(table).stream())
+                        .allMatch(table -> DroppedColumn.of(table.properties()).isEmpty())) {
+            RealTime.resetTimestamps(host);
+        }
         awaitConvergence();
     }
 
@@ -777,8 +785,16 @@ public final class EmbeddedRing implements AutoCloseable {
                     + remaining.toDays() + " days, or start a new ring");
         }
         var offset = Clock.of(host).offset().plus(duration);
-        clockOffset.write(offset);
+        clockOffset.write(Collections.max(List.of(offset, Clock.of(host).timestampOffset())));
         RealTime.setOffset(host, offset);
+    }
+
+    /**
+     * Sets the wall clock back to the real time. Write timestamps stay ahead until {@link #truncateAll} has emptied all
+     * tables, so that later writes still win.
+     */
+    public synchronized void resetClock() {
+        RealTime.setOffset(host, Duration.ZERO);
     }
 
     /** Flushes the memtables of all running nodes, like {@code nodetool flush}. */

@@ -50,6 +50,9 @@ class PlantedBugsTest {
     /** The bugs that only a rare coincidence shows, so that each has a scenario. */
     private static final Set<Bug> RARE = EnumSet.range(Bug.AWAITS_NO_CONFIRMATION, Bug.DISCARDS_NOTHING);
 
+    /** The bugs that matter only if the ring comes from gossip, as in the Cassandra profiles. */
+    private static final Set<Bug> GOSSIPED = EnumSet.of(Bug.LEAVES_SILENTLY, Bug.IGNORES_LEAVERS);
+
     /** n4 takes a range from n2, while the given node learns of no change. The last step may return the range. */
     private static final String JOIN_AND_LEAVE = """
         ringsim: 1
@@ -71,10 +74,15 @@ class PlantedBugsTest {
         return UNAVAILABLE;
     }
 
+    static Set<Bug> gossiped() {
+        return GOSSIPED;
+    }
+
     static Set<Bug> others() {
         var others = EnumSet.complementOf(EnumSet.copyOf(UNAVAILABLE));
         others.removeAll(MetadataChecksTest.BUGS);
         others.removeAll(RARE);
+        others.removeAll(GOSSIPED);
         others.removeAll(StatementWorkloadTest.BUGS);
         return others;
     }
@@ -99,6 +107,11 @@ class PlantedBugsTest {
                 .findFirst();
 
         assertThat(found).isPresent();
+        assertThat(new RingRunner()
+                        .run(CHAOS, found.getAsLong(), RunListener.SILENT)
+                        .outcome())
+                .as("the same seed without the bug")
+                .isEqualTo(RunResult.Verdict.PASSED);
         FINDERS.add(found.getAsLong());
     }
 
@@ -120,6 +133,27 @@ class PlantedBugsTest {
         assertThat(buggy.reason()).contains(failure);
     }
 
+    @ParameterizedTest
+    @MethodSource("gossiped")
+    void aBugInTheGossipOfADepartureFailsACassandraProfile(Bug bug) {
+        var source = Source.of("leave.yaml", """
+            ringsim: 1
+            profile: "4.1"
+            ring: { datacenters: { dc1: { nodes: 4, num_tokens: 1 } } }
+            keyspaces:
+              shop: { replication: { class: SimpleStrategy, replication_factor: 2 }, tables: { orders: { rows: 20, row: 20B } } }
+            timeline:
+              - { at: 1s, do: decommission, node: n4 }
+            """);
+        var scenario = ScenarioReader.read(source, SUITES, List.of(), new Problems());
+
+        var correct = new RingRunner().run(scenario, 1, RunListener.SILENT);
+        var buggy = new RingRunner(parts -> new BuggySubsystems(bug, parts)).run(scenario, 1, RunListener.SILENT);
+
+        assertThat(correct.outcome()).as(correct.reason()).isEqualTo(RunResult.Verdict.PASSED);
+        assertThat(buggy.outcome()).isEqualTo(RunResult.Verdict.FAILED);
+    }
+
     private static Optional<String> failure(Bug bug, long seed) {
         var run = new RingRunner(parts -> new BuggySubsystems(bug, parts)).run(CHAOS, seed, RunListener.SILENT);
         return run.outcome() == RunResult.Verdict.PASSED
@@ -131,7 +165,9 @@ class PlantedBugsTest {
     public static void main(String[] names) {
         var bugs = names.length == 0
                 ? Stream.of(Bug.values())
-                        .filter(bug -> !MetadataChecksTest.BUGS.contains(bug) && !RARE.contains(bug))
+                        .filter(bug -> !MetadataChecksTest.BUGS.contains(bug)
+                                && !RARE.contains(bug)
+                                && !GOSSIPED.contains(bug))
                         .toList()
                 : Stream.of(names).map(Bug::valueOf).toList();
         for (var bug : bugs) {

@@ -146,10 +146,10 @@ final class DetectionRules {
         if (unreachable.isEmpty()) {
             return Optional.empty();
         }
-        // A host that starts behind a cut link, which no third host reports, first waits for the peer's first
-        // heartbeat.
+        // A host that starts while the peer is unreachable first waits for the peer's first heartbeat, unless a third
+        // host reports the peer. Akka withdraws the reports of a host that stops.
         boolean hasNeverHeard = kind == MembershipKind.AKKA_CLUSTER
-                && links.activity(peer) != Activity.STOPPED
+                && (links.activity(peer) != Activity.STOPPED || hasAnyStoppedSince(links.activeFrom(observer), now))
                 && unreachable.get().compareTo(max(links.activeFrom(observer), links.activeFrom(peer))) < 0;
         var deadline =
                 deadline(observer, peer, unreachable.get()).plus(hasNeverHeard ? FIRST_RESPONSE_TIME : Duration.ZERO);
@@ -158,6 +158,11 @@ final class DetectionRules {
                 && links.hasBeen(Activity.ACTIVE, observer, since)
                 && (monitorsAllPeers() || isCutOff(observer, peer, since, now));
         return isDue ? Optional.of(deadline) : Optional.empty();
+    }
+
+    private boolean hasAnyStoppedSince(Duration since, Duration now) {
+        return links.stopped().stream()
+                .anyMatch(node -> links.activeUntil(node, now).compareTo(since) > 0);
     }
 
     /** Returns whether each node's own heartbeat requests decide that a peer is unreachable. */

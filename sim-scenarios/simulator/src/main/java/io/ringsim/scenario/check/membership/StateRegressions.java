@@ -23,14 +23,17 @@ final class StateRegressions {
                     : Optional.of("the status changed without a new version")
                             .filter(any -> next.status() != last.status());
         }
-        return next.generation() == last.generation() && !mayFollow(announced(last), next.status())
+        return next.generation() == last.generation() && !isRemembered(last) && !mayFollow(last.status(), next.status())
                 ? Optional.of("that takes a restart")
                 : Optional.empty();
     }
 
-    /** A member that a restarted peer only remembers is reported as SHUTDOWN at version 0, and may still be running. */
-    private static Status announced(Endpoint state) {
-        return state.status() == Status.SHUTDOWN && state.version() == 0 ? Status.NORMAL : state.status();
+    /**
+     * A member that a restarted peer only remembers is reported as SHUTDOWN at version 0. The member never announced
+     * that state, so any state that it did announce may follow.
+     */
+    private static boolean isRemembered(Endpoint state) {
+        return state.status() == Status.SHUTDOWN && state.version() == 0;
     }
 
     /** Returns whether a status may follow another within a generation. A node can abort a departure or a move. */

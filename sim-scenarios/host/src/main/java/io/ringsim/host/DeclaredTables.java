@@ -1,0 +1,95 @@
+package io.ringsim.host;
+
+import akka.Done;
+import io.ringsim.client.ConsistencyLevel;
+import io.ringsim.cql.type.CqlName;
+import io.ringsim.data.TableId;
+import io.ringsim.data.TableMetadata;
+import io.ringsim.ring.Keyspace;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.StringJoiner;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import org.slf4j.LoggerFactory;
+
+/** The tables that a member needs. Creates each of them, and its keyspace, if the ring lacks it at its first use. Thread-safe. */
+final class DeclaredTables {
+    /** The layout that CQL shows for a table of {@code ringsim.host.keyspaces}. */
+    private static final String KEY_VALUE = "(key blob, column1 blob, value blob, PRIMARY KEY (key, column1))";
+
+    private static final String LOOKUP =
+            "SELECT table_name FROM system_schema.tables WHERE keyspace_name = ? AND table_name = ?";
+
+    private record Declaration(Keyspace keyspace, String definition) {}
+
+    private final Ring ring;
+    private final SortedMap<TableId, Declaration> declared = new TreeMap<>();
+    private final SortedMap<TableId, CompletableFuture<Done>> attempts = new TreeMap<>();
+
+    DeclaredTables(Ring ring) {
+        this.ring = ring;
+    }
+
+    /** Declares the configured tables. CQL cannot create those that have a comparator or options of Cassandra 0.6. */
+    void declare(HostSettings.RingSettings settings) {
+        for (var keyspace : settings.keyspaces()) {
+            settings.schema().stream()
+                    .filter(table -> table.id().keyspace().equals(keyspace.name())
+                            && table.equals(TableMetadata.standard(table.id())))
+                    .forEach(table -> declare(keyspace, table.id().table(), KEY_VALUE));
+        }
+    }
+
+    /**
+     * Declares a table.
+     *
+     * @param definition the part of its CREATE TABLE statement that follows the name
+     */
+    synchronized void declare(Keyspace keyspace, String table, String definition) {
+        declared.put(new TableId(keyspace.name(), table), new Declaration(keyspace, definition));
+    }
+
+    /** Returns a stage that completes when all declared tables exist. */
+    synchronized CompletionStage<Done> ensureAll() {
+        CompletionStage<Done> all = CompletableFuture.completedFuture(Done.getInstance());
+        for (var table : declared.keySet()) {
+            all = all.thenCompose(previous -> ensure(table));
+        }
+        return all;
+    }
+
+    /** Returns a stage that completes when the table exists, or at once if it is not declared. The next call repeats a failed attempt. */
+    synchronized CompletionStage<Done> ensure(TableId table) {
+        var declaration = declared.get(table);
+        if (declaration == null) {
+            return CompletableFuture.completedFuture(Done.getInstance());
+        }
+        var attempt = attempts.get(table);
+        if (attempt == null || attempt.isCompletedExceptionally()) {
+            attempt = ring.executeIdempotent(LOOKUP, ConsistencyLevel.ONE, table.keyspace(), table.table())
+                    .thenCompose(rows ->
+                            rows.isEmpty() ? create(table, declaration) : CompletableFuture.completedFuture(rows))
+                    .thenApply(rows -> Done.getInstance())
+                    .toCompletableFuture();
+            attempts.put(table, attempt);
+        }
+        return attempt;
+    }
+
+    private CompletionStage<List<CqlRow>> create(TableId table, Declaration declaration) {
+        var strategy = declaration.keyspace().replication();
+        var replication = new StringJoiner(", ", "{", "}").add("'class': '" + strategy.name() + "'");
+        strategy.options().forEach((option, value) -> replication.add("'" + option + "': '" + value + "'"));
+        var keyspace = CqlName.quoted(table.keyspace());
+        LoggerFactory.getLogger(Ring.class).info("creating the table {}, which the ring does not have", table);
+        return ring.executeIdempotent(
+                        "CREATE KEYSPACE IF NOT EXISTS " + keyspace + " WITH replication = " + replication,
+                        ConsistencyLevel.QUORUM)
+                .thenCompose(created -> ring.executeIdempotent(
+                        "CREATE TABLE IF NOT EXISTS " + keyspace + "." + CqlName.quoted(table.table()) + " "
+                                + declaration.definition(),
+                        ConsistencyLevel.QUORUM));
+    }
+}

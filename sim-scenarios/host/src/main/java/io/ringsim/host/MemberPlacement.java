@@ -1,0 +1,96 @@
+package io.ringsim.host;
+
+import akka.actor.Address;
+import akka.actor.typed.ActorSystem;
+import akka.cluster.Member;
+import akka.cluster.MemberStatus;
+import akka.cluster.typed.Cluster;
+import io.ringsim.client.ConsistencyLevel;
+import io.ringsim.network.remote.Hosts;
+import io.ringsim.operation.RingKnowledge;
+import io.ringsim.ring.Location;
+import io.ringsim.ring.NetworkTopologyStrategy;
+import io.ringsim.ring.NodeId;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import scala.jdk.javaapi.CollectionConverters;
+
+/** Checks that the replicas of an embedded ring are on different members of the application's cluster. */
+final class MemberPlacement {
+    private static final int REPLICAS_MIN = 3;
+
+    private MemberPlacement() {}
+
+    /** Gives a member with several nodes its own rack, unless it has a configured one. NetworkTopologyStrategy then spreads the replicas. */
+    static HostSettings withOwnRack(ActorSystem<?> system, HostSettings settings) {
+        var location = settings.location();
+        return HostLinks.hasArtery(system)
+                        && settings.nodes().size() > 1
+                        && location.rack().equals(HostKeys.KNOWN.getString("rack"))
+                ? settings.withLocation(new Location(location.datacenter(), settings.name()))
+                : settings;
+    }
+
+    /**
+     * Returns why a host must not start: it would hold two replicas of a range, although there are enough members.
+     *
+     * @param members the number of members that store data
+     */
+    static Optional<String> refusal(ActorSystem<?> system, HostSettings settings, int members) {
+        if (!HostLinks.hasArtery(system) || settings.nodes().size() == 1) {
+            return Optional.empty();
+        } else if (Following.of(system).isPresent()) {
+            return Optional.of("follow-cluster needs one node per member; set ringsim.host.nodes = 1");
+        }
+        return settings.ring().keyspaces().stream()
+                .filter(keyspace -> !(keyspace.replication() instanceof NetworkTopologyStrategy))
+                .filter(keyspace -> keyspace.replication().replicationFactor() > 1
+                        && keyspace.replication().replicationFactor() <= members)
+                .findFirst()
+                .map(keyspace -> keyspace.replication().name() + " in keyspace " + keyspace.name()
+                        + " would put two replicas of a range on one member; set ringsim.host.nodes = 1, or use replication { class = NetworkTopologyStrategy, "
+                        + settings.location().datacenter() + " = "
+                        + keyspace.replication().replicationFactor() + " }");
+    }
+
+    /** Returns the addresses of the members that may store data, except those that were downed. */
+    static List<Address> storingMembers(ActorSystem<?> system, HostSettings settings) {
+        return CollectionConverters.asJava(Cluster.get(system).state().members()).stream()
+                .filter(member -> !member.status().equals(MemberStatus.down())
+                        && settings.role().map(member::hasRole).orElse(true))
+                .map(Member::address)
+                .toList();
+    }
+
+    /** Describes each keyspace in which the loss of one member makes QUORUM unavailable, with a remedy. */
+    static List<String> warnings(RingKnowledge knowledge, Hosts hosts) {
+        var ring = knowledge.view().ring();
+        Function<NodeId, Object> memberOf =
+                node -> hosts.hostOf(node).map(Object.class::cast).orElse(node);
+        long members = ring.nodes().stream().map(memberOf).distinct().count();
+        var warnings = new ArrayList<String>();
+        for (var keyspace : knowledge.keyspaces()) {
+            var strategy = keyspace.replication();
+            int quorum = ConsistencyLevel.QUORUM.required(strategy, ring, "");
+            boolean survives = ring.tokens().stream()
+                    .map(token -> strategy.replicas(ring, token).stream()
+                            .map(memberOf)
+                            .toList())
+                    .allMatch(replicas -> replicas.stream()
+                            .allMatch(lost -> replicas.size() - Collections.frequency(replicas, lost) >= quorum));
+            if (!survives) {
+                var remedy = strategy.replicationFactor() < REPLICAS_MIN
+                        ? "use a replication factor of 3"
+                        : members < REPLICAS_MIN
+                                ? "store data on at least 3 members, not " + members
+                                : "run one node per member, or use NetworkTopologyStrategy with a rack for each member";
+                warnings.add("QUORUM in keyspace " + keyspace.name() + " does not survive the loss of one member; "
+                        + remedy);
+            }
+        }
+        return warnings;
+    }
+}

@@ -1,0 +1,147 @@
+package io.ringsim.host;
+
+import akka.Done;
+import akka.actor.CoordinatedShutdown;
+import akka.actor.typed.ActorRef;
+import akka.actor.typed.ActorSystem;
+import akka.cluster.MemberStatus;
+import akka.cluster.typed.Cluster;
+import io.ringsim.ring.NodeId;
+import io.ringsim.runtime.Clock;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * The part of a {@link RingGateway} that takes part in its member's coordinated shutdown. Members tell the hosts how far
+ * their shutdown has come. A host keeps serving while another stopping member may still save its state, and hands its data
+ * over unless all hosts are stopping. Not thread-safe.
+ */
+final class MemberShutdown {
+    /** The stages of a member's shutdown, in order. Each begins with a phase of the coordinated shutdown. */
+    enum Stage {
+        STOPPING_SERVICES(CoordinatedShutdown.PhaseBeforeServiceUnbind()),
+        /** RingSim's {@code reference.conf} gives this phase the time for streaming. */
+        HANDING_OVER(CoordinatedShutdown.PhaseBeforeClusterShutdown()),
+        STOPPING_SHARDS(CoordinatedShutdown.PhaseClusterShardingShutdownRegion()),
+        DRAINING(CoordinatedShutdown.PhaseClusterLeave());
+
+        private final String phase;
+
+        Stage(String phase) {
+            this.phase = phase;
+        }
+    }
+
+    /** The member has reached a stage. Its coordinated shutdown continues when {@code passed} completes. */
+    record Reached(Stage stage, CompletableFuture<Done> passed) implements RingGateway.Command {}
+
+    /** The time for the announcements of members whose shutdown began at the same moment. */
+    private static final Duration ANNOUNCEMENT_TIME = Duration.ofMillis(500);
+
+    private static final List<String> SERVICE_PHASES = List.of(
+            CoordinatedShutdown.PhaseBeforeServiceUnbind(),
+            CoordinatedShutdown.PhaseServiceUnbind(),
+            CoordinatedShutdown.PhaseServiceRequestsDone(),
+            CoordinatedShutdown.PhaseServiceStop());
+
+    private final ActorSystem<?> system;
+    private final Clock clock;
+    private final SortedMap<NodeId, Stage> others = new TreeMap<>();
+    private Optional<Reached> current = Optional.empty();
+    private Duration since = Duration.ZERO;
+    private boolean hasRequested;
+
+    MemberShutdown(ActorSystem<?> system) {
+        this.system = system;
+        this.clock = Clock.of(system);
+    }
+
+    static void addTasks(ActorSystem<?> system, ActorRef<RingGateway.Command> gateway, GatewayOutlet outlet) {
+        for (var stage : Stage.values()) {
+            CoordinatedShutdown.get(system).addTask(stage.phase, "ringsim-shutdown", () -> {
+                var passed = outlet.<Done>newStage();
+                gateway.tell(new Reached(stage, passed));
+                return passed;
+            });
+        }
+    }
+
+    /** Returns the message that the hosts must have, once the shutdown has begun. */
+    Optional<GatewayMessage> announcement() {
+        return current.map(reached -> new GatewayMessage.Stopping(reached.stage()));
+    }
+
+    void begin(Reached reached) {
+        current = Optional.of(reached);
+        since = clock.now();
+        hasRequested = false;
+    }
+
+    void onAnnounced(NodeId member, Stage stage) {
+        others.put(member, stage);
+    }
+
+    void forget(NodeId member) {
+        others.remove(member);
+    }
+
+    /**
+     * Takes the step that is due, if any.
+     *
+     * @param hosts the other reachable members that run hosts
+     * @param supervisor present if this member runs a host
+     */
+    void proceed(Set<NodeId> hosts, Optional<ActorRef<Object>> supervisor) {
+        if (current.isEmpty() || current.get().passed().isDone()) {
+            return;
+        }
+        var stage = current.get().stage();
+        var passed = current.get().passed();
+        if (supervisor.isEmpty() || stage == Stage.STOPPING_SERVICES || stage == Stage.STOPPING_SHARDS) {
+            passed.complete(Done.getInstance());
+        } else if (stage == Stage.DRAINING) {
+            if (!awaitsOthers(stage, List.of(Stage.STOPPING_SHARDS.phase))) {
+                supervisor.get().tell(HostSupervisor.Signal.STOP);
+                passed.complete(Done.getInstance());
+            }
+        } else if (hasRequested || (!awaitsAnnouncements() && !awaitsOthers(stage, SERVICE_PHASES))) {
+            if (!isInCluster() || (!hosts.isEmpty() && others.keySet().containsAll(hosts))) {
+                passed.complete(Done.getInstance());
+            } else if (!hasRequested) {
+                hasRequested = true;
+                supervisor.get().tell(new ClusterFollower.HandOver(passed));
+            }
+        }
+    }
+
+    private boolean awaitsAnnouncements() {
+        return isInCluster() && !hasWaited(ANNOUNCEMENT_TIME);
+    }
+
+    /** Returns whether another member is behind this one, and the timeouts of its phases have not passed. */
+    private boolean awaitsOthers(Stage stage, List<String> phases) {
+        var timeout = phases.stream()
+                .map(phase -> Duration.ofNanos(
+                        CoordinatedShutdown.get(system).timeout(phase).toNanos()))
+                .reduce(Duration.ZERO, Duration::plus);
+        return isInCluster()
+                && !hasWaited(timeout)
+                && others.values().stream().anyMatch(theirs -> theirs.compareTo(stage) < 0);
+    }
+
+    private boolean hasWaited(Duration time) {
+        return clock.now().minus(since).compareTo(time) >= 0;
+    }
+
+    /** A member that was downed can reach no other. */
+    private boolean isInCluster() {
+        return HostLinks.hasArtery(system)
+                && !List.of(MemberStatus.down(), MemberStatus.removed())
+                        .contains(Cluster.get(system).selfMember().status());
+    }
+}

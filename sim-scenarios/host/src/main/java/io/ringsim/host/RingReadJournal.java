@@ -1,0 +1,117 @@
+package io.ringsim.host;
+
+import akka.NotUsed;
+import akka.actor.ExtendedActorSystem;
+import akka.japi.Pair;
+import akka.pattern.Patterns;
+import akka.persistence.Persistence;
+import akka.persistence.PersistentRepr;
+import akka.persistence.journal.EventAdapters;
+import akka.persistence.query.EventEnvelope;
+import akka.persistence.query.Offset;
+import akka.persistence.query.ReadJournalProvider;
+import akka.persistence.query.javadsl.CurrentEventsByPersistenceIdQuery;
+import akka.persistence.query.javadsl.EventsByPersistenceIdQuery;
+import akka.persistence.query.javadsl.ReadJournal;
+import akka.stream.javadsl.Source;
+import com.typesafe.config.Config;
+import io.ringsim.client.ConsistencyLevel;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import scala.jdk.javaapi.CollectionConverters;
+
+/** The read journal plugin {@code ringsim.persistence.query}, which offers the events of one persistence id. */
+final class RingReadJournal implements ReadJournalProvider {
+    private final ExtendedActorSystem system;
+    private final EventTable events;
+    private final EventAdapters adapters;
+    private final Duration refreshInterval;
+
+    RingReadJournal(ExtendedActorSystem system, Config plugin) {
+        this.system = system;
+        this.events = new EventTable(system);
+        this.adapters = Persistence.get(system).adaptersFor(PersistenceTable.ROOT + ".journal");
+        this.refreshInterval = plugin.getDuration("refresh-interval");
+    }
+
+    @Override
+    public ReadJournal javadslReadJournal() {
+        return new JavaQueries();
+    }
+
+    @Override
+    public akka.persistence.query.scaladsl.ReadJournal scaladslReadJournal() {
+        return new ScalaQueries();
+    }
+
+    private Source<EventEnvelope, NotUsed> current(String id, long from, long to) {
+        return events.read(id, from, to).mapConcat(this::envelopes);
+    }
+
+    /** Polls the highest sequence number, and reads the events up to it. */
+    private Source<EventEnvelope, NotUsed> live(String id, long from, long to) {
+        return Source.<Long, Source<EventEnvelope, NotUsed>>unfoldAsync(
+                        Math.max(1, from),
+                        next -> next > to
+                                ? CompletableFuture.completedFuture(Optional.empty())
+                                : awaitEvent(id, next)
+                                        .thenApply(highest -> Optional.of(
+                                                Pair.create(highest + 1, current(id, next, Math.min(highest, to))))))
+                .flatMapConcat(part -> part);
+    }
+
+    /** Returns the highest sequence number, or one less than {@code next} after the refresh interval. */
+    private CompletionStage<Long> awaitEvent(String id, long next) {
+        return events.highest(id, ConsistencyLevel.QUORUM)
+                .thenCompose(highest -> highest >= next
+                        ? events.highest(
+                                id,
+                                ConsistencyLevel
+                                        .SERIAL) // completes the commit, which may have reached only one replica
+                        : Patterns.after(refreshInterval, system, () -> CompletableFuture.completedFuture(next - 1)));
+    }
+
+    private List<EventEnvelope> envelopes(PersistentRepr event) {
+        var adapted = adapters.get(event.payload().getClass()).fromJournal(event.payload(), event.manifest());
+        return CollectionConverters.asJava(adapted.events()).stream()
+                .map(one -> new EventEnvelope(
+                        Offset.sequence(event.sequenceNr()),
+                        event.persistenceId(),
+                        event.sequenceNr(),
+                        one,
+                        event.timestamp(),
+                        event.metadata()))
+                .toList();
+    }
+
+    private final class JavaQueries implements EventsByPersistenceIdQuery, CurrentEventsByPersistenceIdQuery {
+        @Override
+        public Source<EventEnvelope, NotUsed> eventsByPersistenceId(String id, long from, long to) {
+            return live(id, from, to);
+        }
+
+        @Override
+        public Source<EventEnvelope, NotUsed> currentEventsByPersistenceId(String id, long from, long to) {
+            return current(id, from, to);
+        }
+    }
+
+    private final class ScalaQueries
+            implements akka.persistence.query.scaladsl.EventsByPersistenceIdQuery,
+                    akka.persistence.query.scaladsl.CurrentEventsByPersistenceIdQuery {
+        @Override
+        public akka.stream.scaladsl.Source<EventEnvelope, NotUsed> eventsByPersistenceId(
+                String id, long from, long to) {
+            return live(id, from, to).asScala();
+        }
+
+        @Override
+        public akka.stream.scaladsl.Source<EventEnvelope, NotUsed> currentEventsByPersistenceId(
+                String id, long from, long to) {
+            return current(id, from, to).asScala();
+        }
+    }
+}

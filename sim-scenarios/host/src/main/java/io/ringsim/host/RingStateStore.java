@@ -1,0 +1,137 @@
+package io.ringsim.host;
+
+import akka.Done;
+import akka.actor.ExtendedActorSystem;
+import akka.actor.typed.javadsl.Adapter;
+import akka.persistence.state.DurableStateStoreProvider;
+import akka.persistence.state.javadsl.DurableStateStore;
+import akka.persistence.state.javadsl.DurableStateUpdateStore;
+import akka.persistence.state.javadsl.GetObjectResult;
+import io.ringsim.client.ConsistencyLevel;
+import io.ringsim.cql.server.TimestampGenerator;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import scala.concurrent.Future;
+
+/**
+ * The durable state plugin {@code ringsim.persistence.state}. Every change is a lightweight transaction on the revision, so two
+ * incarnations of an entity cannot both write one revision.
+ */
+final class RingStateStore implements DurableStateStoreProvider {
+    private static final String DEFINITION =
+            "(persistence_id text PRIMARY KEY, revision bigint, write_id uuid, state blob)";
+
+    private final PersistenceTable table;
+    private final TimestampGenerator ids;
+
+    RingStateStore(ExtendedActorSystem system) {
+        this.table = new PersistenceTable(system, "states", DEFINITION);
+        this.ids = new TimestampGenerator(
+                Adapter.toTyped(system), "durable state " + system.provider().getDefaultAddress());
+    }
+
+    @Override
+    public DurableStateStore<Object> javadslDurableStateStore() {
+        return new JavaStore();
+    }
+
+    @Override
+    public akka.persistence.state.scaladsl.DurableStateStore<Object> scaladslDurableStateStore() {
+        return new ScalaStore();
+    }
+
+    private CompletionStage<Optional<CqlRow>> read(String id) {
+        return table.execute(
+                        "SELECT revision, write_id, state FROM $table WHERE persistence_id = ?",
+                        ConsistencyLevel.SERIAL,
+                        id)
+                .thenApply(rows -> rows.stream().findFirst());
+    }
+
+    /** Stores a revision, which has no state after a deletion. A repeated attempt recognizes itself by its write id. */
+    private CompletionStage<Done> write(String id, long revision, Optional<Object> state) {
+        var writeId = ids.randomUuid();
+        return CompletableFuture.completedFuture(state)
+                .thenCompose(value -> table.writeIf(
+                        "UPDATE $table SET revision = ?, write_id = ?, state = ? WHERE persistence_id = ? IF revision = ?",
+                        revision,
+                        writeId,
+                        value.map(table::serialize).orElse(null),
+                        id,
+                        revision == 1 ? null : revision - 1))
+                .thenCompose(result -> PersistenceTable.isApplied(result)
+                        ? CompletableFuture.completedFuture(Done.getInstance())
+                        : requireStored(id, revision, writeId));
+    }
+
+    private CompletionStage<Done> requireStored(String id, long revision, UUID writeId) {
+        return read(id).thenApply(stored -> {
+            if (stored.filter(row -> writeId.equals(row.get("write_id", UUID.class)))
+                    .isEmpty()) {
+                throw new RingException(
+                        RingException.Kind.INVALID,
+                        "cannot write the revision " + revision + " of " + id + ", which has the revision "
+                                + stored.map(row -> PersistenceTable.number(row, "revision"))
+                                        .orElse(0L) + "; this incarnation must restart and recover");
+            }
+            return Done.getInstance();
+        });
+    }
+
+    private final class JavaStore implements DurableStateUpdateStore<Object> {
+        @Override
+        public CompletionStage<GetObjectResult<Object>> getObject(String id) {
+            return read(id).thenApply(stored -> new GetObjectResult<>(
+                    stored.flatMap(row -> table.deserialize(row, "state")),
+                    stored.map(row -> PersistenceTable.number(row, "revision")).orElse(0L)));
+        }
+
+        @Override
+        public CompletionStage<Done> upsertObject(String id, long revision, Object state, String tag) {
+            return write(id, revision, Optional.of(state));
+        }
+
+        @Override
+        public CompletionStage<Done> deleteObject(String id, long revision) {
+            return write(id, revision, Optional.empty());
+        }
+
+        @Override
+        @SuppressWarnings("deprecation") // Akka still requires it
+        public CompletionStage<Done> deleteObject(String id) {
+            // The condition keeps a repeated attempt from deleting a later state.
+            return read(id).thenCompose(stored -> table.writeIf(
+                            "DELETE FROM $table WHERE persistence_id = ? IF write_id = ?",
+                            id,
+                            stored.map(row -> row.get("write_id", UUID.class)).orElse(null)))
+                    .thenApply(result -> Done.getInstance());
+        }
+    }
+
+    private final class ScalaStore implements akka.persistence.state.scaladsl.DurableStateUpdateStore<Object> {
+        private final JavaStore store = new JavaStore();
+
+        @Override
+        public Future<akka.persistence.state.scaladsl.GetObjectResult<Object>> getObject(String id) {
+            return PersistenceTable.toScala(store.getObject(id).thenApply(GetObjectResult::toScala));
+        }
+
+        @Override
+        public Future<Done> upsertObject(String id, long revision, Object state, String tag) {
+            return PersistenceTable.toScala(store.upsertObject(id, revision, state, tag));
+        }
+
+        @Override
+        public Future<Done> deleteObject(String id, long revision) {
+            return PersistenceTable.toScala(store.deleteObject(id, revision));
+        }
+
+        @Override
+        @SuppressWarnings("deprecation") // Akka still requires it
+        public Future<Done> deleteObject(String id) {
+            return PersistenceTable.toScala(store.deleteObject(id));
+        }
+    }
+}

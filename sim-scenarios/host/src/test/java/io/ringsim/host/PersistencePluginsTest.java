@@ -1,0 +1,238 @@
+package io.ringsim.host;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import akka.actor.typed.ActorSystem;
+import akka.actor.typed.Props;
+import akka.actor.typed.javadsl.Adapter;
+import akka.actor.typed.javadsl.Behaviors;
+import akka.persistence.AtomicWrite;
+import akka.persistence.DeleteMessagesSuccess;
+import akka.persistence.JournalProtocol;
+import akka.persistence.Persistence;
+import akka.persistence.PersistentEnvelope;
+import akka.persistence.PersistentRepr;
+import akka.persistence.SaveSnapshotSuccess;
+import akka.persistence.SelectedSnapshot;
+import akka.persistence.SnapshotMetadata;
+import akka.persistence.SnapshotProtocol;
+import akka.persistence.SnapshotSelectionCriteria;
+import akka.persistence.journal.Tagged;
+import akka.persistence.query.EventEnvelope;
+import akka.persistence.query.PersistenceQuery;
+import akka.persistence.query.javadsl.CurrentEventsByPersistenceIdQuery;
+import akka.persistence.query.javadsl.EventsByPersistenceIdQuery;
+import akka.persistence.state.DurableStateStoreRegistry;
+import akka.persistence.state.javadsl.DurableStateUpdateStore;
+import akka.persistence.state.javadsl.GetObjectResult;
+import akka.stream.javadsl.Sink;
+import com.typesafe.config.ConfigFactory;
+import io.ringsim.host.RingException.Kind;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import scala.jdk.javaapi.CollectionConverters;
+import scala.jdk.javaapi.OptionConverters;
+
+/** The claims of Akka's TCKs for journals and snapshot stores, and those of the state store and the read journal. */
+@Tag("agent")
+class PersistencePluginsTest {
+    private final Members members = new Members();
+    private final ActorSystem<Void> system = members.start(Counters.PLUGINS + "ringsim.host.nodes = 3");
+    private final List<Object> received = new ArrayList<>();
+    private final akka.actor.ActorRef self = Adapter.toClassic(system.systemActorOf(
+            Behaviors.receiveMessage(reply -> {
+                received.add(reply);
+                return Behaviors.same();
+            }),
+            "replies",
+            Props.empty()));
+    private final akka.actor.ActorRef journal = Persistence.get(system).journalFor("", ConfigFactory.empty());
+    private final akka.actor.ActorRef snapshots = Persistence.get(system).snapshotStoreFor("", ConfigFactory.empty());
+
+    @AfterEach
+    void close() {
+        members.close();
+    }
+
+    /** Sends a message to a plugin, and returns all replies. */
+    private List<Object> send(akka.actor.ActorRef plugin, Object message) {
+        plugin.tell(message, self);
+        members.runFor(3);
+        var replies = List.copyOf(received);
+        received.clear();
+        return replies;
+    }
+
+    private static AtomicWrite atomic(String writer, long first, Object... payloads) {
+        var events = IntStream.range(0, payloads.length)
+                .mapToObj(i -> PersistentRepr.apply(payloads[i], first + i, "p", "m", false, null, writer))
+                .toList();
+        return new AtomicWrite(CollectionConverters.asScala(events).toList());
+    }
+
+    /** Returns the kinds of the replies for the single events. */
+    private List<String> write(AtomicWrite... writes) {
+        var envelopes = CollectionConverters.asScala(List.<PersistentEnvelope>of(writes))
+                .toList();
+        return send(journal, new JournalProtocol.WriteMessages(envelopes, self, 1)).stream()
+                .skip(1)
+                .map(reply -> reply.getClass().getSimpleName().replace("WriteMessage", ""))
+                .toList();
+    }
+
+    /** Returns the payloads, followed by the highest sequence number. */
+    private List<Object> replay(long from, long to, long max) {
+        return send(journal, new JournalProtocol.ReplayMessages(from, to, max, "p", self)).stream()
+                .map(reply -> reply instanceof JournalProtocol.ReplayedMessage event
+                        ? event.persistent().payload()
+                        : ((JournalProtocol.RecoverySuccess) reply).highestSequenceNr())
+                .toList();
+    }
+
+    private void deleteTo(long number) {
+        assertThat(send(journal, new JournalProtocol.DeleteMessagesTo("p", number, self)))
+                .containsExactly(new DeleteMessagesSuccess(number));
+    }
+
+    @Test
+    void aReplayHonoursItsBoundsAndItsLimit() {
+        assertThat(replay(1, Long.MAX_VALUE, Long.MAX_VALUE)).containsExactly(0L);
+
+        assertThat(write(atomic("w", 1, "a", new Tagged("b", Set.of("tag"))), atomic("w", 3, "c", "d")))
+                .containsOnly("Success");
+
+        assertThat(replay(1, Long.MAX_VALUE, Long.MAX_VALUE)).containsExactly("a", "b", "c", "d", 4L);
+        assertThat(replay(2, 3, 9)).containsExactly("b", "c", 4L);
+        assertThat(replay(2, 9, 1)).containsExactly("b", 4L);
+        assertThat(replay(3, 2, 9)).containsExactly(4L);
+        assertThat(replay(1, 9, 0)).containsExactly(4L);
+    }
+
+    @Test
+    void aDeletionKeepsTheHighestNumberAndSparesLaterEvents() {
+        deleteTo(5);
+        write(atomic("w", 1, "a", "b", "c"));
+
+        deleteTo(1);
+        assertThat(replay(1, 9, 9)).containsExactly("b", "c", 3L);
+        deleteTo(Long.MAX_VALUE);
+        write(atomic("w", 4, "d"));
+
+        assertThat(replay(1, 9, 9)).containsExactly("d", 4L);
+    }
+
+    @Test
+    void anEventThatCannotBeSerializedIsRejectedAndLeavesAGap() {
+        assertThat(write(atomic("w", 1, "a"), atomic("w", 2, new Object()))).containsExactly("Success", "Rejected");
+        assertThat(write(atomic("w", 3, "c"))).containsExactly("Success");
+
+        assertThat(replay(1, 9, 9)).containsExactly("a", "c", 3L);
+    }
+
+    @Test
+    void aSecondWriterCannotUseANumberAgainButARepeatedWriteSucceeds() {
+        write(atomic("first", 1, "a", "b"));
+
+        assertThat(write(atomic("first", 1, "a", "b"))).containsOnly("Success");
+        assertThat(write(atomic("second", 2, "x", "y"))).containsOnly("Failure");
+        deleteTo(2);
+        assertThat(write(atomic("second", 1, "x"))).containsOnly("Failure");
+        assertThat(replay(1, 9, 9)).containsExactly(2L);
+    }
+
+    @Test
+    void aLiveQueryFollowsTheJournalUpToItsBound() {
+        var queries = PersistenceQuery.get(system);
+        write(atomic("w", 1, "a", "b"));
+        var live = queries.getReadJournalFor(EventsByPersistenceIdQuery.class, "ringsim.persistence.query")
+                .eventsByPersistenceId("p", 2, 3)
+                .map(EventEnvelope::event)
+                .runWith(Sink.seq(), system);
+        members.runFor(3);
+
+        write(atomic("w", 3, "c", "d"));
+
+        assertThat(members.await(live)).containsExactly("b", "c");
+        assertThat(members.all(
+                        queries.getReadJournalFor(CurrentEventsByPersistenceIdQuery.class, "ringsim.persistence.query")
+                                .currentEventsByPersistenceId("p", 0, Long.MAX_VALUE),
+                        system))
+                .extracting(EventEnvelope::sequenceNr)
+                .containsExactly(1L, 2L, 3L, 4L);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        ringsim.persistence.replication-facter = 2            | replication-factor
+        ringsim.persistence.replication-factor = 0            | use 1 or more
+        ringsim.persistence.keyspace = my-app                 | keyspace is not a valid name
+        ringsim.host.keyspaces.persistence.tables = [events]  | they create their tables
+        """)
+    void invalidSettingsAreRejectedWithARemedy(String setting, String message) {
+        var config = ConfigFactory.parseString(setting)
+                .withFallback(system.settings().config());
+
+        assertThatThrownBy(() -> PersistenceTable.check(config)).hasMessageContaining(message);
+    }
+
+    private SnapshotMetadata save(long number, String state) {
+        var reply = send(snapshots, new SnapshotProtocol.SaveSnapshot(SnapshotMetadata.apply("p", number), state));
+        return ((SaveSnapshotSuccess) reply.get(0)).metadata();
+    }
+
+    private Optional<Object> load(SnapshotSelectionCriteria criteria, long to) {
+        var reply = (SnapshotProtocol.LoadSnapshotResult)
+                send(snapshots, new SnapshotProtocol.LoadSnapshot("p", criteria, to))
+                        .get(0);
+        return OptionConverters.toJava(reply.snapshot()).map(SelectedSnapshot::snapshot);
+    }
+
+    @Test
+    void theLatestSnapshotThatMatchesIsLoaded() {
+        var latest = SnapshotSelectionCriteria.latest();
+        assertThat(load(latest, 99)).isEmpty();
+        var first = save(10, "a");
+        save(20, "b");
+        save(30, "c");
+        var last = save(30, "d");
+
+        assertThat(load(latest, 99)).contains("d");
+        assertThat(load(latest, 29)).contains("b");
+        assertThat(load(SnapshotSelectionCriteria.create(99, first.timestamp()), 99))
+                .contains("a");
+        assertThat(load(latest, 9)).isEmpty();
+        send(snapshots, new SnapshotProtocol.DeleteSnapshot(last));
+        assertThat(load(latest, 99)).contains("b");
+        send(
+                snapshots,
+                new SnapshotProtocol.DeleteSnapshots("p", SnapshotSelectionCriteria.create(20, Long.MAX_VALUE, 11, 0)));
+        assertThat(load(latest, 99)).contains("a");
+    }
+
+    @Test
+    @SuppressWarnings({"unchecked", "deprecation"})
+    void aRevisionOfADurableStateIsWrittenOnce() {
+        DurableStateUpdateStore<Object> store = DurableStateStoreRegistry.get(system)
+                .getDurableStateStoreFor(DurableStateUpdateStore.class, "ringsim.persistence.state");
+        assertThat(members.await(store.getObject("p"))).isEqualTo(new GetObjectResult<>(Optional.empty(), 0));
+
+        members.await(store.upsertObject("p", 1, "a", ""));
+        members.assertFails(store.upsertObject("p", 1, "a", ""), Kind.INVALID, "which has the revision 1");
+        assertThat(members.await(store.getObject("p"))).isEqualTo(new GetObjectResult<>(Optional.of("a"), 1));
+        members.await(store.deleteObject("p", 2));
+
+        assertThat(members.await(store.getObject("p"))).isEqualTo(new GetObjectResult<>(Optional.empty(), 2));
+        members.await(store.deleteObject("p"));
+        members.await(store.deleteObject("p"));
+        assertThat(members.await(store.getObject("p"))).isEqualTo(new GetObjectResult<>(Optional.empty(), 0));
+    }
+}
