@@ -439,6 +439,11 @@
         <version>${prometheus.version}</version>
       </dependency>
       <dependency>
+        <groupId>io.prometheus</groupId>
+        <artifactId>prometheus-metrics-instrumentation-jvm</artifactId>
+        <version>${prometheus.version}</version>
+      </dependency>
+      <dependency>
         <groupId>com.fasterxml.jackson</groupId>
         <artifactId>jackson-bom</artifactId>
         <version>${jackson.version}</version>
@@ -700,6 +705,7 @@
             <exclude>io/ringsim/host/CqlHooks.java</exclude>
             <exclude>io/ringsim/host/DataDirectories.java</exclude>
             <exclude>io/ringsim/host/DataFormat.java</exclude>
+            <exclude>io/ringsim/host/DirectoryIdentities.java</exclude>
             <exclude>io/ringsim/host/HostDirectory.java</exclude>
             <exclude>io/ringsim/host/HostDisks.java</exclude>
             <exclude>io/ringsim/host/HostKeys.java</exclude>

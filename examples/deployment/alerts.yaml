@@ -99,14 +99,14 @@ groups:
         labels: { severity: critical }
         annotations:
           summary: "{{ $labels.node }} does not serve {{ $value }} tables, because an SSTable is corrupt."
-          description: ringsim info names the file. Restore it from a backup, or delete the table's directory and repair the node.
+          description: ringsim info names the file. Restore it from a snapshot, or move the table's directory out of each data directory and repair the node.
 
       - alert: RingSimStreamsFailing
         expr: increase(ringsim_streams_total{outcome="failed"}[30m]) > 2
         labels: { severity: warning }
         annotations:
           summary: "Stream sessions of {{ $labels.instance }} fail repeatedly."
-          description: Check that the other hosts reach its stream-port, and trust its certificate.
+          description: Check that the other hosts reach its stream-port, and have the same secret or trust its certificate.
 
       - alert: RingSimHintsDiscarded
         expr: increase(ringsim_discarded_writes_total{reason=~"expired|overflow|undeliverable|unreadable"}[1h]) > 0
@@ -114,3 +114,50 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} discarded writes that another replica still lacks ({{ $labels.reason }})."
           description: Run ringsim admin repair on the nodes that were down.
+
+      - alert: RingSimMetadataMajorityLost
+        expr: 2 * ringsim_metadata_voters_up <= ringsim_metadata_voters
+        for: 5m
+        labels: { severity: critical }
+        annotations:
+          summary: "{{ $labels.instance }} reaches no majority of the voters, so the schema and the topology cannot change."
+          description: Start the voters that ringsim info shows as down.
+
+      - alert: RingSimMetadataBehind
+        expr: ringsim_metadata_epoch < on (job) group_left () max by (job) (ringsim_metadata_epoch offset 1m)
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: "{{ $labels.instance }} is still at epoch {{ $value }} of the cluster metadata."
+          description: The host is cut off from the others, or cannot write to its disk. Compare ringsim info on all hosts.
+
+      - alert: RingSimClockSkew
+        expr: abs(ringsim_clock_skew_seconds) > 0.5
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: "The clocks of {{ $labels.instance }} and {{ $labels.peer }} differ by {{ $value | humanizeDuration }}."
+          description: A write can lose against an earlier one that has a later timestamp. Check the time synchronization of both machines.
+
+      - alert: RingSimHeapNearlyFull
+        expr: min_over_time(jvm_memory_used_bytes{job="ringsim", area="heap"}[10m]) / jvm_memory_max_bytes > 0.85
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: "The heap of {{ $labels.instance }} has been at least {{ $value | humanizePercentage }} full for ten minutes."
+          description: Give the host a larger heap, or add a host.
+
+      - alert: RingSimCompactionBehind
+        expr: min_over_time(ringsim_compaction_pending_bytes[1h]) > 0 and delta(ringsim_sstables[1h]) > 50
+        labels: { severity: warning }
+        annotations:
+          summary: "{{ $labels.node }} flushes SSTables faster than it compacts them."
+          description: Reads become slower. Raise compaction-throughput, or add a host.
+
+      - alert: RingSimHintsPending
+        expr: min_over_time(ringsim_hints_pending[30m]) > 0
+        for: 30m
+        labels: { severity: warning }
+        annotations:
+          summary: "{{ $labels.node }} has had undelivered hints for at least half an hour."
+          description: A replica is down, or does not keep up. Start its host before the hints expire.

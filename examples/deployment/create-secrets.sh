@@ -1,16 +1,17 @@
 #!/bin/sh
-# Creates the secrets of a ring in ./secrets. Needs openssl and keytool.
+# Creates the secrets of a ring in ./secrets. Needs openssl.
 #
 #   create-secrets.sh NAME...
 #
-# Each NAME is a DNS name (wildcards are allowed) or an IP address at which hosts and clients reach a host.
-# The hosts share one certificate, which is valid for all of these names and for localhost.
+# Each NAME is a DNS name (wildcards are allowed) or an IP address at which clients reach a host.
+# The hosts authenticate each other with a shared secret. For clients, they have one certificate, which is valid for all
+# of these names and for localhost.
 #
 #   secrets/ca.key   the key of the certificate authority; keep it away from the hosts
 #   secrets/ca.pem   its certificate, which clients and Prometheus trust
 #   secrets/host/    the files that every host needs
 #
-# A second run only issues a new certificate. The authority, the token and the passwords stay the same.
+# A second run only issues a new certificate. The authority, the shared secret, the token and the passwords stay the same.
 set -eu
 
 fail() {
@@ -19,9 +20,7 @@ fail() {
 }
 
 [ $# -gt 0 ] || fail "no name is given; list the DNS names or IP addresses of all hosts"
-for tool in openssl keytool; do
-    command -v $tool > /dev/null || fail "$tool was not found; install it"
-done
+command -v openssl > /dev/null || fail "openssl was not found; install it"
 
 names=DNS:localhost,IP:127.0.0.1
 for name in "$@"; do
@@ -57,22 +56,18 @@ if [ ! -f ca.pem ]; then
 fi
 [ -f ca.key ] || fail "secrets/ca.key is missing; put it back to issue a certificate"
 
+[ -f host/ring-secret ] || openssl rand -hex 24 > host/ring-secret
 [ -f host/token ] || openssl rand -hex 24 > host/token
 [ -f host/users.properties ] || echo "admin=$(openssl rand -hex 16)" > host/users.properties
-[ -f host/key-password.conf ] || echo "RINGSIM_KEY_PASSWORD = \"$(openssl rand -hex 16)\"" > host/key-password.conf
-RINGSIM_KEY_PASSWORD=$(cut -d '"' -f 2 host/key-password.conf)
-export RINGSIM_KEY_PASSWORD
 
 request host "RingSim host"
-printf '%s\n' "subjectAltName=$names" extendedKeyUsage=serverAuth,clientAuth keyUsage=critical,digitalSignature \
+printf '%s\n' "subjectAltName=$names" extendedKeyUsage=serverAuth keyUsage=critical,digitalSignature \
     subjectKeyIdentifier=hash authorityKeyIdentifier=keyid > "$work/host.ext"
 quietly openssl x509 -req -sha256 -days 825 -in "$work/host.csr" -CA ca.pem -CAkey ca.key \
     -set_serial "0x$(openssl rand -hex 16)" -extfile "$work/host.ext" -out "$work/host.pem"
-quietly openssl pkcs12 -export -name host -inkey "$work/host.key" -in "$work/host.pem" -certfile ca.pem \
-    -passout env:RINGSIM_KEY_PASSWORD -out "$work/host.p12"
-quietly keytool -importcert -noprompt -alias ca -file ca.pem -keystore "$work/trust.p12" -storetype PKCS12 \
-    -storepass:env RINGSIM_KEY_PASSWORD
-mv "$work/host.p12" "$work/trust.p12" host
+quietly openssl pkcs8 -topk8 -nocrypt -in "$work/host.key" -out "$work/host.pk8"
+mv "$work/host.pk8" host/host.key
+mv "$work/host.pem" host
 cp ca.pem host
 
 echo "Created secrets/host, with a certificate for $names. The password of the user admin is in secrets/host/users.properties."

@@ -6,8 +6,6 @@ metadata:
   labels: { app: ringsim }
 data:
   host.conf: |
-    include required(file("/run/ringsim/key-password.conf"))
-
     ringsim.host {
       cluster-name = "Shop"
       name = ${POD_NAME}
@@ -32,32 +30,14 @@ data:
       commitlog-sync = group
       keyspaces.shop { replication { class = NetworkTopologyStrategy, dc1 = 3 }, tables = [orders] }
 
-      cql-users = "/run/ringsim/users.properties"
-      cql-tls { key-store = "/run/ringsim/host.p12", key-store-password = ${RINGSIM_KEY_PASSWORD} }
-      stream-tls {
-        key-store = "/run/ringsim/host.p12"
-        key-store-password = ${RINGSIM_KEY_PASSWORD}
-        trust-store = "/run/ringsim/trust.p12"
-        trust-store-password = ${RINGSIM_KEY_PASSWORD}
-      }
+      # Kubernetes updates these files when the Secret changes, and the host reloads the secret and the certificate.
+      internode-tls.secret-file = "/run/secrets/ringsim/ring-secret"
+      cql-users = "/run/secrets/ringsim/users.properties"
+      cql-tls { certificates = "/run/secrets/ringsim/host.pem", key = "/run/secrets/ringsim/host.key" }
       admin {
         address = "0.0.0.0"
         port = 7180
         token-file = "/run/ringsim/token"
-        tls { key-store = "/run/ringsim/host.p12", key-store-password = ${RINGSIM_KEY_PASSWORD} }
-      }
-    }
-
-    akka.remote.artery {
-      transport = tls-tcp
-      ssl.config-ssl-engine {
-        key-store = "/run/ringsim/host.p12"
-        key-store-password = ${RINGSIM_KEY_PASSWORD}
-        key-password = ${RINGSIM_KEY_PASSWORD}
-        trust-store = "/run/ringsim/trust.p12"
-        trust-store-password = ${RINGSIM_KEY_PASSWORD}
-        protocol = "TLSv1.3"
-        enabled-algorithms = [TLS_AES_256_GCM_SHA384]
-        hostname-verification = on
+        tls = ${ringsim.host.cql-tls}
       }
     }

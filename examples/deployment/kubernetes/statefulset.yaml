@@ -35,11 +35,11 @@ spec:
               labelSelector:
                 matchLabels: { app: ringsim }
       initContainers:
-        # Copies the secrets, which must be readable only by their owner. A mounted secret is also group-readable.
+        # Copies the admin token, which must be readable only by its owner. A mounted secret is also group-readable.
         - name: secrets
           image: ringsim:latest
           imagePullPolicy: IfNotPresent
-          command: ["sh", "-c", "install -m 600 /run/secrets/ringsim/* /run/ringsim"]
+          command: ["sh", "-c", "install -m 600 /run/secrets/ringsim/token /run/ringsim"]
           securityContext:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true
@@ -59,7 +59,7 @@ spec:
               valueFrom: { fieldRef: { fieldPath: metadata.namespace } }
             # The certificate authority for ringsim status and ringsim admin.
             - name: RINGSIM_TRUST
-              value: /run/ringsim/ca.pem
+              value: /run/secrets/ringsim/ca.pem
           ports:
             - { name: cql, containerPort: 9042 }
             - { name: messages, containerPort: 25520 }
@@ -94,6 +94,7 @@ spec:
             limits: { memory: 2Gi }
           volumeMounts:
             - { name: config, mountPath: /etc/ringsim, readOnly: true }
+            - { name: secret, mountPath: /run/secrets/ringsim, readOnly: true }
             - { name: private, mountPath: /run/ringsim, readOnly: true }
             - { name: data, mountPath: /var/lib/ringsim }
             - { name: tmp, mountPath: /tmp }
@@ -101,7 +102,7 @@ spec:
         - name: config
           configMap: { name: ringsim }
         - name: secret
-          secret: { secretName: ringsim }
+          secret: { secretName: ringsim, defaultMode: 288 } # 0440
         - name: private
           emptyDir: { medium: Memory }
         # The JVM unpacks the native compression libraries here.

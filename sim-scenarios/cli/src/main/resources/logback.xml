@@ -1,4 +1,5 @@
 <configuration>
+  <turboFilter class="io.ringsim.server.ExpectedDisconnects"/>
   <appender name="stderr" class="ch.qos.logback.core.ConsoleAppender">
     <target>System.err</target>
     <encoder>

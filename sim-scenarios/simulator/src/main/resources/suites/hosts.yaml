@@ -24,8 +24,10 @@ workload:
   for: 2m30s
   routing: random # so that nodes also forward requests for keys that they do not own
   application_retries: 1 # so that requests with an unknown outcome are repeated
-operations: { mix: [all, schema], from: 15s, until: 2m }
+operations: { mix: [all, schema, snapshot], from: 15s, until: 2m }
 faults: { mix: all, from: 15s, until: 2m30s }
+timeline:
+  - { at: 40s, fault: disk-full, node: host2, for: 20s } # random ones rarely meet a schema change
 expect:
   - { settles_within: 10m }
 limits: { virtual: 1h, events: 50M }

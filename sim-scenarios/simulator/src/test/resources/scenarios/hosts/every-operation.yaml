@@ -16,3 +16,4 @@ timeline:
   - { after: previous, wait: 5s, do: decommission, node: n1 }
   - { after: previous, wait: 5s, do: repair, node: n2 }
   - { after: previous, wait: 10s, do: cleanup, node: n3 }
+  - { after: previous, do: snapshot, node: n2, tag: last }

@@ -6,6 +6,7 @@ import akka.actor.typed.ActorRef;
 import io.ringsim.data.Rejection;
 import io.ringsim.spi.LocalStore;
 import io.ringsim.storage.table.Io;
+import io.ringsim.storage.table.ReadTooLarge;
 import io.ringsim.storage.table.TableDropped;
 import java.io.Closeable;
 import java.io.IOException;
@@ -21,6 +22,9 @@ final class DiskOutcomes {
     }
 
     static LocalStore.Refused refused(IOException failed) {
+        if (failed instanceof ReadTooLarge large) {
+            return new LocalStore.Refused(large.rejection());
+        }
         return new LocalStore.Refused(
                 failed instanceof TableDropped dropped
                         ? new Rejection.ObsoleteTable(dropped.table())

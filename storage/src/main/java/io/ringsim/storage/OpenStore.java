@@ -6,8 +6,11 @@ import akka.actor.typed.PostStop;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
 import io.ringsim.data.Mutation;
+import io.ringsim.data.Rejection;
 import io.ringsim.data.TableId;
+import io.ringsim.network.MemoryBudget;
 import io.ringsim.probe.Probe;
+import io.ringsim.runtime.Clock;
 import io.ringsim.spi.BlockingIo;
 import io.ringsim.spi.LocalStore;
 import io.ringsim.spi.Maintenance;
@@ -50,9 +53,14 @@ final class OpenStore {
     private final Executor pointReads;
     private final NodeRecordFile records;
     private final StorageEngine engine;
+    private final SnapshotHandlers snapshots;
     private final StoreStreamingHandlers streams;
     private final Stage reads;
     private final Stage writes;
+
+    /** The writes that wait for the commit log or for memtable space. */
+    private final MemoryBudget pendingWrites;
+
     private final DiscardedRanges discarded = new DiscardedRanges();
 
     private volatile NodeRecord record;
@@ -63,21 +71,23 @@ final class OpenStore {
 
     OpenStore(
             ActorContext<LocalStore.Command> context,
+            Storage.Setup setup,
             StorageEngine engine,
             ExecutorIo io,
-            DiskTime diskTime,
             Executor executor,
             NodeRecordFile records,
             NodeRecord record) {
         this.context = context;
         this.io = io;
-        this.diskTime = diskTime;
+        this.diskTime = setup.diskTime();
         this.executor = executor;
         this.pointReads = context.getSystem().dispatchers().lookup(BlockingIo.POINT_READS);
         this.records = records;
         this.engine = engine;
         this.record = record;
-        this.streams = new StoreStreamingHandlers(context, engine, io, () -> this.record);
+        this.snapshots = new SnapshotHandlers(setup, engine, io, Clock.of(context.getSystem()));
+        this.streams = new StoreStreamingHandlers(context, engine, snapshots, io, () -> this.record);
+        this.pendingWrites = new MemoryBudget(2 * MemoryBudget.share(context.getSystem()));
         this.reads = new Stage(engine.limits().concurrentReads());
         this.writes = new Stage(engine.limits().concurrentWrites());
     }
@@ -102,12 +112,24 @@ final class OpenStore {
                 .onMessage(Maintenance.GetOpenResources.class, this::onGetOpen)
                 .onSignal(PostStop.class, stop -> onStop());
         return new StoreMaintenanceHandlers(engine, io, discarded)
-                .addTo(streams.addTo(handlers))
+                .addTo(streams.addTo(snapshots.addTo(handlers)))
                 .build();
     }
 
     private Behavior<LocalStore.Command> onApply(LocalStore.Apply apply) {
-        writes.submit(ended -> executor.execute(() -> {
+        // Hints, batchlog entries and Paxos state have limits of their own.
+        if (pendingWrites.isFull()
+                && !apply.keyspace().equals(LocalStore.HINTS.id().keyspace())) {
+            apply.replyTo().tell(new LocalStore.Refused(new Rejection.Overloaded("Too many writes wait for the disk")));
+            return Behaviors.same();
+        }
+        long bytes = MemoryBudget.REQUEST_BYTES + apply.mutation().dataSize();
+        pendingWrites.add(bytes);
+        writes.submit(leaveStage -> executor.execute(() -> {
+            Runnable ended = () -> {
+                pendingWrites.release(bytes);
+                leaveStage.run();
+            };
             try {
                 engine.apply(
                         apply.mutation(),
@@ -172,7 +194,14 @@ final class OpenStore {
     }
 
     private Behavior<LocalStore.Command> onDefine(LocalStore.DefineTables define) {
-        engine.tables().define(this::requireSavedRecord, define.dropped(), define.tables(), applied(define.replyTo()));
+        snapshots.takeAutomatic(
+                define.snapshots(),
+                () -> engine.tables()
+                        .define(
+                                this::requireSavedRecord,
+                                define.dropped(),
+                                define.tables(),
+                                applied(define.replyTo())));
         return Behaviors.same();
     }
 
@@ -187,7 +216,12 @@ final class OpenStore {
 
     private boolean save(NodeRecord next) throws IOException {
         unsaved = next;
-        records.write(next);
+        try {
+            records.write(next);
+        } catch (IOException failed) {
+            engine.countFailure(failed);
+            throw failed;
+        }
         Probe.VOTE_SYNCED.reachIf(next.metadata().vote().promised().isPresent());
         unsaved = null;
         return true;

@@ -25,19 +25,26 @@ final class OutgoingFiles {
          *
          * <p>The engine's settings decide whether a fully selected SSTable is streamed component by component.
          */
-        static Outgoing of(TableStore table, Selection.Part part, StorageEngine engine) throws IOException {
+        static Outgoing of(TableId table, Selection.Part part, StorageEngine engine) throws IOException {
             var sstable = part.sstable();
             boolean sendEntire = engine.streamsEntire() && part.whole();
             var source = sendEntire ? sstable.entireSource() : sstable.source(part.sections());
             var ranges = part.sections().stream().map(SSTableSection::range).toList();
             var file = new StreamableFile(
-                    table.table().id(),
+                    table,
                     sstable.id().toString(),
                     Coverage.of(ranges),
                     source.length(),
                     source.length(),
                     sendEntire ? sstable.components().size() : 1);
-            return new Outgoing(file, part, new GuardedSource(table, source, engine.streamsSurviveSchemaChanges()));
+            return new Outgoing(file, part, source);
+        }
+
+        /** Creates the outgoing file for a live SSTable, whose corruption quarantines its table. */
+        static Outgoing of(TableStore table, Selection.Part part, StorageEngine engine) throws IOException {
+            var plain = of(table.table().id(), part, engine);
+            return new Outgoing(
+                    plain.file(), part, new GuardedSource(table, plain.source(), engine.streamsSurviveSchemaChanges()));
         }
     }
 

@@ -30,6 +30,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -48,6 +49,7 @@ public final class Storage {
      * The dependencies and settings of a store.
      *
      * @param diskTime the simulated duration of disk operations; always 0 for a real disk
+     * @param cql returns the statements that create a schema, which are stored with each snapshot
      * @param opened called with the engine once it is open
      */
     public record Setup(
@@ -57,6 +59,7 @@ public final class Storage {
             List<TableMetadata> schema,
             EngineSettings settings,
             SSTableWriter.Options writing,
+            Function<Schema, String> cql,
             Consumer<StorageEngine> opened) {
         public Setup {
             schema = List.copyOf(schema);
@@ -143,9 +146,9 @@ public final class Storage {
                 .onMessage(Opened.class, opened -> {
                     startup.opened(opened.engine().replayed());
                     setup.opened().accept(opened.engine());
-                    return stash.unstashAll(new OpenStore(
-                                    context, opened.engine(), io, setup.diskTime(), executor, records, opened.record())
-                            .behavior());
+
+                    var store = new OpenStore(context, setup, opened.engine(), io, executor, records, opened.record());
+                    return stash.unstashAll(store.behavior());
                 })
                 .onMessage(OpenFailed.class, failed -> {
                     throw new StoreNotOpened(failed.reason());
@@ -163,12 +166,18 @@ public final class Storage {
         return Behaviors.same();
     }
 
-    /** Returns the tables of the schema, plus the node's local system tables that already exist on disk. */
-    private List<TableMetadata> tables(NodeRecord record) throws IOException {
+    /**
+     * Returns the tables with which to open a disk: those of the stored schema, and the local system tables that exist.
+     * Commit log replay discards the writes to any other table.
+     *
+     * @param configured the tables of a node that has not stored a schema yet
+     */
+    public static List<TableMetadata> tables(Disk disk, NodeRecord record, List<TableMetadata> configured)
+            throws IOException {
         var tables =
-                new ArrayList<>(record.metadata().schema().map(Schema::metadata).orElse(setup.schema()));
+                new ArrayList<>(record.metadata().schema().map(Schema::metadata).orElse(configured));
         for (var own : LocalStore.SYSTEM_TABLES) {
-            if (!setup.disk().list(Tables.directoryOf(own.id())).isEmpty()) {
+            if (!disk.list(Tables.directoryOf(own.id())).isEmpty()) {
                 tables.add(own);
             }
         }
@@ -182,7 +191,7 @@ public final class Storage {
                 io,
                 Clock.of(context.getSystem()),
                 setup.partitioner(),
-                tables(record),
+                tables(setup.disk(), record, setup.schema()),
                 setup.settings(),
                 setup.writing(),
                 startup::tablesOpened);

@@ -47,6 +47,7 @@ final class StoreMaintenanceHandlers {
     BehaviorBuilder<LocalStore.Command> addTo(BehaviorBuilder<LocalStore.Command> store) {
         return store.onMessage(Maintenance.Flush.class, this::onFlush)
                 .onMessage(Maintenance.Compact.class, this::onCompact)
+                .onMessage(Maintenance.Reclaim.class, this::onReclaim)
                 .onMessage(Maintenance.Cleanup.class, this::onCleanup)
                 .onMessage(Maintenance.Discard.class, this::onDiscard)
                 .onMessageEquals(Maintenance.StopCleanup.INSTANCE, () -> {
@@ -71,6 +72,16 @@ final class StoreMaintenanceHandlers {
 
     private Behavior<LocalStore.Command> onCompact(Maintenance.Compact compact) {
         engine.tables().compactAll(replyingWithResult(compact.replyTo()));
+        return Behaviors.same();
+    }
+
+    /** If the flush fails, it is retried, and a later compaction frees the space. */
+    private Behavior<LocalStore.Command> onReclaim(Maintenance.Reclaim reclaim) {
+        engine.tables()
+                .find(reclaim.table())
+                .ifPresent(table -> table.flush(
+                        FlushReason.USER_FORCED,
+                        Io.Outcome.of(flushed -> table.compactAll(Io.Outcome.IGNORED), failed -> {})));
         return Behaviors.same();
     }
 

@@ -20,6 +20,7 @@ final class StoreStartup {
     private final Clock clock;
     private final DiskTime diskTime;
     private String tables = "";
+    private String skipped = " of unknown tables skipped";
     private long tablesOpenedAt;
     private long tablesWork;
     private long totalWork;
@@ -39,6 +40,7 @@ final class StoreStartup {
                 .count();
         tables = Amounts.count(opened.all().size(), "table") + ", " + Amounts.count(sstables, "SSTable") + ", "
                 + Amounts.bytes(opened.diskBytes()) + (quarantined == 0 ? "" : "; " + quarantined + " quarantined");
+        skipped = quarantined == 0 ? skipped : " of quarantined or unknown tables kept for a later start";
         tablesOpenedAt = clock.nanos();
         tablesWork = diskTime.pendingNanos();
         if (tablesWork == 0) {
@@ -62,7 +64,7 @@ final class StoreStartup {
                 Amounts.count(replay.segments(), "segment") + ", " + Amounts.count(replay.replayed(), "mutation")
                         + " replayed"
                         + ifAny(replay.alreadyFlushed(), "update", " already flushed")
-                        + ifAny(replay.unknownTableUpdates(), "update", " of unknown tables skipped")
+                        + ifAny(replay.unknownTableUpdates(), "update", skipped)
                         + ifAny(replay.torn().size(), "unsynced tail", " skipped")
                         + ifAny(replay.corrupt().size(), "corrupt region", " skipped"));
     }

@@ -9,6 +9,7 @@ import io.ringsim.ring.TokenRange;
 import io.ringsim.spi.LocalStore;
 import io.ringsim.spi.Maintenance;
 import io.ringsim.spi.NodeRecord;
+import io.ringsim.spi.Snapshots;
 import io.ringsim.storage.disk.CorruptFile;
 import io.ringsim.storage.engine.ExecutorIo;
 import io.ringsim.storage.engine.StorageEngine;
@@ -53,6 +54,7 @@ final class StoreStreamingHandlers implements Closeable {
     private final ActorContext<LocalStore.Command> context;
     private final ExecutorIo io;
     private final StorageEngine engine;
+    private final SnapshotHandlers snapshots;
     private final Supplier<NodeRecord> record;
     private final OutgoingFiles outgoing = new OutgoingFiles();
     private final IncomingFiles incoming;
@@ -62,12 +64,14 @@ final class StoreStreamingHandlers implements Closeable {
     StoreStreamingHandlers(
             ActorContext<LocalStore.Command> context,
             StorageEngine engine,
+            SnapshotHandlers snapshots,
             ExecutorIo io,
             Supplier<NodeRecord> record) {
         this.record = record;
         this.context = context;
         this.io = io;
         this.engine = engine;
+        this.snapshots = snapshots;
         this.incoming = new IncomingFiles(engine, record);
     }
 
@@ -88,6 +92,7 @@ final class StoreStreamingHandlers implements Closeable {
                 .onMessage(StreamStore.Seal.class, this::onSeal)
                 .onMessage(StreamStore.Commit.class, this::onCommit)
                 .onMessage(StreamStore.Abort.class, this::onAbort)
+                .onMessage(Snapshots.Import.class, this::onImport)
                 .onMessageEquals(Dropped.INSTANCE, Behaviors::same);
     }
 
@@ -107,6 +112,10 @@ final class StoreStreamingHandlers implements Closeable {
                 context.getSelf(),
                 files -> new SelectionReady(select, files),
                 reason -> new SelectionFailed(select, reason));
+        if (select.snapshot().isPresent()) {
+            io.run(Io.TaskQueue.READ, () -> snapshots.select(select.snapshot().get(), select.requests()), done);
+            return Behaviors.same();
+        }
         Consumer<Long> choose = flushed -> io.run(Io.TaskQueue.READ, () -> choose(select), done);
         Consumer<Long> flushPaxos = flushed -> paxosTable()
                 .ifPresentOrElse(
@@ -301,6 +310,11 @@ final class StoreStreamingHandlers implements Closeable {
             incoming.abort(abort.plan(), abort.peer(), abort.session());
             return true;
         });
+    }
+
+    private Behavior<LocalStore.Command> onImport(Snapshots.Import load) {
+        new SnapshotImport(load, io, outgoing, incoming).start(snapshots);
+        return Behaviors.same();
     }
 
     /** Runs a deletion in the background and ignores failures: leftover files are deleted at the next startup. */

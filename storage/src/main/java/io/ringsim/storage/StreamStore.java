@@ -8,6 +8,7 @@ import io.ringsim.ring.NodeId;
 import io.ringsim.spi.LocalStore;
 import io.ringsim.spi.NodeRecord;
 import io.ringsim.spi.RangeStreamer.FailureCause;
+import io.ringsim.spi.Snapshots;
 import io.ringsim.storage.disk.CorruptFile;
 import java.io.IOException;
 import java.util.List;
@@ -34,11 +35,20 @@ public interface StreamStore {
      * until they are released.
      *
      * @param selection a unique name, chosen by the sender, that identifies the selection in reads and releases
+     * @param snapshot the snapshot to select from, instead of the live tables
      */
-    record Select(String selection, List<KeyspaceRanges> requests, ActorRef<? super SelectOutcome> replyTo)
+    record Select(
+            String selection,
+            List<KeyspaceRanges> requests,
+            Optional<Snapshots.Stored> snapshot,
+            ActorRef<? super SelectOutcome> replyTo)
             implements Command {
         public Select {
             requests = List.copyOf(requests);
+        }
+
+        public Select(String selection, List<KeyspaceRanges> requests, ActorRef<? super SelectOutcome> replyTo) {
+            this(selection, requests, Optional.empty(), replyTo);
         }
 
         /** Returns the failure to reply with if the node is not a replica yet, and so has no data to stream. */

@@ -51,6 +51,28 @@ class StoreMetricsTest {
     }
 
     @Test
+    void sstablesArePendingUntilTheirCompactionEnds() {
+        var store = world.rows(disk, BATCH);
+        for (int i = 0; i < 3; i++) {
+            world.apply(store, 10 * i, 10 * i + 10);
+            world.ask(store, Maintenance.Flush::new);
+        }
+        store.tell(new Maintenance.SetCompactionThroughput(100));
+
+        store.tell(new Maintenance.Compact(world.listener(new ArrayList<>())));
+        world.simulation().runFor(Duration.ofSeconds(1));
+        var during = world.engine().metrics();
+        store.tell(new Maintenance.SetCompactionThroughput(0));
+        world.simulation().runFor(Duration.ofMinutes(5));
+        var after = world.engine().metrics();
+
+        assertThat(during.sstables()).isEqualTo(3);
+        assertThat(during.work().compactingBytes()).isEqualTo(during.work().flushedBytes());
+        assertThat(after.sstables()).isEqualTo(1);
+        assertThat(after.work().compactingBytes()).isZero();
+    }
+
+    @Test
     void aDiskFailureIsReportedUntilWritesSucceedAgain() {
         var store = world.rows(disk, BATCH);
         world.apply(store, 0, 10);

@@ -20,6 +20,7 @@ import io.ringsim.data.TableMetadata;
 import io.ringsim.ring.Partitioner;
 import io.ringsim.runtime.Simulation;
 import io.ringsim.spi.LocalStore;
+import io.ringsim.storage.disk.Disk;
 import io.ringsim.storage.disk.SimulatedDisk;
 import io.ringsim.storage.engine.EngineSettings;
 import io.ringsim.storage.engine.StorageEngine;
@@ -89,13 +90,19 @@ final class StoreWorld implements AutoCloseable {
 
     /** Starts a store on the disk. The store may still be opening when this returns. */
     ActorRef<LocalStore.Command> rows(SimulatedDisk disk, EngineSettings settings) {
+        return rows(disk, disk, settings);
+    }
+
+    /** Starts a store on any disk, whose tasks take the time of a simulated one. */
+    ActorRef<LocalStore.Command> rows(Disk files, SimulatedDisk disk, EngineSettings settings) {
         return spawn(Storage.create(new Storage.Setup(
-                disk,
+                files,
                 disk::takeCost,
                 Partitioner.MURMUR3,
                 List.of(TableMetadata.standard(TABLE)),
                 settings,
                 SSTableWriter.Options.DEFAULT,
+                any -> "",
                 engines::add)));
     }
 

@@ -15,6 +15,7 @@ import io.ringsim.spi.LocalStore;
 import io.ringsim.spi.RangeStreamer;
 import io.ringsim.spi.RangeStreamer.FailureCause;
 import io.ringsim.spi.RangeStreamer.SessionResult;
+import io.ringsim.spi.Snapshots;
 import io.ringsim.storage.ReceiveId;
 import io.ringsim.storage.StreamStore;
 import io.ringsim.storage.StreamableFile;
@@ -30,6 +31,7 @@ import io.ringsim.streaming.StreamMessage.SessionFailed;
 import io.ringsim.streaming.StreamMessage.StreamFinished;
 import io.ringsim.streaming.StreamMessage.Summary;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
@@ -179,10 +181,10 @@ final class StreamSession implements Handshake.Session {
     }
 
     /** Creates the initiator of a session. */
-    static Behavior<Command> initiate(Setup setup, StreamPlan.Session plan) {
+    static Behavior<Command> initiate(Setup setup, StreamPlan.Session plan, Optional<Snapshots.Stored> snapshot) {
         return ticking(setup, context -> {
             var session = new StreamSession(context, setup, true, plan.requests(), plan.transfers());
-            return plan.offers().isEmpty() ? session.connect(List.of()) : session.choose(plan.offers());
+            return plan.offers().isEmpty() ? session.connect(List.of()) : session.choose(plan.offers(), snapshot);
         });
     }
 
@@ -201,8 +203,8 @@ final class StreamSession implements Handshake.Session {
         }));
     }
 
-    private Behavior<Command> choose(List<KeyspaceRanges> offers) {
-        select(offers);
+    private Behavior<Command> choose(List<KeyspaceRanges> offers, Optional<Snapshots.Stored> snapshot) {
+        select(offers, snapshot);
         return selecting();
     }
 
@@ -456,11 +458,15 @@ final class StreamSession implements Handshake.Session {
 
     @Override
     public void select(List<KeyspaceRanges> ranges) {
+        select(ranges, Optional.empty());
+    }
+
+    private void select(List<KeyspaceRanges> ranges, Optional<Snapshots.Stored> snapshot) {
         var chosen = context.messageAdapter(
                 StreamStore.SelectOutcome.class,
                 outcome -> outcome instanceof StreamStore.Selected selected
                         ? new FilesSelected(selected.files())
                         : ContentFailed.cannot("select files", (StreamStore.IoFailed) outcome));
-        setup.store().tell(new StreamStore.Select(selection, ranges, chosen));
+        setup.store().tell(new StreamStore.Select(selection, ranges, snapshot, chosen));
     }
 }

@@ -204,7 +204,7 @@ public final class Streamer extends AbstractBehavior<RangeStreamer.Command> {
         }
         for (var session : plan.sessions()) {
             var key = new Key(new SessionId(stream.plan(), setup.self(), session.index()), session.peer());
-            spawn(key, StreamSession.initiate(setupOf(key, stream.operation()), session));
+            spawn(key, StreamSession.initiate(setupOf(key, stream.operation()), session, stream.snapshot()));
         }
         finishIfEnded(stream.plan());
         return this;

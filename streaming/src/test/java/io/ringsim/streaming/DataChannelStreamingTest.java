@@ -155,7 +155,7 @@ class DataChannelStreamingTest {
                                 mishap == FileFault.CHANGED
                                         ? "SSTable 1 on n1"
                                         : "data/shop/orders/rs-1-big-Data.db at ")
-                        .contains("from a snapshot, or remove the table's directory, and repair");
+                        .contains("from a snapshot, or move the table's directory out of each data directory");
             });
             nodes.hasNothing(target, 0, ROWS);
             nodes.awaitIdle(source);

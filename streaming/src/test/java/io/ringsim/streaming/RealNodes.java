@@ -105,6 +105,7 @@ final class RealNodes implements AutoCloseable {
                 List.of(TableMetadata.standard(TABLE)),
                 EngineSettings.simulated(),
                 new SSTableWriter.Options(blocking::execute, false),
+                any -> "",
                 engine -> {})));
         ActorRef<LocalStore.Command> seen = kit.spawn(Behaviors.receiveMessage(asked -> {
             if (asked instanceof StreamStore.Open) {

@@ -76,6 +76,7 @@ final class RowDisks implements RandomStreams.Disks {
                         .toList(),
                 settings,
                 SSTableWriter.Options.DEFAULT,
+                any -> "",
                 engine -> {
                     engines.put(node, engine);
                     if (isNew) {

@@ -74,7 +74,7 @@ final class SessionFixture {
                 ranges -> true,
                 owner.getRef(),
                 step -> {});
-        kit = BehaviorTestKit.create(plan.map(session -> StreamSession.initiate(setup, session))
+        kit = BehaviorTestKit.create(plan.map(session -> StreamSession.initiate(setup, session, Optional.empty()))
                 .orElseGet(() -> StreamSession.follow(setup)));
     }
 

@@ -53,7 +53,7 @@ public interface RequestListener {
         OBSOLETE,
         /** The replica was down for longer than the hint window, or the hint is older than {@code gc_grace_seconds}. */
         EXPIRED,
-        /** The maximum number of hints was reached. */
+        /** The hints for the replica, or those that the disk has rejected, reached their limit in bytes. */
         OVERFLOW,
         /** The replica has left the ring. */
         REPLICA_LEFT,
@@ -74,8 +74,8 @@ public interface RequestListener {
     /** Called just before the response is sent to the client, with the latency of the request in nanoseconds. */
     void onCompleted(Kind kind, Result result, long nanos);
 
-    /** Called with the number of hints that a node stores, when the node starts and whenever that number changes. */
-    default void onPendingHints(NodeId node, int count) {}
+    /** Called with the number and the serialized size of a node's hints, when the node starts and whenever they change. */
+    default void onPendingHints(NodeId node, int count, long bytes) {}
 
     /** Called when hints or batchlog entries are discarded without being delivered. */
     default void onDiscarded(Discard reason, int count) {}

@@ -1,6 +1,7 @@
 package io.ringsim.coordinator;
 
 import akka.actor.typed.ActorRef;
+import akka.actor.typed.ActorSystem;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
@@ -112,7 +113,8 @@ final class BatchlogEntry {
      * @param createTable whether to create the batchlog table and retry if the store rejects the write
      */
     private Behavior<Command> storing(boolean createTable, Consumer<StorageMessage.Response> reply) {
-        setup.table().put(setup.id().peer(), setup.id().id(), STORED, setup.batch(), done());
+        var table = setup.table();
+        table.put(setup.id().id(), row(setup.id()), STORED, table.encode(setup.batch()), done());
         return Behaviors.receive(Command.class)
                 .onMessageEquals(Drop.INSTANCE, this::remove)
                 .onMessage(Done.class, done -> {
@@ -184,14 +186,15 @@ final class BatchlogEntry {
     }
 
     private Behavior<Command> remove() {
-        long now = Clock.of(context.getSystem()).instant().getEpochSecond();
-        setup.table()
-                .delete(
-                        setup.id().peer(),
-                        setup.id().id(),
-                        REMOVED,
-                        now,
-                        context.getSystem().ignoreRef());
+        delete(setup.table(), setup.id(), context.getSystem());
         return Behaviors.stopped();
+    }
+
+    static void delete(PeerTable<Batch> table, Coordinator.BatchlogId id, ActorSystem<?> system) {
+        table.delete(id.id(), row(id), REMOVED, Clock.of(system).instant().getEpochSecond(), system.ignoreRef());
+    }
+
+    private static PeerTable.Id row(Coordinator.BatchlogId id) {
+        return new PeerTable.Id(id.peer(), id.id());
     }
 }

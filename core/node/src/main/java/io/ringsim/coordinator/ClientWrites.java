@@ -157,7 +157,7 @@ final class ClientWrites {
 
     private Optional<Consumer<NodeId>> hints(Mutation mutation) {
         return hints.filter(any -> setup.settings().hints().isEnabled())
-                .map(hintsActor -> replica -> hintsActor.tell(new Hints.Store(replica, mutation)));
+                .map(hintsActor -> replica -> new Hints.Store(replica, mutation).sendTo(hintsActor, setup));
     }
 
     void writeBatch(Coordinator.WriteBatch batch, WaitingClient.OnObsolete onObsolete) {
@@ -234,6 +234,8 @@ final class ClientWrites {
         };
         partitionQueue.add(
                 new PartitionId(table, updateCounter.increments().key()),
+                WireSizes.of(updateCounter.increments()),
+                result::rejected,
                 CounterTask.create(new CounterTask.Setup(
                         setup.self(),
                         setup.generation().getAsInt(),

@@ -10,6 +10,7 @@ import akka.japi.function.Function;
 import io.ringsim.client.CasRequest;
 import io.ringsim.client.ConditionalOutcome;
 import io.ringsim.client.ConsistencyLevel;
+import io.ringsim.client.NotCoordinated;
 import io.ringsim.client.ReadOutcome;
 import io.ringsim.client.RequestListener;
 import io.ringsim.client.RequestTrace;
@@ -18,9 +19,11 @@ import io.ringsim.client.WriteOutcome;
 import io.ringsim.data.Mutation;
 import io.ringsim.data.PartitionQuery;
 import io.ringsim.data.RangeQuery;
+import io.ringsim.data.Rejection;
 import io.ringsim.data.TableId;
 import io.ringsim.metadata.RingTopology;
 import io.ringsim.network.Inbox;
+import io.ringsim.network.MemoryBudget;
 import io.ringsim.network.Network;
 import io.ringsim.ring.Keyspace;
 import io.ringsim.ring.NodeId;
@@ -60,6 +63,7 @@ public final class Coordinator extends AbstractBehavior<Coordinator.Command> {
      * @param node receives the peer requests that the coordinator cannot handle alone
      * @param ring supplies the node's newest view of the ring; thread-safe
      * @param requests the listener that is notified of each client request
+     * @param budgets the limits on what requests retain
      */
     public record Setup(
             NodeId self,
@@ -70,7 +74,8 @@ public final class Coordinator extends AbstractBehavior<Coordinator.Command> {
             ActorRef<? super ForNode> node,
             Supplier<CoordinatorSettings> currentSettings,
             Supplier<RingSnapshot> ring,
-            RequestListener requests) {
+            RequestListener requests,
+            Budgets budgets) {
         CoordinatorSettings settings() {
             return currentSettings.get();
         }
@@ -83,6 +88,32 @@ public final class Coordinator extends AbstractBehavior<Coordinator.Command> {
                     peer,
                     StorageMessage.CHANNEL,
                     epoch == 0 ? message : new StorageMessage.Stamped(epoch, message));
+        }
+    }
+
+    /**
+     * The limits on the heap that a node's requests retain, beyond the frames that its CQL server counts.
+     *
+     * @param hints the hints that are not on disk yet; at the limit, clients' writes are rejected
+     * @param lateWrites the writes that wait for replicas after the reply; at the limit, hints are stored without waiting
+     * @param responses the large responses that reads have collected; at the limit, such reads fail
+     * @param batches the batchlog entries; at the limit, new ones are rejected
+     * @param partitionTasks the Paxos requests and counter updates; at the limit, new ones are rejected
+     */
+    public record Budgets(
+            MemoryBudget hints,
+            MemoryBudget lateWrites,
+            MemoryBudget responses,
+            MemoryBudget batches,
+            MemoryBudget partitionTasks) {
+        /** Returns empty budgets for the given {@linkplain MemoryBudget#share share} of the heap. */
+        public static Budgets of(long share) {
+            return new Budgets(
+                    new MemoryBudget(share),
+                    new MemoryBudget(share / 2),
+                    new MemoryBudget(2 * share),
+                    new MemoryBudget(share),
+                    new MemoryBudget(share));
         }
     }
 
@@ -117,6 +148,8 @@ public final class Coordinator extends AbstractBehavior<Coordinator.Command> {
     /** A read or write, which is bound to the current incarnations of its tables when it starts. */
     public sealed interface ClientRequest extends Command {
         RingSnapshot ring();
+
+        ActorRef<? super NotCoordinated> replyTo();
     }
 
     /** Runs a part of a batch or of a Paxos round, which is already bound to the incarnations of the whole request. */
@@ -291,7 +324,8 @@ public final class Coordinator extends AbstractBehavior<Coordinator.Command> {
     private Coordinator(ActorContext<Command> context, Setup setup) {
         super(context);
         this.setup = setup;
-        this.partitionQueue = new PartitionQueue(context::spawnAnonymous);
+        this.partitionQueue =
+                new PartitionQueue(context::spawnAnonymous, setup.budgets().partitionTasks());
         this.replicas = new Replicas(setup, Optional.empty());
         this.traces = new Traces(setup.self(), setup.network());
         this.requests = new ClientRequests(context, setup);
@@ -353,10 +387,21 @@ public final class Coordinator extends AbstractBehavior<Coordinator.Command> {
     }
 
     private void start(ClientRequest request, Replicas via, boolean isNew) {
+        if (isNew && !isRead(request) && setup.budgets().hints().isFull()) {
+            // StorageProxy#checkHintOverload. A write that has begun is never rejected, so that it gets its hints.
+            requests.<NotCoordinated>client(
+                            RequestListener.Kind.WRITE, request.replyTo(), WaitingClient.OnObsolete.FAIL)
+                    .tell(new NotCoordinated(new Rejection.Overloaded("Too many in flight hints on " + setup.self())));
+            return;
+        }
         var bound = new Incarnations(requests.plans().schema(), isNew)
                 .bind(request, isNew ? request.ring() : setup.ring().get());
         var self = getContext().getSelf();
         run(bound, via, fail -> self.tell(new Restart(bound, via, fail)));
+    }
+
+    private static boolean isRead(ClientRequest request) {
+        return request instanceof Read || request instanceof ReadRange;
     }
 
     /**
@@ -365,9 +410,9 @@ public final class Coordinator extends AbstractBehavior<Coordinator.Command> {
      */
     private void restart(Restart restart) {
         var tables = Incarnations.tablesOf(restart.request());
-        boolean isRead = restart.request() instanceof Read || restart.request() instanceof ReadRange;
-        boolean isRingObsolete =
-                isRead && restart.request().ring().epoch() < setup.ring().get().epoch();
+
+        boolean isRingObsolete = isRead(restart.request())
+                && restart.request().ring().epoch() < setup.ring().get().epoch();
         waits.add(new SchemaWaits.Waiting(
                 schema -> isRingObsolete || tables.stream().anyMatch(schema::isObsolete),
                 0,
@@ -502,11 +547,19 @@ public final class Coordinator extends AbstractBehavior<Coordinator.Command> {
         } else if (from.message() instanceof StorageMessage.StoreTrace keep) {
             traces.store(keep.request());
         } else if (from.message() instanceof StorageMessage.Hint hint) {
-            hints.ifPresent(hintsActor -> hintsActor.tell(new Hints.Store(hint.replica(), hint.write())));
+            onTransferred(hint);
         } else {
             peers.on(from.peer(), from.message());
         }
         return this;
+    }
+
+    private void onTransferred(StorageMessage.Hint hint) {
+        if (setup.budgets().hints().isFull()) {
+            requests.discards().add(RequestListener.Discard.OVERFLOW, 1, "a transferred hint for " + hint.replica());
+        } else {
+            hints.ifPresent(hintsActor -> new Hints.Store(hint.replica(), hint.write()).sendTo(hintsActor, setup));
+        }
     }
 
     private void onTraced(NodeId peer, StorageMessage.Traced traced) {

@@ -27,7 +27,8 @@ import java.util.function.Consumer;
  *
  * <p>A restarted replica must not continue its old shard: after a power loss or a replacement, its copy can be older than
  * those of the other replicas, and would overwrite acknowledged increments. The same holds for a replica that has lost and
- * regained the range, so each completed topology change starts a new shard too.
+ * regained the range, so each completed topology change starts a new shard too. So does each incarnation of the table:
+ * the shards of an earlier one return when its snapshot is loaded, and must add to the new ones.
  */
 final class CounterTask {
 
@@ -117,9 +118,12 @@ final class CounterTask {
     }
 
     private Row onCounterApplied(Row increments, Row before, long deleted) {
+        var table = setup.table().id();
+        var incarnation = table.uniqueName().substring(table.table().length());
         long micros = Clock.of(context.getSystem()).timestampMicros();
         var own = Bytes.utf8(setup.self().value() + "@" + setup.generation()
-                + (setup.ringVersion() == 0 ? "" : "." + setup.ringVersion()));
+                + (setup.ringVersion() == 0 ? "" : "." + setup.ringVersion())
+                + incarnation);
         var cells = new ArrayList<Cell>();
         for (var increment : increments.cells()) {
             long last = Math.max(deleted, micros - 1);

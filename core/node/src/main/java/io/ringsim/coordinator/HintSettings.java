@@ -11,19 +11,19 @@ import org.apiguardian.api.API;
  * @param bytesPerSecond the delivery rate, which is divided by the number of other nodes in the ring; zero for no limit
  *     ({@code hinted_handoff_throttle}, default 1024 KiB/s)
  * @param period the interval between checks for replicas that are up again (default 10 s)
- * @param maxHints the maximum number of stored hints; when it is reached, the replica with the most hints loses its oldest (default
- *     1,000,000)
+ * @param maxBytes the maximum size of the stored hints for one replica, in bytes; further hints are discarded
+ *     ({@code max_hints_size_per_host}, default 8 GiB)
  * @param coversRejections whether a replica that rejects a successful write, as with a full disk, gets a hint too (default true)
  */
 @API(status = API.Status.EXPERIMENTAL)
 public record HintSettings(
-        Duration window, long bytesPerSecond, Duration period, int maxHints, boolean coversRejections) {
+        Duration window, long bytesPerSecond, Duration period, long maxBytes, boolean coversRejections) {
     /** An effectively unlimited hint window (ten years), because Cassandra 0.6 has no such limit. */
     public static final Duration NO_WINDOW = Duration.ofDays(3_650);
 
     /** {@return the default settings} */
     public static HintSettings defaults() {
-        return new HintSettings(Duration.ofHours(3), 1024L << 10, Duration.ofSeconds(10), 1_000_000, true);
+        return new HintSettings(Duration.ofHours(3), 1024L << 10, Duration.ofSeconds(10), 8L << 30, true);
     }
 
     /**
@@ -32,7 +32,7 @@ public record HintSettings(
      * @param other the new hint window; zero disables hints
      */
     public HintSettings withWindow(Duration other) {
-        return new HintSettings(other, bytesPerSecond, period, maxHints, coversRejections);
+        return new HintSettings(other, bytesPerSecond, period, maxBytes, coversRejections);
     }
 
     /**
@@ -41,12 +41,12 @@ public record HintSettings(
      * @param other the new delivery rate in bytes per second; zero for no limit
      */
     public HintSettings withThrottle(long other) {
-        return new HintSettings(window, other, period, maxHints, coversRejections);
+        return new HintSettings(window, other, period, maxBytes, coversRejections);
     }
 
     /** {@return a copy that stores no hint for a rejected write, as in the Cassandra profiles} */
     public HintSettings withoutRejections() {
-        return new HintSettings(window, bytesPerSecond, period, maxHints, false);
+        return new HintSettings(window, bytesPerSecond, period, maxBytes, false);
     }
 
     boolean isEnabled() {

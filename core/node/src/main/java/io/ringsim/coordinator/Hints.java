@@ -1,7 +1,10 @@
 package io.ringsim.coordinator;
 
+import static java.util.Objects.requireNonNull;
+
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
+import akka.actor.typed.PostStop;
 import akka.actor.typed.javadsl.AbstractBehavior;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
@@ -10,47 +13,59 @@ import akka.actor.typed.javadsl.TimerScheduler;
 import io.ringsim.client.RequestListener.Discard;
 import io.ringsim.client.WriteOutcome;
 import io.ringsim.data.Mutation;
+import io.ringsim.network.MemoryBudget;
 import io.ringsim.probe.Probe;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.NodeSet;
 import io.ringsim.ring.TokenRing;
 import io.ringsim.runtime.Clock;
 import io.ringsim.schema.Schema;
-import io.ringsim.spi.LocalStore;
 import java.time.Duration;
-import java.util.ArrayDeque;
-import java.util.Comparator;
-import java.util.Deque;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The hinted handoff actor. Stores the writes that replicas missed because they were down or timed out, and delivers
- * the hints one at a time and throttled, once the replica is up. On nodes that store rows, hints are also persisted, so
- * delivery resumes after a restart.
+ * the hints one at a time and throttled, once the replica is up. Hints are on disk in a {@link HintLog}, which is read one
+ * segment at a time, so the heap does not grow with them and delivery resumes after a restart.
  *
- * <p>No hint blocks another. A hint whose delivery fails moves to the end of its replica's queue, and the next round of
+ * <p>No hint blocks another. After a failed delivery, the replica's next hint follows, and the next round of
  * deliveries goes to another replica. Hints for tables that were dropped or truncated are discarded,
  * and so are hints older than {@code gc_grace_seconds}.
  *
  * <p>A new replica may stream a range from one that has not received its hints yet. If the topology comes from the
  * metadata log, each hint is therefore copied for the nodes that gain its key, and deleted for a node that loses it.
+ *
+ * <p>An event that concerns stored hints marks their segments as stale. Stale segments are reviewed in the background, and
+ * always before a delivery.
  */
 final class Hints extends AbstractBehavior<Hints.Command> {
-    /** The number of failed deliveries after which a hint is discarded: at least three hours with default settings. */
-    private static final int MAX_FAILURES = 1_080;
-
     /** The longest pause after a rejected hint, so that large undeliverable hints do not hold up the others. */
     private static final Duration MAX_PAUSE_AFTER_REJECTION = Duration.ofMillis(100);
 
-    sealed interface Command {}
+    /** The rate at which a leaving node sends its hints, which the recipient does not acknowledge. */
+    private static final double TRANSFER_BYTES_PER_SECOND = 32 << 20;
+
+    interface Command {}
 
     /** Stores a hint for a replica. */
-    record Store(NodeId replica, Mutation mutation) implements Command {}
+    record Store(NodeId replica, Mutation mutation) implements Command {
+        /** Sends this command, and counts it as a hint in progress until the actor has handled it. */
+        void sendTo(ActorRef<Command> hints, Coordinator.Setup setup) {
+            setup.budgets().hints().add(bytes());
+            hints.tell(this);
+        }
+
+        private long bytes() {
+            return MemoryBudget.REQUEST_BYTES + WireSizes.of(mutation);
+        }
+    }
 
     /** Updates the hints actor's view of the ring. */
     record RingChanged(Coordinator.RingSnapshot ring) implements Command {}
@@ -63,59 +78,62 @@ final class Hints extends AbstractBehavior<Hints.Command> {
         INSTANCE
     }
 
-    /** The periodic check for live replicas that have pending hints. */
-    private enum DeliveryTick implements Command {
-        INSTANCE
+    private enum Timer implements Command {
+        /** The periodic check for live replicas that have pending hints. */
+        TICK,
+        /** The throttle allows the next hint to be delivered. */
+        NEXT_HINT,
+        /** The next segment may be transferred. */
+        NEXT_TRANSFER
     }
 
-    /** Signals that the throttle allows the next hint to be sent to the replica. */
-    private record Next(NodeId replica) implements Command {}
-
-    private record Delivered(NodeId replica, long number, WriteOutcome outcome) implements Command {}
-
-    /** The hints that were read from disk at startup. */
-    private record Loaded(LocalStore.ReadOutcome outcome) implements Command {}
-
-    /** The outcome of creating the hints table. A store that holds no rows rejects the request. */
-    private record TableCreated(LocalStore.ApplyOutcome outcome) implements Command {}
+    /** The outcome of a delivery, with the size of the write on the wire. */
+    private record Delivered(PeerTable.Id hint, long bytes, WriteOutcome outcome) implements Command {}
 
     /**
-     * A stored hint.
+     * A round of deliveries, which tries each of a replica's hints at most once.
      *
-     * @param number unique on this node; the upper half is the second before the hint was stored, or the generation if that is later
-     * @param failedInRound the last round in which its delivery failed; 0 if none has failed
+     * @param end the number at which the round stops
+     * @param start the number at which it began. If that is not 0, the round then continues with the hints before it
      */
-    private record Hint(long number, Mutation mutation, int failures, long failedInRound) {}
+    private record Round(NodeId replica, long start, long end) {}
 
     private final TimerScheduler<Command> timers;
     private final Coordinator.Setup setup;
     private final Clock clock;
     private final DiscardLog discards;
     private final ActorRef<? super Coordinator.DeliverHint> coordinator;
-    private final PeerTable<Mutation> table;
-    private final Coordinator.RingSnapshot firstRing;
-    private final SortedMap<NodeId, Deque<Hint>> hintsByReplica = new TreeMap<>();
+    private final HintLog log;
     private final SortedMap<NodeId, Long> downSince = new TreeMap<>();
+
+    /** The number at which the deliveries to each replica continue. */
+    private final SortedMap<NodeId, Long> cursors = new TreeMap<>();
+
     private Coordinator.RingSnapshot ring;
-    /** The ring whose new replicas have copies of all hints. */
+
+    /** The ring whose new replicas have copies of all hints, except in stale segments. */
     private Coordinator.RingSnapshot copiedFor;
 
     private Schema schema;
+
+    /** The number of the next hint. The upper half is the second before it is stored, or the generation if that is later. */
     private long next;
 
-    /** The timestamp of the last write to the table. A copy can return to a replica whose earlier copy was deleted. */
-    private long timestamp;
+    private @Nullable Round round;
 
-    private int count;
-    private long round;
-    private boolean delivering;
+    /** The segment that the round has reached. */
+    private @Nullable HintSegment current;
+
+    /** Whether the round waits for a replica or for the throttle. */
+    private boolean isWaiting;
+
     private boolean isLeaving;
+
+    /** The replicas that have hints, and had left the ring at the last tick. */
+    private List<NodeId> departed = List.of();
 
     /** The replica of the most recent failed delivery. Rounds start with the replica after it. */
     private Optional<NodeId> lastFailed = Optional.empty();
-
-    /** Whether the hints table exists. The table is created when the first hint is stored. */
-    private boolean isOnDisk;
 
     private Hints(
             ActorContext<Command> context,
@@ -128,26 +146,18 @@ final class Hints extends AbstractBehavior<Hints.Command> {
         super(context);
         this.timers = timers;
         this.setup = setup;
-        this.table = new PeerTable<>(
-                LocalStore.HINTS,
-                Mutation.class,
-                setup.store(),
-                ring.view().ring().partitioner());
         this.next = (long) setup.generation().getAsInt() << Integer.SIZE;
-        this.timestamp = next;
+        this.log = new HintLog(context, setup, ring, discards, next);
         this.clock = Clock.of(context.getSystem());
         this.ring = ring;
         this.copiedFor = ring;
-        this.firstRing = ring;
         this.schema = schema;
         this.discards = discards;
         this.coordinator = coordinator;
-        setup.requests().onPendingHints(setup.self(), 0);
-        table.load(settings().maxHints(), context.messageAdapter(LocalStore.ReadOutcome.class, Loaded::new));
     }
 
     /**
-     * Creates the hints actor, which first loads the persisted hints.
+     * Creates the hints actor, which first lists the persisted hints.
      *
      * @param coordinator the actor that sends each hint to its replica
      */
@@ -165,151 +175,20 @@ final class Hints extends AbstractBehavior<Hints.Command> {
     public Receive<Command> createReceive() {
         return newReceiveBuilder()
                 .onMessage(Store.class, this::onStore)
+                .onMessage(HintLog.Reply.class, this::onReply)
                 .onMessage(RingChanged.class, this::onRingChanged)
                 .onMessage(SchemaChanged.class, this::onSchemaChanged)
-                .onMessageEquals(DeliveryTick.INSTANCE, this::onDeliveryTick)
-                .onMessage(Next.class, next -> deliver(next.replica()))
                 .onMessage(Delivered.class, this::onDelivered)
-                .onMessage(Loaded.class, this::onLoaded)
+                .onMessageEquals(Timer.TICK, this::onTick)
+                .onMessageEquals(Timer.NEXT_HINT, this::resumeRound)
+                .onMessageEquals(Timer.NEXT_TRANSFER, this::work)
                 .onMessageEquals(Transfer.INSTANCE, this::onTransfer)
-                .onMessage(TableCreated.class, this::onTableCreated)
+                .onSignal(PostStop.class, stop -> onStop())
                 .build();
     }
 
-    private Behavior<Command> onLoaded(Loaded loaded) {
-        if (loaded.outcome() instanceof LocalStore.Page page) {
-            isOnDisk = true;
-            table.read(
-                            page.page(),
-                            nowSeconds(),
-                            discards,
-                            getContext().getSystem().ignoreRef())
-                    .forEach((replica, hints) -> hints.forEach((number, mutation) -> add(replica, number, mutation)));
-            Probe.HINTS_RESTORED.reachIf(count > 0);
-            discardObsolete();
-            copyForNewReplicas(firstRing);
-            scheduleDelivery();
-        }
-        return this;
-    }
-
-    private Behavior<Command> onSchemaChanged(SchemaChanged change) {
-        var before = schema;
-        schema = change.schema();
-        if (count > 0 && !before.droppedIn(schema).isEmpty()) {
-            discardObsolete();
-        }
-        return this;
-    }
-
-    private void discardObsolete() {
-        hintsByReplica
-                .keySet()
-                .forEach(replica -> discard(
-                        replica,
-                        Discard.OBSOLETE,
-                        hint -> Incarnations.withoutObsolete(hint.mutation(), schema)
-                                .isEmpty()));
-    }
-
-    private void discard(NodeId replica, Discard reason, Predicate<Hint> isDiscarded) {
-        var discarded = hintsFor(replica).stream().filter(isDiscarded).toList();
-        hintsFor(replica).removeIf(isDiscarded);
-        discarded.forEach(hint -> remove(replica, hint));
-        Probe.HINTS_ORPHANED.reachIf(reason == Discard.REPLICA_LEFT && !discarded.isEmpty());
-        discards.add(reason, discarded.size(), "hints for " + replica);
-    }
-
-    /** Discards the hint at the head of a replica's queue. */
-    private void discardFirst(NodeId replica, Discard reason, String detail) {
-        remove(replica, hintsFor(replica).removeFirst());
-        discards.add(reason, 1, "a hint for " + replica + detail);
-    }
-
-    /** Sends all hints, including those stored later, to the first live peer that is not leaving. */
-    private Behavior<Command> onTransfer() {
-        isLeaving = true;
-        hintsByReplica.keySet().forEach(replica -> discard(replica, Discard.EXPIRED, this::isExpired));
-        var recipient = ring.view().ring().nodes().stream()
-                .filter(node ->
-                        ring.up().contains(node) && !ring.view().leaving().contains(node))
-                .findFirst();
-        recipient.ifPresent(peer -> {
-            hintsByReplica.forEach((replica, hints) -> hints.forEach(hint -> {
-                Probe.HINTS_TRANSFERRED.reach();
-                var message = new StorageMessage.Hint(hint.number(), replica, hint.mutation());
-                setup.network().send(setup.self(), peer, StorageMessage.CHANNEL, message);
-                remove(replica, hint);
-            }));
-            hintsByReplica.clear();
-        });
-        return this;
-    }
-
-    /** Persists the hints that were stored before the hints table existed. */
-    private Behavior<Command> onTableCreated(TableCreated created) {
-        if (created.outcome() instanceof LocalStore.Applied && !isOnDisk) {
-            isOnDisk = true;
-            hintsByReplica.forEach(
-                    (replica, hints) -> hints.forEach(hint -> write(replica, hint.number(), hint.mutation())));
-        }
-        return this;
-    }
-
-    private void add(NodeId replica, long number, Mutation mutation) {
-        hintsFor(replica).add(new Hint(number, mutation, 0, 0));
-        setup.requests().onPendingHints(setup.self(), ++count);
-    }
-
-    private void write(NodeId replica, long number, Mutation mutation) {
-        table.put(
-                replica, number, ++timestamp, mutation, getContext().getSystem().ignoreRef());
-    }
-
-    /** Deletes a hint that the caller takes out of its queue. */
-    private void remove(NodeId replica, Hint hint) {
-        setup.requests().onPendingHints(setup.self(), --count);
-        if (isOnDisk) {
-            table.delete(
-                    replica,
-                    hint.number(),
-                    ++timestamp,
-                    nowSeconds(),
-                    getContext().getSystem().ignoreRef());
-        }
-    }
-
-    /** Returns the monotonic time, including the time that a test has skipped. */
-    private long elapsedNanos() {
-        return clock.nanos() + clock.offset().toNanos();
-    }
-
-    /** An older hint could bring back data whose tombstone has been purged (Cassandra's {@code Hint#isLive}). */
-    private boolean isExpired(Hint hint) {
-        long age = nowSeconds() - (hint.number() >>> Integer.SIZE);
-        return hint.mutation().updates().stream()
-                .flatMap(update -> schema.table(update.table()).stream())
-                .anyMatch(table -> age > table.metadata().gcGrace().toSeconds());
-    }
-
-    private long nowSeconds() {
-        return clock.instant().getEpochSecond();
-    }
-
-    private HintSettings settings() {
-        return setup.settings().hints();
-    }
-
-    private Deque<Hint> hintsFor(NodeId replica) {
-        return hintsByReplica.computeIfAbsent(replica, any -> new ArrayDeque<>());
-    }
-
-    /** A node has hints for itself if its own store timed out, or if a leaving peer transferred them. */
-    private boolean isUp(NodeId replica) {
-        return replica.equals(setup.self()) || ring.up().contains(replica);
-    }
-
     private Behavior<Command> onStore(Store store) {
+        setup.budgets().hints().release(store.bytes());
         long down = elapsedNanos() - downSince.getOrDefault(store.replica(), elapsedNanos());
         if (down > settings().window().toNanos()) {
             discards.add(Discard.EXPIRED, 1, "a hint for " + store.replica());
@@ -317,52 +196,160 @@ final class Hints extends AbstractBehavior<Hints.Command> {
         }
         // Stays below the next generation, which may begin within this second.
         next = Math.max(next, (nowSeconds() - 1) << Integer.SIZE);
-        long number = next++;
-        store(store.replica(), number, store.mutation());
         var now = setup.ring().get();
-        newReplicas(store.replica(), store.mutation(), now, now).forEach(node -> store(node, number, store.mutation()));
+        var replicas = new ArrayList<>(List.of(store.replica()));
+        replicas.addAll(newReplicas(store.replica(), store.mutation(), now, now));
+        var segment = log.append(next++, store.mutation(), replicas, copiedFor);
         Probe.HINT_CREATED.reach();
         if (isLeaving) {
-            return onTransfer();
+            log.markStale(segment::equals);
         }
-        scheduleDelivery();
+        return work();
+    }
+
+    private Behavior<Command> onReply(HintLog.Reply reply) {
+        log.onReply(reply);
+        next = Math.max(next, log.restoredEnd());
+        return work();
+    }
+
+    private Behavior<Command> onRingChanged(RingChanged change) {
+        ring = change.ring();
+        var members = ring.view().ring();
+        downSince.keySet().removeIf(node -> members.isMember(node) && isUp(node));
+        NodeSet.of(ring.up())
+                .absentMembers(members)
+                .filter(member -> !isUp(member))
+                .forEach(member -> downSince.putIfAbsent(member, elapsedNanos()));
+        return work();
+    }
+
+    private Behavior<Command> onSchemaChanged(SchemaChanged change) {
+        var before = schema;
+        schema = change.schema();
+        if (!log.isEmpty() && !before.droppedIn(schema).isEmpty()) {
+            log.markStale(any -> true);
+        }
+        return work();
+    }
+
+    private Behavior<Command> onTransfer() {
+        isLeaving = true;
+        log.markStale(any -> true);
+        return work();
+    }
+
+    private Behavior<Command> onStop() {
+        if (isLeaving) {
+            discards.add(Discard.UNDELIVERABLE, log.count(), "the hints that it had not transferred when it stopped");
+        }
         return this;
     }
 
-    private void store(NodeId replica, long number, Mutation mutation) {
-        if (count >= settings().maxHints()) {
-            hintsByReplica.entrySet().stream()
-                    .filter(hints -> !hints.getValue().isEmpty())
-                    .max(Comparator.comparingInt(hints -> hints.getValue().size()))
-                    .ifPresent(longest -> discardFirst(longest.getKey(), Discard.OVERFLOW, ""));
+    /** Starts a round of deliveries to one live replica, unless a round is already running. */
+    private Behavior<Command> onTick() {
+        log.onTick();
+        departed = log.replicas().stream().filter(this::hasLeft).toList();
+        log.markStale(segment -> isLeaving || departed.stream().anyMatch(segment::hasHintsFor));
+        cursors.keySet().retainAll(log.replicas());
+        var live = log.replicas().stream().filter(this::isUp).toList();
+        if (round == null && !live.isEmpty()) {
+            var replica = live.stream()
+                    .filter(node -> lastFailed.isEmpty() || node.compareTo(lastFailed.get()) > 0)
+                    .findFirst()
+                    .orElse(live.get(0));
+            round = new Round(replica, cursors.getOrDefault(replica, 0L), next);
         }
-        add(replica, number, mutation);
-        if (isOnDisk) {
-            write(replica, number, mutation);
-        } else if (count == 1) {
-            table.create(getContext().messageAdapter(LocalStore.ApplyOutcome.class, TableCreated::new));
-        }
+        return work();
     }
 
-    /** Copies the hints if the topology has changed since the last call. */
+    private Behavior<Command> resumeRound() {
+        isWaiting = false;
+        return work();
+    }
+
+    /** Continues the round and the reviews until they have to wait, and frees the segments that they no longer need. */
+    private Behavior<Command> work() {
+        followTopology();
+        boolean canContinue = true;
+        while (round != null && !isWaiting && canContinue) {
+            canContinue = advance(round);
+        }
+        var stale = log.nextStale();
+        while (stale.filter(log::isLoaded).isPresent()) {
+            reviewIfStale(stale.get());
+            stale = log.nextStale();
+        }
+        if (!log.isBusy() && !timers.isTimerActive(Timer.NEXT_TRANSFER)) {
+            stale.ifPresent(log::load);
+        }
+        log.unload(current);
+        if (!log.isEmpty() && !timers.isTimerActive(Timer.TICK)) {
+            timers.startSingleTimer(Timer.TICK, settings().period());
+        }
+        return this;
+    }
+
     private void followTopology() {
-        if (setup.ring().get().epoch() != copiedFor.epoch()) {
-            copyForNewReplicas(copiedFor);
+        var now = setup.ring().get();
+        if (now.epoch() != copiedFor.epoch()) {
+            copiedFor = now;
+            log.markStale(any -> true);
         }
     }
 
-    /** A copy has the number of its original, and so its age. No replica has two hints with the same number. */
-    private void copyForNewReplicas(Coordinator.RingSnapshot before) {
-        copiedFor = setup.ring().get();
-        var copies = new TreeMap<NodeId, SortedMap<Long, Mutation>>();
-        hintsByReplica.forEach((replica, hints) ->
-                hints.forEach(hint -> newReplicas(replica, hint.mutation(), before, copiedFor)
-                        .forEach(node -> copies.computeIfAbsent(node, any -> new TreeMap<>())
-                                .put(hint.number(), hint.mutation()))));
-        copies.forEach((node, hints) -> {
-            hintsFor(node).forEach(known -> hints.remove(known.number()));
-            hints.forEach((number, mutation) -> store(node, number, mutation));
-            scheduleDelivery();
+    /**
+     * Applies the current schema and ring to a loaded segment. A copy has the number of its original, and so its age and
+     * its segment. No replica has two hints with the same number.
+     */
+    private void reviewIfStale(HintSegment segment) {
+        if (!log.takeIfStale(segment)) {
+            return;
+        }
+        new TreeMap<>(segment.hints)
+                .forEach((hint, value) -> log.mutation(segment, hint).ifPresent(mutation -> {
+                    if (Incarnations.withoutObsolete(mutation, schema).isEmpty()) {
+                        log.discard(segment, hint, Discard.OBSOLETE, "");
+                        return;
+                    }
+                    newReplicas(hint.peer(), mutation, segment.copiedFor, copiedFor)
+                            .forEach(node -> log.add(segment, new PeerTable.Id(node, hint.number()), value));
+                    if (departed.contains(hint.peer()) && hasLeft(hint.peer())) {
+                        Probe.HINTS_ORPHANED.reach();
+                        log.discard(segment, hint, Discard.REPLICA_LEFT, "");
+                    }
+                }));
+        segment.copiedFor = copiedFor;
+        if (isLeaving) {
+            ring.view().ring().nodes().stream()
+                    .filter(node ->
+                            ring.up().contains(node) && !ring.view().leaving().contains(node))
+                    .findFirst()
+                    .ifPresent(peer -> transfer(segment, peer));
+        }
+    }
+
+    private void transfer(HintSegment segment, NodeId peer) {
+        timers.startSingleTimer(Timer.NEXT_TRANSFER, timeFor(segment.heapBytes(), TRANSFER_BYTES_PER_SECOND));
+        for (var hint : List.copyOf(segment.hints.keySet())) {
+            deliverable(segment, hint).ifPresent(mutation -> {
+                Probe.HINTS_TRANSFERRED.reach();
+                var message = new StorageMessage.Hint(hint.number(), hint.peer(), mutation);
+                setup.network().send(setup.self(), peer, StorageMessage.CHANNEL, message);
+                log.remove(segment, hint);
+            });
+        }
+    }
+
+    /** Returns the updates of a hint that may still be applied. If there are none, discards the hint. */
+    private Optional<Mutation> deliverable(HintSegment segment, PeerTable.Id hint) {
+        return log.mutation(segment, hint).flatMap(mutation -> {
+            var live = Incarnations.withoutObsolete(mutation, schema);
+            if (live.isPresent() && !isExpired(hint, mutation)) {
+                return live;
+            }
+            log.discard(segment, hint, live.isPresent() ? Discard.EXPIRED : Discard.OBSOLETE, "");
+            return Optional.empty();
         });
     }
 
@@ -395,66 +382,46 @@ final class Hints extends AbstractBehavior<Hints.Command> {
                         keyspace.replication().replicas(members, mutation.key().token()).stream());
     }
 
-    private void scheduleDelivery() {
-        if (!timers.isTimerActive(DeliveryTick.INSTANCE)) {
-            timers.startSingleTimer(DeliveryTick.INSTANCE, settings().period());
-        }
-    }
-
-    private Behavior<Command> onRingChanged(RingChanged change) {
-        ring = change.ring();
-        followTopology();
-        var members = ring.view().ring();
-        downSince.keySet().removeIf(node -> members.isMember(node) && isUp(node));
-        NodeSet.of(ring.up())
-                .absentMembers(members)
-                .filter(member -> !isUp(member))
-                .forEach(member -> downSince.putIfAbsent(member, elapsedNanos()));
-        return this;
-    }
-
-    /** Starts a round of deliveries to one live replica, unless a round is already running. */
-    private Behavior<Command> onDeliveryTick() {
-        hintsByReplica.keySet().stream()
-                .filter(replica -> !ring.view().knows(replica) && !isUp(replica))
-                .forEach(replica -> discard(replica, Discard.REPLICA_LEFT, hint -> true));
-        scheduleIfPending();
-        var live = hintsByReplica.keySet().stream().filter(this::isUp).toList();
-        if (delivering || live.isEmpty()) {
-            return this;
-        }
-        round++;
-        return deliver(live.stream()
-                .filter(replica -> lastFailed.isEmpty() || replica.compareTo(lastFailed.get()) > 0)
-                .findFirst()
-                .orElse(live.get(0)));
-    }
-
-    private void scheduleIfPending() {
-        hintsByReplica.values().removeIf(Deque::isEmpty);
-        if (!hintsByReplica.isEmpty()) {
-            scheduleDelivery();
-        }
-    }
-
-    /** Sends the next hint, or ends the round if every remaining hint has already failed in this round. */
-    private Behavior<Command> deliver(NodeId replica) {
-        followTopology();
-        var hints = hintsFor(replica);
-        while (isUp(replica) && !hints.isEmpty() && hints.getFirst().failedInRound() != round) {
-            var hint = hints.getFirst();
-            if (hasLostKey(replica, hint.mutation())) {
-                remove(replica, hints.removeFirst());
-                continue;
+    /** Takes one step of a round. Returns false if the round must wait for a segment. */
+    private boolean advance(Round running) {
+        var replica = running.replica();
+        long from = cursors.getOrDefault(replica, 0L);
+        current = from < running.end() ? log.find(replica, from).orElse(null) : null;
+        if (!isUp(replica)) {
+            endRound();
+        } else if (current == null) {
+            cursors.remove(replica);
+            round = running.start() == 0 ? null : new Round(replica, 0, running.start());
+        } else if (log.isLoaded(current)) {
+            reviewIfStale(current);
+            var hint = current.first(replica, from);
+            cursors.put(replica, hint.isPresent() ? hint.get().number() + 1 : log.endOf(current));
+            if (hint.isPresent()) {
+                deliver(current, hint.get());
             }
-            var live = Incarnations.withoutObsolete(hint.mutation(), schema);
-            if (live.isPresent() && !isExpired(hint)) {
-                send(replica, hint.number(), live.get());
-                return this;
-            }
-            discardFirst(replica, live.isPresent() ? Discard.EXPIRED : Discard.OBSOLETE, "");
+        } else {
+            log.load(current);
+            return false;
         }
-        return endRound();
+        return true;
+    }
+
+    private void endRound() {
+        round = null;
+        current = null;
+    }
+
+    private void deliver(HintSegment segment, PeerTable.Id hint) {
+        deliverable(segment, hint).ifPresent(mutation -> {
+            if (hasLostKey(hint.peer(), mutation)) {
+                log.remove(segment, hint);
+                return;
+            }
+            isWaiting = true;
+            long bytes = WireSizes.of(mutation);
+            ActorRef<WriteOutcome> replyTo = log.replyTo(outcome -> new Delivered(hint, bytes, outcome));
+            coordinator.tell(new Coordinator.DeliverHint(hint.peer(), mutation, replyTo));
+        });
     }
 
     /** Returns whether the key has passed to other nodes, so that the hint would undo a cleanup of its node. */
@@ -463,56 +430,74 @@ final class Hints extends AbstractBehavior<Hints.Command> {
         return copiedFor.epoch() > 0 && !targets.isEmpty() && !targets.contains(replica);
     }
 
-    private void send(NodeId replica, long number, Mutation mutation) {
-        delivering = true;
-        var self = getContext().getSelf();
-        ActorRef<WriteOutcome> replyTo = getContext().spawnAnonymous(Behaviors.receiveMessage(outcome -> {
-            self.tell(new Delivered(replica, number, outcome));
-            return Behaviors.stopped();
-        }));
-        coordinator.tell(new Coordinator.DeliverHint(replica, mutation, replyTo));
-    }
-
-    private Behavior<Command> endRound() {
-        delivering = false;
-        scheduleIfPending();
-        return this;
-    }
-
     private Behavior<Command> onDelivered(Delivered delivered) {
+        var segment = requireNonNull(current);
         followTopology(); // the replica may have streamed its range before it applied the hint
-
-        var replica = delivered.replica();
-        var hint = hintsFor(replica).peekFirst();
-        if (hint == null || hint.number() != delivered.number()) {
-            return deliver(replica); // the hint was discarded or transferred while it was in flight
+        reviewIfStale(segment);
+        if (!segment.hints.containsKey(delivered.hint())) {
+            return resumeRound(); // the hint was discarded or transferred while it was in flight
         }
         int others = Math.max(1, ring.view().ring().nodes().size() - 1);
-        long throttle = settings().bytesPerSecond();
-        double seconds = throttle == 0 ? 0 : (double) WireSizes.of(hint.mutation()) * others / throttle;
-        long pauseNanos = (long) (seconds * 1e9);
+        var pause = timeFor(delivered.bytes() * others, (double) settings().bytesPerSecond());
         if (delivered.outcome() instanceof WriteOutcome.Written) {
-            remove(replica, hintsFor(replica).removeFirst());
+            log.remove(segment, delivered.hint());
         } else {
-            postpone(replica, hint, delivered.outcome());
+            onFailed(segment, delivered.hint(), delivered.outcome());
             if (!(delivered.outcome() instanceof WriteOutcome.WriteFailed)) {
-                return endRound(); // the replica does not respond
+                endRound(); // the replica does not respond
+                return resumeRound();
             }
-            pauseNanos = Math.min(pauseNanos, MAX_PAUSE_AFTER_REJECTION.toNanos());
+            pause = Collections.min(List.of(pause, MAX_PAUSE_AFTER_REJECTION));
         }
-        timers.startSingleTimer(new Next(replica), Duration.ofNanos(pauseNanos));
-        return this;
+        if (pause.isZero()) {
+            return resumeRound();
+        }
+        timers.startSingleTimer(Timer.NEXT_HINT, pause);
+        return work();
     }
 
-    /** Moves a hint whose delivery failed to the end of its queue, or discards it if it has failed too often. */
-    private void postpone(NodeId replica, Hint hint, WriteOutcome outcome) {
+    /** Leaves a hint for a later round, or discards it if it has failed too often. */
+    private void onFailed(HintSegment segment, PeerTable.Id hint, WriteOutcome outcome) {
         Probe.HINT_FAILED.reach();
-        lastFailed = Optional.of(replica);
-        if (hint.failures() + 1 == MAX_FAILURES) {
-            discardFirst(replica, Discard.UNDELIVERABLE, " after " + outcome);
-        } else {
-            hintsFor(replica).removeFirst();
-            hintsFor(replica).add(new Hint(hint.number(), hint.mutation(), hint.failures() + 1, round));
+        lastFailed = Optional.of(hint.peer());
+        int increment = segment.first(hint.peer(), 0).equals(Optional.of(hint)) ? 1 : 0;
+        if (segment.failures.merge(hint.peer(), increment, Integer::sum) >= HintLog.MAX_FAILURES) {
+            log.discard(segment, hint, Discard.UNDELIVERABLE, " after " + outcome);
         }
+    }
+
+    /** Returns the time that some bytes take at a rate. A rate of 0 means no limit. */
+    private static Duration timeFor(long bytes, double bytesPerSecond) {
+        return Duration.ofNanos(bytesPerSecond == 0 ? 0 : (long) (bytes / bytesPerSecond * 1e9));
+    }
+
+    /** An older hint could bring back data whose tombstone has been purged (Cassandra's {@code Hint#isLive}). */
+    private boolean isExpired(PeerTable.Id hint, Mutation mutation) {
+        long age = nowSeconds() - (hint.number() >>> Integer.SIZE);
+        return mutation.updates().stream()
+                .flatMap(update -> schema.table(update.table()).stream())
+                .anyMatch(table -> age > table.metadata().gcGrace().toSeconds());
+    }
+
+    /** A node has hints for itself if its own store timed out, or if a leaving peer transferred them. */
+    private boolean isUp(NodeId replica) {
+        return replica.equals(setup.self()) || ring.up().contains(replica);
+    }
+
+    private boolean hasLeft(NodeId replica) {
+        return !ring.view().knows(replica) && !isUp(replica);
+    }
+
+    /** Returns the monotonic time, including the time that a test has skipped. */
+    private long elapsedNanos() {
+        return clock.nanos() + clock.offset().toNanos();
+    }
+
+    private long nowSeconds() {
+        return clock.instant().getEpochSecond();
+    }
+
+    private HintSettings settings() {
+        return setup.settings().hints();
     }
 }

@@ -5,7 +5,7 @@ import akka.actor.typed.ActorRef;
 import io.ringsim.client.ConditionalOutcome;
 import io.ringsim.client.ReadOutcome;
 import io.ringsim.client.RequestListener;
-import io.ringsim.data.Cell;
+import io.ringsim.data.Bytes;
 import io.ringsim.data.Key;
 import io.ringsim.data.Mutation;
 import io.ringsim.data.Partition;
@@ -313,19 +313,14 @@ public final class KeyRequests {
     }
 
     private void onHintStored(NodeId node, Partition hints) {
-        var replica = new NodeId(hints.key().bytes().toUtf8());
-        for (var row : hints.rows()) {
-            for (var cell : row.cells()) {
-                if (!cell.isTombstone()) {
-                    update(mutation(cell)).ifPresent(update -> listener.hinted(node, replica, update));
-                }
-            }
-        }
+        PeerTable.values(hints)
+                .forEach((id, hint) ->
+                        update(mutation(hint)).ifPresent(update -> listener.hinted(node, id.peer(), update)));
     }
 
-    private static Mutation mutation(Cell hint) {
+    private static Mutation mutation(Bytes hint) {
         try {
-            return CODEC.read(Mutation.class, hint.value().toArray());
+            return CODEC.read(Mutation.class, hint.toArray());
         } catch (UnreadableException e) {
             throw new IllegalStateException("cannot deserialize a hint: " + e.getMessage(), e);
         }

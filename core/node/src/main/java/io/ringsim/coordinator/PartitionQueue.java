@@ -1,24 +1,40 @@
 package io.ringsim.coordinator;
 
 import akka.actor.typed.Behavior;
+import io.ringsim.data.Rejection;
+import io.ringsim.network.MemoryBudget;
 import java.util.ArrayDeque;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /** Runs the tasks for one partition sequentially. Tasks for different partitions run concurrently. */
 final class PartitionQueue {
-    private final Consumer<Behavior<?>> spawn;
-    /** The queued tasks of each partition. The head of each queue is running. */
-    private final TreeMap<PartitionId, ArrayDeque<Behavior<?>>> waiting = new TreeMap<>();
+    private record Task(Behavior<?> behavior, long bytes) {}
 
-    PartitionQueue(Consumer<Behavior<?>> spawn) {
+    private final Consumer<Behavior<?>> spawn;
+    private final MemoryBudget budget;
+    /** The queued tasks of each partition. The head of each queue is running. */
+    private final TreeMap<PartitionId, ArrayDeque<Task>> waiting = new TreeMap<>();
+
+    PartitionQueue(Consumer<Behavior<?>> spawn, MemoryBudget budget) {
         this.spawn = spawn;
+        this.budget = budget;
     }
 
-    /** Queues a task, and starts it if the partition is idle. The task must report when it ends. */
-    void add(PartitionId partition, Behavior<?> task) {
+    /**
+     * Queues a task, and starts it if the partition is idle. The task must report when it ends.
+     *
+     * @param bytes the size of the task's request
+     * @param reject called instead if the tasks have reached their memory limit
+     */
+    void add(PartitionId partition, long bytes, Consumer<Rejection> reject, Behavior<?> task) {
+        if (budget.isFull()) {
+            reject.accept(new Rejection.Overloaded("Too many conditional writes and counter updates in progress"));
+            return;
+        }
         var tasks = waiting.computeIfAbsent(partition, any -> new ArrayDeque<>());
-        tasks.add(task);
+        tasks.add(new Task(task, MemoryBudget.REQUEST_BYTES + bytes));
+        budget.add(tasks.getLast().bytes());
         if (tasks.size() == 1) {
             spawn.accept(task);
         }
@@ -29,11 +45,11 @@ final class PartitionQueue {
         if (tasks == null) {
             throw new IllegalStateException("no task is running for partition " + partition);
         }
-        tasks.remove();
+        budget.release(tasks.remove().bytes());
         if (tasks.isEmpty()) {
             waiting.remove(partition);
         } else {
-            spawn.accept(tasks.element());
+            spawn.accept(tasks.element().behavior());
         }
     }
 }

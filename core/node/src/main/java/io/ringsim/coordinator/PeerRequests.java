@@ -7,8 +7,11 @@ import akka.actor.typed.javadsl.Behaviors;
 import io.ringsim.client.NotCoordinated;
 import io.ringsim.client.RequestTrace;
 import io.ringsim.client.WriteOutcome;
+import io.ringsim.data.Bytes;
+import io.ringsim.data.RangeQuery;
 import io.ringsim.data.Rejection;
 import io.ringsim.data.TableId;
+import io.ringsim.network.MemoryBudget;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Partitioner;
 import io.ringsim.runtime.Clock;
@@ -20,7 +23,7 @@ import java.util.TreeMap;
 
 /** Handles requests from other coordinators, in this node's roles as replica, batchlog store and counter leader. */
 final class PeerRequests {
-    private static final int MAX_LOADED_BATCHES = 100_000;
+    private record StoredBatch(ActorRef<BatchlogEntry.Command> entry, long bytes) {}
 
     private final ActorContext<Coordinator.Command> context;
     private final ActorRef<Coordinator.Command> self;
@@ -30,7 +33,7 @@ final class PeerRequests {
     private final ClientRequests requests;
     private final DiscardLog discards;
     private final PaxosTask.StateCodec paxosStates = new PaxosTask.StateCodec();
-    private final Map<Coordinator.BatchlogId, ActorRef<BatchlogEntry.Command>> batches = new TreeMap<>();
+    private final Map<Coordinator.BatchlogId, StoredBatch> batches = new TreeMap<>();
     private Optional<PeerTable<BatchlogEntry.Batch>> batchlog = Optional.empty();
 
     PeerRequests(
@@ -56,9 +59,9 @@ final class PeerRequests {
         } else if (message instanceof StorageMessage.StoreBatch batch) {
             storeBatch(peer, batch);
         } else if (message instanceof StorageMessage.RemoveBatch batch) {
-            var entry = batches.get(new Coordinator.BatchlogId(peer, batch.id()));
-            if (entry != null) {
-                entry.tell(BatchlogEntry.Drop.INSTANCE);
+            var stored = batches.get(new Coordinator.BatchlogId(peer, batch.id()));
+            if (stored != null) {
+                stored.entry().tell(BatchlogEntry.Drop.INSTANCE);
             }
         } else if (message instanceof StorageMessage.CounterMutation count) {
             var answering = context.spawnAnonymous(answering(peer, count.id()));
@@ -104,7 +107,12 @@ final class PeerRequests {
                 .table(invocation.request().table())
                 .map(table -> table.metadata().gcGrace())
                 .orElse(Duration.ZERO);
-        partitionQueue.add(invocation.partitionId(), PaxosTask.create(setup, paxosStates, invocation, gcGrace, self));
+        var request = invocation.request();
+        partitionQueue.add(
+                invocation.partitionId(),
+                request.wireBytes(),
+                reason -> invocation.reply().accept(new StorageMessage.Refused(request.id(), reason)),
+                PaxosTask.create(setup, paxosStates, invocation, gcGrace, self));
     }
 
     private void answer(NodeId peer, StorageMessage.Response answer) {
@@ -129,23 +137,37 @@ final class PeerRequests {
         if (batchlog.isEmpty()) {
             var table = new PeerTable<>(LocalStore.BATCHES, BatchlogEntry.Batch.class, setup.store(), partitioner);
             batchlog = Optional.of(table);
-            table.load(
-                    MAX_LOADED_BATCHES,
-                    context.messageAdapter(LocalStore.ReadOutcome.class, Coordinator.BatchlogLoaded::new));
+            load(table, Optional.empty());
         }
     }
 
-    /** Resumes the batchlog entries that were loaded from disk. */
+    private void load(PeerTable<BatchlogEntry.Batch> table, Optional<RangeQuery.PagingPosition> after) {
+        table.list(
+                Integer.MAX_VALUE,
+                after,
+                context.messageAdapter(LocalStore.ReadOutcome.class, Coordinator.BatchlogLoaded::new));
+    }
+
+    /** Resumes a page of the batchlog entries on disk. They fit the heap, because they were admitted within their budget. */
     void onBatchlogLoaded(LocalStore.ReadOutcome outcome) {
         if (outcome instanceof LocalStore.Page page && batchlog.isPresent()) {
             var table = batchlog.get();
-            table.read(page.page(), now(), discards, context.getSystem().ignoreRef())
-                    .forEach((peer, all) -> all.forEach((id, batch) -> {
-                        var key = new Coordinator.BatchlogId(peer, id);
-                        if (!batches.containsKey(key)) {
-                            begin(key, BatchlogEntry.loaded(setupOf(key, batch, table)));
-                        }
-                    }));
+            for (var partition : page.page().partitions()) {
+                PeerTable.values(partition).forEach((id, value) -> resume(table, id, value));
+            }
+            if (page.page().end().isPresent()) {
+                load(table, page.page().end());
+            }
+        }
+    }
+
+    private void resume(PeerTable<BatchlogEntry.Batch> table, PeerTable.Id id, Bytes value) {
+        var key = new Coordinator.BatchlogId(id.peer(), id.number());
+        var batch = table.decode(value, discards);
+        if (batch.isEmpty()) {
+            BatchlogEntry.delete(table, key, context.getSystem());
+        } else if (!batches.containsKey(key)) {
+            begin(key, batch.get(), BatchlogEntry.loaded(setupOf(key, batch.get(), table)));
         }
     }
 
@@ -155,10 +177,15 @@ final class PeerRequests {
 
     /** Stores a batchlog entry, and reports to the coordinator whether it is stored. */
     private void storeBatch(NodeId peer, StorageMessage.StoreBatch message) {
+        if (setup.budgets().batches().isFull()) {
+            var reason = new Rejection.Overloaded("Too many logged batches in progress on " + setup.self());
+            answer(peer, new StorageMessage.Refused(message.id(), reason));
+            return;
+        }
         batchlog.ifPresent(table -> {
             var key = new Coordinator.BatchlogId(peer, message.id());
             var batch = new BatchlogEntry.Batch(now(), message.writes());
-            begin(key, BatchlogEntry.create(setupOf(key, batch, table), response -> answer(peer, response)));
+            begin(key, batch, BatchlogEntry.create(setupOf(key, batch, table), response -> answer(peer, response)));
         });
     }
 
@@ -169,14 +196,23 @@ final class PeerRequests {
         return new BatchlogEntry.Setup(key, batch, table, replayTimeout, setup.node(), discards);
     }
 
-    private void begin(Coordinator.BatchlogId key, Behavior<BatchlogEntry.Command> batch) {
-        var entry = context.spawnAnonymous(batch);
+    private void begin(
+            Coordinator.BatchlogId key, BatchlogEntry.Batch batch, Behavior<BatchlogEntry.Command> behavior) {
+        ended(key); // the request may be a duplicate
+        var entry = context.spawnAnonymous(behavior);
         context.watchWith(entry, key);
-        batches.put(key, entry);
+        long bytes = batch.writes().stream()
+                .mapToLong(write -> MemoryBudget.REQUEST_BYTES + WireSizes.of(write))
+                .sum();
+        setup.budgets().batches().add(bytes);
+        batches.put(key, new StoredBatch(entry, bytes));
     }
 
     /** Forgets a batchlog entry that was completed by its coordinator or replayed by this node. */
     void ended(Coordinator.BatchlogId batch) {
-        batches.remove(batch);
+        var stored = batches.remove(batch);
+        if (stored != null) {
+            setup.budgets().batches().release(stored.bytes());
+        }
     }
 }

@@ -7,22 +7,26 @@ import io.ringsim.data.Cell;
 import io.ringsim.data.Key;
 import io.ringsim.data.Mutation;
 import io.ringsim.data.Partition;
-import io.ringsim.data.RangePage;
+import io.ringsim.data.PartitionQuery;
 import io.ringsim.data.RangeQuery;
 import io.ringsim.data.Row;
+import io.ringsim.data.Slice;
 import io.ringsim.data.TableMetadata;
 import io.ringsim.network.wire.UnreadableException;
 import io.ringsim.network.wire.WireCodec;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Partitioner;
+import io.ringsim.ring.TokenRange;
 import io.ringsim.spi.LocalStore;
-import java.nio.charset.StandardCharsets;
+import java.nio.ByteBuffer;
 import java.util.List;
-import java.util.SortedMap;
+import java.util.NavigableMap;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * A local system table with one partition per peer and one row per stored value. Holds hints or batchlog entries.
+ * A local system table of values that this node holds for its peers: hints or batchlog entries. The caller assigns the
+ * rows to numbered partitions, and must keep each partition small enough to be read at once.
  *
  * @param kind the type of the stored values
  */
@@ -30,57 +34,89 @@ record PeerTable<T>(TableMetadata table, Class<T> kind, ActorRef<LocalStore.Comm
     private static final WireCodec CODEC = new WireCodec(256 << 20);
     private static final Bytes COLUMN = Bytes.utf8("write");
 
+    /** The identity of a row. Sorted by peer, then by number. */
+    record Id(NodeId peer, long number) implements Comparable<Id> {
+        private Bytes clustering() {
+            var name = Bytes.utf8(peer.value());
+            var buffer = ByteBuffer.allocate(Long.BYTES + name.size()).putLong(number);
+            name.writeTo(buffer);
+            return Bytes.wrap(buffer.array());
+        }
+
+        @Override
+        public int compareTo(Id other) {
+            return peer.equals(other.peer) ? Long.compare(number, other.number) : peer.compareTo(other.peer);
+        }
+    }
+
     /** Creates the table in the local store. */
     void create(ActorRef<? super LocalStore.ApplyOutcome> replyTo) {
         store.tell(new LocalStore.DefineTables(List.of(), List.of(table), replyTo));
     }
 
-    /** Requests up to {@code limit} stored rows. The store rejects the read if the table was never created. */
-    void load(int limit, ActorRef<? super LocalStore.ReadOutcome> replyTo) {
-        store.tell(new LocalStore.ReadRange(RangeQuery.all(table.id(), partitioner, limit), replyTo));
+    /**
+     * Requests a page with the first rows of each partition. The store rejects the read if the table was never created.
+     *
+     * @param after the end of the previous page; empty for the first page
+     */
+    void list(
+            int perPartition,
+            Optional<RangeQuery.PagingPosition> after,
+            ActorRef<? super LocalStore.ReadOutcome> replyTo) {
+        var ring = new TokenRange(partitioner.minimum(), partitioner.minimum());
+        var query =
+                new RangeQuery(table.id(), ring, after, List.of(Slice.ALL), List.of(), perPartition, Integer.MAX_VALUE);
+        store.tell(new LocalStore.ReadRange(query, replyTo));
     }
 
-    void put(NodeId peer, long number, long timestamp, T value, ActorRef<? super LocalStore.ApplyOutcome> replyTo) {
-        write(peer, number, Cell.live(COLUMN, timestamp, Bytes.wrap(CODEC.write(value))), replyTo);
+    /** Requests all rows of a partition. */
+    void read(long partition, ActorRef<? super LocalStore.ReadOutcome> replyTo) {
+        store.tell(new LocalStore.Read(PartitionQuery.all(table.id(), key(partition)), replyTo));
+    }
+
+    void put(long partition, Id id, long timestamp, Bytes value, ActorRef<? super LocalStore.ApplyOutcome> replyTo) {
+        write(partition, id, Cell.live(COLUMN, timestamp, value), replyTo);
     }
 
     void delete(
-            NodeId peer,
-            long number,
-            long timestamp,
-            long nowSeconds,
-            ActorRef<? super LocalStore.ApplyOutcome> replyTo) {
-        write(peer, number, Cell.tombstone(COLUMN, timestamp, nowSeconds), replyTo);
+            long partition, Id id, long timestamp, long nowSeconds, ActorRef<? super LocalStore.ApplyOutcome> replyTo) {
+        write(partition, id, Cell.tombstone(COLUMN, timestamp, nowSeconds), replyTo);
     }
 
-    private void write(NodeId peer, long number, Cell cell, ActorRef<? super LocalStore.ApplyOutcome> replyTo) {
-        var key = Key.of(partitioner, Bytes.utf8(peer.value()));
-        var row = Row.of(Bytes.ofLong(number), cell);
-        store.tell(new LocalStore.Apply(Mutation.of(table.id(), Partition.of(key, row)), replyTo));
+    private void write(long partition, Id id, Cell cell, ActorRef<? super LocalStore.ApplyOutcome> replyTo) {
+        var rows = Partition.of(key(partition), Row.of(id.clustering(), cell));
+        store.tell(new LocalStore.Apply(Mutation.of(table.id(), rows), replyTo));
     }
 
-    /** Deserializes the live rows of a page, grouped by peer and keyed by sequence number. Deletes unreadable rows. */
-    SortedMap<NodeId, SortedMap<Long, T>> read(
-            RangePage page, long nowSeconds, DiscardLog discards, ActorRef<? super LocalStore.ApplyOutcome> replyTo) {
-        var all = new TreeMap<NodeId, SortedMap<Long, T>>();
-        for (var partition : page.partitions()) {
-            var peer = new NodeId(new String(partition.key().bytes().toArray(), StandardCharsets.UTF_8));
-            for (var row : partition.rows()) {
-                var cell = row.cell(COLUMN).filter(stored -> !stored.isTombstone());
-                if (cell.isEmpty()) {
-                    continue;
-                }
-                long number = row.clustering().longAt(0);
-                try {
-                    var value = CODEC.read(kind, cell.get().value().toArray());
-                    all.computeIfAbsent(peer, any -> new TreeMap<>()).put(number, value);
-                } catch (UnreadableException e) {
-                    var subject = "a row of " + table.id() + ": " + e.getMessage();
-                    discards.add(RequestListener.Discard.UNREADABLE, 1, subject);
-                    delete(peer, number, cell.get().timestamp(), nowSeconds, replyTo);
-                }
-            }
+    private Key key(long partition) {
+        return Key.of(partitioner, Bytes.ofLong(partition));
+    }
+
+    Bytes encode(T value) {
+        return Bytes.wrap(CODEC.write(value));
+    }
+
+    /** Deserializes a value. Reports an unreadable value as discarded and returns empty; the caller must delete its row. */
+    Optional<T> decode(Bytes value, DiscardLog discards) {
+        try {
+            return Optional.of(CODEC.read(kind, value.toArray()));
+        } catch (UnreadableException e) {
+            discards.add(RequestListener.Discard.UNREADABLE, 1, "a row of " + table.id() + ": " + e.getMessage());
+            return Optional.empty();
         }
-        return all;
+    }
+
+    /** Returns the serialized values of the live rows. */
+    static NavigableMap<Id, Bytes> values(Partition partition) {
+        var values = new TreeMap<Id, Bytes>();
+        for (var row : partition.rows()) {
+            var name = row.clustering();
+            var peer =
+                    new NodeId(name.slice(Long.BYTES, name.size() - Long.BYTES).toUtf8());
+            row.cell(COLUMN)
+                    .filter(cell -> !cell.isTombstone())
+                    .ifPresent(cell -> values.put(new Id(peer, name.longAt(0)), cell.value()));
+        }
+        return values;
     }
 }

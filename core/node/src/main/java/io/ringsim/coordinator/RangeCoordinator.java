@@ -9,6 +9,7 @@ import io.ringsim.client.ReadOutcome;
 import io.ringsim.client.ReadOutcome.Page;
 import io.ringsim.client.ReadOutcome.ReadTimedOut;
 import io.ringsim.data.Partition;
+import io.ringsim.data.RangePage;
 import io.ringsim.data.RangeQuery;
 import io.ringsim.data.TableMetadata;
 import io.ringsim.ring.NodeId;
@@ -50,6 +51,7 @@ final class RangeCoordinator {
     private final List<Partition> partitions = new ArrayList<>();
     private final TreeSet<NodeId> replicas = new TreeSet<>();
     private int rows;
+    private long bytes;
     private int subrangeIndex;
 
     private RangeCoordinator(ActorContext<ReadOutcome> context, Setup setup) {
@@ -139,6 +141,10 @@ final class RangeCoordinator {
         if (rows == setup.query().limit()) {
             return end(page(end.map(setup.query()::from)));
         }
+        if (bytes >= RangePage.MAX_BYTES) {
+            var last = partitions.get(partitions.size() - 1).key();
+            return end(page(Optional.of(setup.query().from(end.orElse(RangeQuery.PagingPosition.after(last))))));
+        }
         if (end.isPresent()) {
             return read(query.from(end.get()));
         }
@@ -147,6 +153,7 @@ final class RangeCoordinator {
     }
 
     private void add(Partition partition) {
+        bytes += WireSizes.of(partition);
         int last = partitions.size() - 1;
         if (last >= 0 && partitions.get(last).key().equals(partition.key())) {
             partitions.set(last, partitions.get(last).merge(partition, setup.table()));

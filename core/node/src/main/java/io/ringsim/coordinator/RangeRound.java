@@ -119,7 +119,14 @@ record RangeRound(
             });
         }
         var page = RangePage.of(merged.iterator(), query, table, nowSeconds);
-        var next = page.end().or(() -> end.map(place -> counted(place, page))).map(query::from);
+        // A page that its size has ended takes its last partition for complete, although a replica may have cut it.
+        boolean isRowLimit = page.rows() == query.limit();
+        var next = page.end()
+                .filter(own -> isRowLimit
+                        || end.filter(place -> place.isBefore(own, table.comparator()))
+                                .isEmpty())
+                .or(() -> end.map(place -> counted(place, page)))
+                .map(query::from);
         return new Merged(new ReadOutcome.Page(page.partitions(), page.rows(), next, replicas), repairs);
     }
 

@@ -17,6 +17,7 @@ import io.ringsim.coordinator.StorageMessage.Mutated;
 import io.ringsim.coordinator.StorageMessage.Refused;
 import io.ringsim.data.Rejection;
 import io.ringsim.data.TableId;
+import io.ringsim.network.MemoryBudget;
 import io.ringsim.probe.Probe;
 import io.ringsim.ring.NodeId;
 import io.ringsim.runtime.Clock;
@@ -118,6 +119,9 @@ final class ReadCoordinator {
     private int phase;
     private Duration speculationDelayMin = Duration.ZERO;
     private int sent;
+
+    /** The size of the large responses that this read has collected. */
+    private long heldBytes;
 
     private ReadCoordinator(ActorContext<Replicas.Event> context, TimerScheduler<Replicas.Event> timers, Setup setup) {
         this.context = context;
@@ -248,7 +252,25 @@ final class ReadCoordinator {
         if (answered.answer() instanceof Refused rejection) {
             return onRefused(answered.replica(), rejection, before, progress);
         }
+        long bytes = answered.answer().wireBytes();
+        if (bytes > MemoryBudget.REQUEST_BYTES) {
+            if (responses().isFull()) {
+                return end(new NotCoordinated(new Rejection.Overloaded("Too many large read responses in progress on "
+                        + setup.replicas().self())));
+            }
+            heldBytes += bytes;
+            responses().add(bytes);
+        }
         return next(before.with(answered.replica(), answered.answer()), progress);
+    }
+
+    private MemoryBudget responses() {
+        return setup.replicas().node().budgets().responses();
+    }
+
+    private void releaseResponses() {
+        responses().release(heldBytes);
+        heldBytes = 0;
     }
 
     private Behavior<Replicas.Event> next(ReadRound round, Progress progress) {
@@ -374,6 +396,7 @@ final class ReadCoordinator {
 
     private Behavior<Replicas.Event> end(ReadOutcome outcome) {
         setup.client().tell(outcome);
+        releaseResponses();
         awaited.removeIf(message -> !message.isRead());
         if (!awaited.isEmpty()) {
             startTimer(Optional.empty());
@@ -396,6 +419,7 @@ final class ReadCoordinator {
     }
 
     private Behavior<Replicas.Event> stop(long latency) {
+        releaseResponses();
         awaited.forEach(message -> time(message, false));
         setup.ended()
                 .tell(new Coordinator.ReadEnded(

@@ -19,9 +19,11 @@ import io.ringsim.schema.KeyspaceDefinition;
 import io.ringsim.schema.Schema;
 import io.ringsim.schema.TableDefinition;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** Validates requests before they start, and selects the replicas that take part in them. */
 record ReplicaPlanner(NodeId self, Schema schema, AcknowledgementRule acknowledgements, Proximity snitch) {
@@ -183,7 +185,8 @@ record ReplicaPlanner(NodeId self, Schema schema, AcknowledgementRule acknowledg
     }
 
     /**
-     * Returns up to two live peers in the local datacenter to store a batchlog entry. Returns only this node if it has
+     * Returns up to two live peers in the local datacenter to store a batchlog entry, if possible in two other racks
+     * ({@code ReplicaPlans.filterBatchlogEndpoints}). Returns only this node if it has
      * no peers there, or if all are down and the level is ANY. Otherwise the list is empty when all peers are down.
      */
     List<NodeId> batchlogNodes(ConsistencyLevel level, Coordinator.RingSnapshot ring) {
@@ -193,8 +196,11 @@ record ReplicaPlanner(NodeId self, Schema schema, AcknowledgementRule acknowledg
                 .filter(node ->
                         !node.equals(self) && view.location(node).datacenter().equals(localDatacenter))
                 .toList();
-        var alive = peers.stream()
-                .filter(peer -> ring.up().contains(peer))
+        var candidates = peers.stream().filter(peer -> ring.up().contains(peer)).toList();
+        var racks = new HashSet<>(List.of(view.location(self)));
+        var alive = Stream.concat(
+                        candidates.stream().filter(peer -> racks.add(view.location(peer))), candidates.stream())
+                .distinct()
                 .limit(BATCHLOG_REPLICAS)
                 .toList();
         boolean isAlone = peers.isEmpty() || (alive.isEmpty() && level == ConsistencyLevel.ANY);

@@ -40,13 +40,13 @@ record TruncateCoordinator(
     }
 
     private WriteOutcome of(SchemaOutcome outcome) {
-        if (outcome instanceof SchemaOutcome.Refused refused) {
-            var reasons = new TreeMap<NodeId, Rejection>();
-            reasons.put(self, new Rejection.Other(refused.reason()));
-            return new WriteOutcome.WriteFailed(ConsistencyLevel.ALL, 0, members.size(), WriteType.SIMPLE, reasons);
-        }
-        if (outcome instanceof SchemaOutcome.Unavailable minority) {
+        if (outcome instanceof SchemaOutcome.Unavailable minority && minority.alive() < minority.required()) {
             return new Unavailable(ConsistencyLevel.ALL, members.size(), minority.alive());
+        }
+        if (outcome instanceof SchemaOutcome.Failure failure && !(outcome instanceof SchemaOutcome.TimedOut)) {
+            var reasons = new TreeMap<NodeId, Rejection>();
+            reasons.put(self, new Rejection.Other(failure.reason()));
+            return new WriteOutcome.WriteFailed(ConsistencyLevel.ALL, 0, members.size(), WriteType.SIMPLE, reasons);
         }
         var applied = members.stream()
                 .filter(member -> outcome instanceof SchemaOutcome.Changed changed

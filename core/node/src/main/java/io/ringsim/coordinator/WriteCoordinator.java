@@ -4,6 +4,7 @@ import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
+import io.ringsim.client.ConsistencyLevel;
 import io.ringsim.client.WriteOutcome;
 import io.ringsim.client.WriteOutcome.WriteFailed;
 import io.ringsim.client.WriteOutcome.WriteTimedOut;
@@ -15,6 +16,7 @@ import io.ringsim.coordinator.StorageMessage.Mutate;
 import io.ringsim.coordinator.StorageMessage.Mutated;
 import io.ringsim.coordinator.StorageMessage.Refused;
 import io.ringsim.data.Rejection;
+import io.ringsim.network.MemoryBudget;
 import io.ringsim.probe.Probe;
 import io.ringsim.ring.NodeId;
 import java.time.Duration;
@@ -63,6 +65,9 @@ final class WriteCoordinator {
     private WritePlan plan;
     private Mutate request;
     private boolean isWritten;
+
+    /** The bytes that this write counts for while it waits for replicas after the reply. */
+    private long lateBytes;
     /** The remote replicas of a traced write, which are contacted after the local replica responds. */
     private List<NodeId> deferred = List.of();
 
@@ -158,9 +163,13 @@ final class WriteCoordinator {
         return next();
     }
 
+    /** At ANY, the hints satisfy the level, as in Cassandra's {@code StorageProxy.mutate}. */
     private Behavior<Replicas.Event> onTimedOut() {
-        return end(
-                new WriteTimedOut(plan.level(), received(), plan.requirement().required(), type()));
+        isWritten = plan.level() == ConsistencyLevel.ANY && setup.storeHint().isPresent();
+        var timeout =
+                new WriteTimedOut(plan.level(), received(), plan.requirement().required(), type());
+        setup.client().tell(isWritten ? new Written(List.copyOf(acknowledged)) : timeout);
+        return hint();
     }
 
     private int received() {
@@ -174,7 +183,16 @@ final class WriteCoordinator {
     private Behavior<Replicas.Event> end(WriteOutcome outcome) {
         setup.client().tell(outcome);
         isWritten = outcome instanceof Written;
-        return outcome instanceof WriteTimedOut ? hint() : awaitingRemainingReplicas();
+        if (lateWrites().isFull()) {
+            return hint();
+        }
+        lateBytes = MemoryBudget.REQUEST_BYTES + request.wireBytes();
+        lateWrites().add(lateBytes);
+        return awaitingRemainingReplicas();
+    }
+
+    private MemoryBudget lateWrites() {
+        return setup.replicas().node().budgets().lateWrites();
     }
 
     /** Waits for the remaining replicas after the client has its reply, and stores hints for those that time out. */
@@ -213,6 +231,7 @@ final class WriteCoordinator {
     }
 
     private Behavior<Replicas.Event> finish() {
+        lateWrites().release(lateBytes);
         setup.ended().tell(new Coordinator.Ended(setup.id()));
         return Behaviors.stopped();
     }

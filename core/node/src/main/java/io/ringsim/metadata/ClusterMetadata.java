@@ -6,6 +6,7 @@ import io.ringsim.ring.NodeId;
 import io.ringsim.schema.Definition;
 import io.ringsim.schema.KeyspaceDefinition;
 import io.ringsim.schema.Schema;
+import io.ringsim.schema.TableDefinition;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -23,9 +24,10 @@ import java.util.function.Predicate;
  * @param schema the keyspaces, tables, roles and permissions
  * @param voters the nodes that choose the next entry, sorted by name; never empty
  * @param topology the members and their tokens; the Cassandra profiles take them from gossip instead
+ * @param format the format of messages and stored records that all members understand
  */
 public record ClusterMetadata(
-        LogHistory history, long epoch, Schema schema, List<Voter> voters, RingTopology topology) {
+        LogHistory history, long epoch, Schema schema, List<Voter> voters, RingTopology topology, RingFormat format) {
 
     /** A recovery skips to a multiple of this epoch, to supersede the entries that only the lost voters knew. */
     private static final long RECOVERY_EPOCHS = 1_000_000;
@@ -49,7 +51,8 @@ public record ClusterMetadata(
                 0,
                 schema,
                 Voter.choose(founders),
-                new RingTopology(0, 0, members, List.of(), List.of()));
+                new RingTopology(0, 0, members, List.of(), List.of()),
+                new RingFormat(RingFormat.supported(), List.of()));
     }
 
     /** Returns the number of voters that must accept the next entry. */
@@ -71,7 +74,7 @@ public record ClusterMetadata(
     public ClusterMetadata next(long change) {
         var longer = history.next(epoch + 1, change);
         return new ClusterMetadata(
-                longer, epoch + 1, schema.tagged(longer.newest().hash()), voters, topology);
+                longer, epoch + 1, schema.tagged(longer.newest().hash()), voters, topology, format);
     }
 
     /** Returns a copy with another schema. A change of replication moves ranges, so it is a change of the topology too. */
@@ -81,7 +84,7 @@ public record ClusterMetadata(
                 .anyMatch(old -> changed.keyspace(old.name())
                         .filter(next -> !next.keyspace().equals(old))
                         .isPresent());
-        var next = new ClusterMetadata(history, epoch, changed, voters, topology);
+        var next = new ClusterMetadata(history, epoch, changed, voters, topology, format);
         return movesRanges ? next.with(topology.withNextVersion()) : next;
     }
 
@@ -89,7 +92,11 @@ public record ClusterMetadata(
     public ClusterMetadata with(RingTopology changed) {
         return changed.equals(topology)
                 ? this
-                : new ClusterMetadata(history, epoch, schema, voters, changed.at(epoch + 1));
+                : new ClusterMetadata(history, epoch, schema, voters, changed.at(epoch + 1), format);
+    }
+
+    public ClusterMetadata with(RingFormat changed) {
+        return new ClusterMetadata(history, epoch, schema, voters, topology, changed);
     }
 
     /** Returns the keyspaces of the schema. */
@@ -105,7 +112,7 @@ public record ClusterMetadata(
     /** Returns a copy in which the node is no voter, unless it is the only one. */
     public ClusterMetadata withoutVoter(NodeId node) {
         var rest = voters.stream().filter(voter -> !voter.node().equals(node)).toList();
-        return rest.isEmpty() ? this : new ClusterMetadata(history, epoch, schema, rest, topology);
+        return rest.isEmpty() ? this : new ClusterMetadata(history, epoch, schema, rest, topology, format);
     }
 
     /**
@@ -123,13 +130,15 @@ public record ClusterMetadata(
         candidates.add(candidate);
         candidates.sort(Comparator.comparing(voter -> leaving.contains(voter.node())));
         var chosen = Voter.choose(candidates);
-        return chosen.contains(candidate) ? new ClusterMetadata(history, epoch, schema, chosen, topology) : this;
+        return chosen.contains(candidate)
+                ? new ClusterMetadata(history, epoch, schema, chosen, topology, format)
+                : this;
     }
 
     /** Returns the entry that an unsafe recovery installs without a vote. The survivor is its only voter. */
     public ClusterMetadata recoveredBy(Voter survivor, long change) {
         long later = (epoch / RECOVERY_EPOCHS + 1) * RECOVERY_EPOCHS;
-        return new ClusterMetadata(history.next(later, change), later, schema, List.of(survivor), topology);
+        return new ClusterMetadata(history.next(later, change), later, schema, List.of(survivor), topology, format);
     }
 
     /** Describes in one line how this entry differs from an earlier one. */
@@ -140,13 +149,31 @@ public record ClusterMetadata(
         }
         schema.changes().stream()
                 .filter(entry -> !earlier.schema.entries().contains(entry))
-                .forEach(entry ->
-                        changes.add((entry.definition().isPresent() ? "defines " : "drops ") + describe(entry.name())));
+                .forEach(entry -> changes.add(verbOf(entry, earlier.schema) + " " + describe(entry.name())));
         changes.addAll(topology.changesSince(earlier.topology));
         if (!voters.equals(earlier.voters)) {
             changes.add("voters " + voterNames());
         }
+        if (!format.equals(earlier.format)) {
+            changes.add("the ring uses " + format);
+        }
         return changes.isEmpty() ? "no change" : String.join("; ", changes);
+    }
+
+    private static String verbOf(Schema.Entry entry, Schema earlier) {
+        if (entry.definition().isEmpty()) {
+            return "drops";
+        }
+        var before = earlier.entries().stream()
+                .filter(each -> each.name().equals(entry.name()))
+                .flatMap(each -> each.definition().stream())
+                .findFirst();
+        if (entry.definition().get() instanceof TableDefinition table
+                && before.orElse(null) instanceof TableDefinition old
+                && !old.metadata().id().equals(table.metadata().id())) {
+            return old.id().equals(table.id()) ? "truncates" : "recreates";
+        }
+        return before.isEmpty() ? "creates" : "alters";
     }
 
     private static String describe(Definition.Name name) {

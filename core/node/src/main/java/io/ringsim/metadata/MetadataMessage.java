@@ -86,6 +86,9 @@ public sealed interface MetadataMessage extends WireMessage {
     /** Reports that the voter has promised a higher ballot. */
     record Reject(Ballot ballot, Ballot promised) implements FromVoter {}
 
+    /** Reports that the voter could not fsync its vote. */
+    record Abstain(Ballot ballot, String reason) implements FromVoter {}
+
     /**
      * Asks whether {@code base} is still the newest entry. Nothing is written.
      *

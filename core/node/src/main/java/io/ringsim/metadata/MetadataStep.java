@@ -7,5 +7,7 @@ public enum MetadataStep {
     /** The node has adopted a chosen entry. */
     LEARNED,
     /** The node has fsynced its entry. */
-    SAVED
+    SAVED,
+    /** The node could not fsync its entry or its vote, or could not apply the entry to its tables. */
+    FAILED
 }

@@ -161,7 +161,7 @@ public record RingTopology(
                         each.node() + " is " + each.status() + (each.isSwitching() ? ", reads switch" : "")));
         departures.stream()
                 .filter(each -> !earlier.departures.contains(each))
-                .forEach(each -> changes.add("removes " + each.node()));
+                .forEach(each -> changes.add(each.node() + " is " + each.reason()));
         earlier.placements.stream()
                 .filter(each -> placementOf(each.node()).isEmpty()
                         && departureOf(each.node(), earlier.epoch).isEmpty())

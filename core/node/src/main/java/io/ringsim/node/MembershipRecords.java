@@ -1,6 +1,7 @@
 package io.ringsim.node;
 
 import io.ringsim.metadata.ClusterMetadata;
+import io.ringsim.metadata.RingFormat;
 import io.ringsim.metadata.SavedMetadata;
 import io.ringsim.probe.Probe;
 import io.ringsim.ring.Endpoint;
@@ -15,12 +16,14 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Proposes the entries that no operation asks for, on the node's actor. A member volunteers when it would improve the group
  * of voters. A restarted node aborts the topology change that it had begun. Voters abort the join of a node that stays down,
- * and decide the proposals that a crashed node left unfinished.
+ * and decide the proposals that a crashed node left unfinished. A member of another release records the format that it
+ * understands.
  */
 final class MembershipRecords {
     /** How long a voter leaves unfinished work to the node that began it. Each further voter waits a second longer. */
@@ -178,6 +181,12 @@ final class MembershipRecords {
             Probe.CHANGE_INTERRUPTED.reach();
             return entry.with(entry.topology().withAborted(self));
         }
+        if (local.mode() == Mode.NORMAL && !entry.format().isSettledAt(RingFormat.supported())) {
+            var format = entry.format().with(self, RingFormat.supported(), membersOf(entry));
+            if (!format.equals(entry.format())) {
+                return entry.with(format);
+            }
+        }
         if (!state().isVoter(self)) {
             if (local.mode() != Mode.NORMAL || !isVolunteering) {
                 return entry;
@@ -196,6 +205,15 @@ final class MembershipRecords {
             }
         }
         return next;
+    }
+
+    /** Includes the joining nodes. The node's own view may not follow the entry yet, and could lack a member. */
+    private List<NodeId> membersOf(ClusterMetadata entry) {
+        var view = setup.settings().operations().isTopologyLogged()
+                ? entry.topology().view(setup.settings().emptyView())
+                : local.knowledge().view();
+        return Stream.concat(view.ring().nodes().stream(), view.joining().keySet().stream())
+                .toList();
     }
 
     /** Remembers the last result, because each node of a large ring asks for every peer that comes up. */

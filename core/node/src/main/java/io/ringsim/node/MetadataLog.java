@@ -23,6 +23,7 @@ import io.ringsim.metadata.MetadataMessage.Reject;
 import io.ringsim.metadata.MetadataMessage.ToVoter;
 import io.ringsim.metadata.MetadataRequest;
 import io.ringsim.metadata.MetadataStep;
+import io.ringsim.metadata.RingFormat;
 import io.ringsim.metadata.SavedMetadata;
 import io.ringsim.metadata.Voter;
 import io.ringsim.network.Inbox;
@@ -37,6 +38,7 @@ import io.ringsim.schema.SchemaOutcome;
 import io.ringsim.spi.LocalStore;
 import io.ringsim.spi.Maintenance;
 import io.ringsim.spi.Membership;
+import io.ringsim.spi.Snapshots;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -68,6 +70,8 @@ final class MetadataLog {
 
     private record TablesDefined(LocalStore.ApplyOutcome outcome) implements Event {}
 
+    private record Vote(NodeId proposer, FromVoter answer) {}
+
     record Requested(MetadataRequest request) implements Event {}
 
     record Resigning(ActorRef<? super SchemaOutcome> replyTo) implements Event {}
@@ -84,6 +88,9 @@ final class MetadataLog {
         /** Makes the coordinator and the node's subscribers use the schema, and announces the epoch. */
         void serve(Schema schema, LogHistory.Link entry);
 
+        /** Makes the coordinator and the node's subscribers use a schema whose tables the store may lack. */
+        void use(Schema schema);
+
         void onMembership(Membership.Event event);
 
         void onSchemaAgreement(List<NodeId> nodes);
@@ -93,7 +100,7 @@ final class MetadataLog {
 
         void onDecommissioned();
 
-        /** Takes the node out of service until it restarts, because the ring continues another history. */
+        /** Takes the node out of service until it restarts, because the ring continues another history or a newer format. */
         void onDiverged(String reason);
 
         void onStep(MetadataStep step, SavedMetadata state);
@@ -152,13 +159,20 @@ final class MetadataLog {
     /** The epoch that each peer's progress barrier waits for. */
     private final SortedMap<NodeId, Long> awaited = new TreeMap<>();
     /** The votes that wait for the next write of the saved state, and those that wait for the running write. */
-    private List<Runnable> unsavedVotes = new ArrayList<>();
+    private List<Vote> unsavedVotes = new ArrayList<>();
 
-    private List<Runnable> savingVotes = List.of();
+    private List<Vote> savingVotes = List.of();
     private @Nullable SavedMetadata saving;
     private @Nullable ClusterMetadata defining;
     private SavedMetadata saved;
     private long servedEpoch;
+
+    /** The schema whose tables the store has. */
+    private Schema defined;
+
+    /** The epoch of the latest schema that the node has used without having served it. */
+    private long unservedEpoch;
+
     private boolean isDiscoveryHeld;
     private int fetches;
 
@@ -168,6 +182,7 @@ final class MetadataLog {
         this.local = setup.local();
         this.saved = local.record().metadata();
         this.servedEpoch = saved.epoch();
+        this.defined = local.schema();
         this.loadedVote = saved.vote();
         this.proposer = new MetadataProposer(setup, this::learn);
         this.records = new MembershipRecords(setup, proposer);
@@ -330,7 +345,7 @@ final class MetadataLog {
 
     private void saveVote(PaxosState<ClusterMetadata> vote, NodeId proposer, FromVoter answer) {
         local.set(state().with(vote));
-        unsavedVotes.add(() -> setup.send(proposer, answer));
+        unsavedVotes.add(new Vote(proposer, answer));
         Probe.VOTE_CAST.reach();
         save();
     }
@@ -342,6 +357,13 @@ final class MetadataLog {
         if (entry.epoch() <= before.epoch()) {
             return;
         }
+        if (entry.format().agreed() > RingFormat.supported()) {
+            if (local.mode() != Mode.DRAINED) {
+                setup.owner().onDiverged(RingFormat.refusal(entry.format().agreed(), RingFormat.supported()));
+            }
+            return;
+        }
+
         Probe.EPOCHS_SKIPPED.reachIf(before.epoch() > 0 && entry.epoch() > before.epoch() + 1);
         Probe.VOTERS_CHANGED.reachIf(before.committed().isPresent()
                 && !before.committed().get().voters().equals(entry.voters()));
@@ -381,12 +403,14 @@ final class MetadataLog {
         saving = null;
         if (result instanceof Maintenance.Failed failed) {
             Probe.METADATA_SAVE_FAILED.reach();
+            savingVotes.forEach(vote -> setup.send(
+                    vote.proposer(), new MetadataMessage.Abstain(vote.answer().ballot(), failed.reason())));
             retryLater("save", failed.reason());
             return;
         }
         saved = written;
         setup.owner().onStep(MetadataStep.SAVED, saved);
-        savingVotes.forEach(Runnable::run);
+        savingVotes.forEach(vote -> setup.send(vote.proposer(), vote.answer()));
         Probe.VOTE_SENT.reachIf(!savingVotes.isEmpty());
         proceed();
     }
@@ -409,32 +433,56 @@ final class MetadataLog {
             setup.context().getLog().warn("{} cannot {} the cluster metadata, retrying: {}", self, action, reason);
             setup.timers().startSingleTimer(Timer.STORE_RETRY, STORE_RETRY_DELAY);
         }
+        setup.owner().onStep(MetadataStep.FAILED, state());
+        useNewest();
     }
 
     /**
-     * Applies the saved entry to the store. Only a saved entry may create tables, or a restart would lose their rows. A
-     * topology is used before it is saved, so that a node with a full disk can still coordinate requests.
+     * Uses the newest entry before it is saved, as far as possible, so that a node with a failing disk can still coordinate
+     * requests. A topology is used at once. A schema is used once the store has failed: the old one would return the rows
+     * of truncated tables, and grant revoked permissions. The store rejects the requests for tables that it lacks.
+     */
+    private void useNewest() {
+        var newest = state().committed().orElse(null);
+        if (newest == null || discards.isPausing()) {
+            return;
+        }
+        if (setup.timers().isTimerActive(Timer.STORE_RETRY) && !newest.schema().equals(local.schema())) {
+            unservedEpoch = newest.epoch();
+            setup.owner().use(newest.schema());
+        }
+        if (newest.schema().equals(local.schema())) {
+            follow(newest);
+        }
+    }
+
+    /**
+     * Applies the saved entry to the store. Only a saved entry may create tables, or a restart would lose their rows.
      */
     private void serve() {
         if (discards.isPausing()) {
             return;
         }
-        state().committed()
-                .filter(newest -> newest.schema().equals(local.schema()))
-                .ifPresent(this::follow);
+        useNewest();
         if (defining != null || saved.epoch() == servedEpoch) {
             return;
         }
         var entry = saved.committed().orElseThrow();
-        if (entry.schema().equals(local.schema())) {
+        if (entry.schema().equals(defined)) {
             onServed(entry);
             return;
         }
         Probe.SCHEMA_SAVED.reach();
         defining = entry;
         var replyTo = setup.context().messageAdapter(LocalStore.ApplyOutcome.class, TablesDefined::new);
-        var dropped = local.schema().droppedIn(entry.schema());
-        setup.store().tell(new LocalStore.DefineTables(dropped, entry.schema().metadata(), replyTo));
+        var dropped = defined.droppedIn(entry.schema());
+        var ring = local.knowledge().view().ring();
+        var snapshots = dropped.stream()
+                .map(table -> Snapshots.Spec.automatic(self, ring, defined, table))
+                .toList();
+        setup.store()
+                .tell(new LocalStore.DefineTables(
+                        snapshots, dropped, entry.schema().metadata(), replyTo));
     }
 
     private void follow(ClusterMetadata entry) {
@@ -456,8 +504,12 @@ final class MetadataLog {
 
     private void onServed(ClusterMetadata entry) {
         servedEpoch = entry.epoch();
+        defined = entry.schema();
         follow(entry);
-        setup.owner().serve(entry.schema(), entry.history().newest());
+        setup.owner()
+                .serve(
+                        entry.epoch() < unservedEpoch ? local.schema() : defined,
+                        entry.history().newest());
         acknowledge();
         if (!isBehind()) {
             releaseDiscovery();

@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import akka.actor.typed.ActorRef;
 import io.ringsim.metadata.ClusterMetadata;
 import io.ringsim.metadata.LogHistory;
+import io.ringsim.metadata.MetadataMessage;
 import io.ringsim.metadata.MetadataMessage.Agreed;
 import io.ringsim.metadata.MetadataMessage.Commit;
 import io.ringsim.metadata.MetadataMessage.Confirm;
@@ -38,6 +39,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -101,6 +103,9 @@ final class MetadataProposer {
     private final Consumer<ClusterMetadata> learner;
     private final Deque<Task> tasks = new ArrayDeque<>();
     private final SortedMap<Long, Push> pushes = new TreeMap<>();
+    /** The voters that could not fsync their latest vote on the running task, with the reason. */
+    private final SortedMap<NodeId, String> abstentions = new TreeMap<>();
+
     private @Nullable Phase phase;
     private @Nullable Randomness random;
     private Ballot ballot;
@@ -226,6 +231,7 @@ final class MetadataProposer {
     private void begin() {
         changeId = newChangeId();
         backoffs = 0;
+        abstentions.clear();
         proposedEpoch = 0;
         boolean seesMajority = newest().stream()
                 .allMatch(entry -> entry.hasMajority(local.knowledge().alive(self)));
@@ -303,6 +309,11 @@ final class MetadataProposer {
         if (open == null || !answer.ballot().equals(ballot)) {
             return;
         }
+        if (answer instanceof MetadataMessage.Abstain abstain) {
+            abstentions.put(voter, abstain.reason());
+            return;
+        }
+        abstentions.remove(voter);
         if (answer instanceof Reject reject) {
             backOff(reject.promised());
             return;
@@ -406,8 +417,15 @@ final class MetadataProposer {
             return new SchemaOutcome.Unavailable(1, 0, self + " has not received the ring's metadata yet; try again");
         }
         var missing = entry.voterNames().stream()
-                .filter(voter -> !answered.contains(voter))
+                .filter(voter -> !answered.contains(voter) && !abstentions.containsKey(voter))
                 .toList();
+        int responded = entry.voters().size() - missing.size();
+        if (responded >= entry.majority() && !abstentions.isEmpty()) {
+            return new SchemaOutcome.Unavailable(
+                    entry.majority(),
+                    responded,
+                    "the cluster metadata cannot be stored, so nothing was changed" + diskErrors());
+        }
 
         return new SchemaOutcome.Unavailable(
                 entry.majority(),
@@ -415,15 +433,22 @@ final class MetadataProposer {
                 "no majority for the cluster metadata: " + entry.majority() + " of the voters " + entry.voterNames()
                         + " are required, but " + missing + " did not respond to " + self
                         + ". Nothing was changed. Start or reconnect them; if"
-                        + " they are lost for good, see the operation " + OperationKind.UNSAFE_RECOVER);
+                        + " they are lost for good, see the operation " + OperationKind.UNSAFE_RECOVER + diskErrors());
     }
 
-    private static SchemaOutcome unknownOutcome(ClusterMetadata entry, int accepted) {
+    private String diskErrors() {
+        return abstentions.entrySet().stream()
+                .map(voter -> ". The disk of " + voter.getKey() + " failed: " + voter.getValue())
+                .collect(Collectors.joining());
+    }
+
+    private SchemaOutcome unknownOutcome(ClusterMetadata entry, int accepted) {
         return new SchemaOutcome.TimedOut(
                 entry.majority(),
                 accepted,
                 "the change of the cluster metadata timed out, and may still take effect: " + entry.majority()
-                        + " of the voters " + entry.voterNames() + " must accept it, and " + accepted + " did so far");
+                        + " of the voters " + entry.voterNames() + " must accept it, and " + accepted + " did so far"
+                        + diskErrors());
     }
 
     private void end(Runnable reply) {

@@ -17,11 +17,13 @@ import io.ringsim.metadata.LogHistory;
 import io.ringsim.metadata.MetadataRequest;
 import io.ringsim.metadata.MetadataStep;
 import io.ringsim.metadata.SavedMetadata;
+import io.ringsim.network.MemoryBudget;
 import io.ringsim.network.Network;
 import io.ringsim.operation.BootstrapTokenService;
 import io.ringsim.operation.LoggedChange;
 import io.ringsim.operation.Operation;
 import io.ringsim.operation.OperationContext;
+import io.ringsim.operation.OperationKind;
 import io.ringsim.operation.OperationPreconditions;
 import io.ringsim.operation.Removals;
 import io.ringsim.operation.Repairs;
@@ -339,7 +341,8 @@ public final class Node extends AbstractBehavior<Node.Command> {
                 self,
                 requestSettings::get,
                 ring::get,
-                requests);
+                requests,
+                Coordinator.Budgets.of(MemoryBudget.share(getContext().getSystem())));
         return getContext().spawn(Coordinator.create(setup), Coordinator.NAME);
     }
 
@@ -459,16 +462,21 @@ public final class Node extends AbstractBehavior<Node.Command> {
                             && localState.mode() == Mode.NORMAL
                             && !localState.record().metadata().isVoter(settings.node())
                             && schema.equals(localState.schema());
-            if (!schema.equals(localState.schema())) {
-                localState.serve(schema);
-                coordinator.tell(new Coordinator.UseSchema(schema));
-                publish(localState.knowledge());
-            }
+            use(schema);
             // Peers would take a node that announces the epoch of its own departure for a new node of the same name.
             if (!isLeftToVoters
                     && !localState.mode().hasLeft()
                     && localState.record().stage() != Stage.DECOMMISSIONED) {
                 membership.tell(new Membership.AnnounceSchema(announced(entry)));
+            }
+        }
+
+        @Override
+        public void use(Schema schema) {
+            if (!schema.equals(localState.schema())) {
+                localState.serve(schema);
+                coordinator.tell(new Coordinator.UseSchema(schema));
+                publish(localState.knowledge());
             }
         }
 
@@ -552,7 +560,10 @@ public final class Node extends AbstractBehavior<Node.Command> {
         }
         plans++;
         startup.operationStarted(request, localState.record());
-        var owner = getContext().messageAdapter(Operation.Event.class, WrappedOperationEvent::new);
+        boolean isConcurrent = request.kind().has(OperationKind.Effect.CONCURRENT);
+        var owner = isConcurrent
+                ? operations.replying(command.replyTo())
+                : getContext().messageAdapter(Operation.Event.class, WrappedOperationEvent::new);
         var context = new OperationContext(
                 settings.node(),
                 localState.mode() == Mode.JOINING,
@@ -569,7 +580,11 @@ public final class Node extends AbstractBehavior<Node.Command> {
                 progress,
                 owner);
         var steps = context.failingOnException(request.steps(context, localState.knowledge()));
-        operations.begin(request, plans, steps, command.replyTo());
+        if (isConcurrent) {
+            getContext().spawnAnonymous(steps);
+        } else {
+            operations.begin(request, plans, steps, command.replyTo());
+        }
         return this;
     }
 

@@ -3,6 +3,7 @@ package io.ringsim.node;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.ActorContext;
+import akka.actor.typed.javadsl.Behaviors;
 import io.ringsim.operation.Operation;
 import io.ringsim.operation.Request;
 import java.util.Optional;
@@ -51,5 +52,15 @@ final class OperationSlot {
         if (ended != null) {
             ended.replyTo().tell(outcome);
         }
+    }
+
+    /** Returns the owner of an operation that runs outside the slot. It passes on only the outcome. */
+    ActorRef<Operation.Event> replying(ActorRef<? super Operation.Outcome> replyTo) {
+        return context.spawnAnonymous(Behaviors.receive(Operation.Event.class)
+                .onMessage(Operation.Ended.class, ended -> {
+                    replyTo.tell(ended.outcome());
+                    return Behaviors.stopped();
+                })
+                .build());
     }
 }

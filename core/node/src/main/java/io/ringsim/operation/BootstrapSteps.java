@@ -93,13 +93,15 @@ final class BootstrapSteps {
             boolean wasChanging = Stream.of(found, now.view())
                     .allMatch(view ->
                             view.futureRings().keySet().stream().anyMatch(other -> !other.equals(request.node())));
-            var sources = steps.sources(operation.settings().consistentRangeMovement() && wasChanging, node -> true);
+            boolean mustWait = operation.settings().consistentRangeMovement() && wasChanging;
+            var sources = steps.sources(mustWait, node -> true);
             var change = new LoggedChange(operation, steps, chosen.request);
             for (var plan : List.of(
                     chosen.request.movement(now.view().without(request.node()), now.keyspaces(), sources),
                     change.plan(now, node -> true))) {
                 if (plan instanceof Refusal refusal) {
-                    return steps.refused(refusal.reason());
+                    var cause = mustWait ? Operation.Cause.RANGES_MOVING : Operation.Cause.OTHER;
+                    return steps.ended(new Operation.Refused(cause, refusal.reason()));
                 }
             }
             steps.persistJoining(chosen.request.tokens());

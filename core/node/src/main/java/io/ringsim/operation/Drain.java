@@ -3,14 +3,8 @@ package io.ringsim.operation;
 import akka.actor.typed.Behavior;
 import io.ringsim.operation.Operation.Command;
 import io.ringsim.operation.Operation.Completed;
-import io.ringsim.ring.Keyspace;
 import io.ringsim.ring.NodeId;
-import io.ringsim.ring.RingView;
 import io.ringsim.ring.Status;
-import io.ringsim.ring.movement.MovementPlan;
-import io.ringsim.ring.movement.RangeMovement;
-import io.ringsim.ring.movement.Refusal;
-import io.ringsim.ring.movement.SourceChoice;
 import io.ringsim.spi.Maintenance;
 import io.ringsim.spi.Membership.Announce;
 import java.time.Duration;
@@ -36,14 +30,6 @@ public record Drain(NodeId node) implements Request {
     @API(status = API.Status.INTERNAL)
     public OperationKind kind() {
         return OperationKind.DRAIN;
-    }
-
-    @Override
-    @API(status = API.Status.INTERNAL)
-    public MovementPlan movement(RingView view, List<Keyspace> keyspaces, SourceChoice choice) {
-        return choice.alive().test(node)
-                ? new RangeMovement(node, List.of(), List.of(), List.of())
-                : Refusal.down(node);
     }
 
     @Override

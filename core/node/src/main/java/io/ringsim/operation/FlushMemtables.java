@@ -4,13 +4,7 @@ import akka.actor.typed.Behavior;
 import io.ringsim.data.Amounts;
 import io.ringsim.operation.Operation.Command;
 import io.ringsim.operation.Operation.Completed;
-import io.ringsim.ring.Keyspace;
 import io.ringsim.ring.NodeId;
-import io.ringsim.ring.RingView;
-import io.ringsim.ring.movement.MovementPlan;
-import io.ringsim.ring.movement.RangeMovement;
-import io.ringsim.ring.movement.Refusal;
-import io.ringsim.ring.movement.SourceChoice;
 import io.ringsim.spi.Maintenance;
 import java.util.List;
 import org.apiguardian.api.API;
@@ -31,14 +25,6 @@ public record FlushMemtables(NodeId node) implements Request {
     @API(status = API.Status.INTERNAL)
     public OperationKind kind() {
         return OperationKind.FLUSH;
-    }
-
-    @Override
-    @API(status = API.Status.INTERNAL)
-    public MovementPlan movement(RingView view, List<Keyspace> keyspaces, SourceChoice choice) {
-        return choice.alive().test(node)
-                ? new RangeMovement(node, List.of(), List.of(), List.of())
-                : Refusal.down(node);
     }
 
     @Override

@@ -12,6 +12,7 @@ import io.ringsim.spi.Maintenance;
 import io.ringsim.spi.NodeRecord;
 import io.ringsim.spi.RangeStreamer;
 import io.ringsim.spi.RangeStreamer.SessionResult;
+import io.ringsim.spi.Snapshots;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -39,6 +40,7 @@ public interface Operation {
                     Superseded,
                     BootstrapTokenChosen,
                     MetadataReplied,
+                    SnapshotsFound,
                     RepairResponded {}
 
     /** Signals that the ring or the liveness of a peer has changed. */
@@ -66,6 +68,9 @@ public interface Operation {
 
     /** Delivers the result of a maintenance command that was sent to the local store. */
     record StoreReplied(Maintenance.Result outcome) implements Command {}
+
+    /** The store's reply to a search for snapshots. */
+    record SnapshotsFound(Snapshots.SearchOutcome outcome) implements Command {}
 
     /**
      * Another node began to remove the same dead node at the same time, and its announcement prevailed.
@@ -187,6 +192,8 @@ public interface Operation {
         CANNOT_BIND,
         /** Cassandra 5.0 does not resume a failed join unless {@code cassandra.reset_bootstrap_progress} is set. */
         RESUME_DISABLED,
+        /** A join must wait until another node has joined, left or moved. */
+        RANGES_MOVING,
         /** Any other cause, or none. */
         OTHER
     }

@@ -5,6 +5,7 @@ import akka.actor.typed.Behavior;
 import io.ringsim.metadata.MetadataRequest;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.movement.Transfer;
+import io.ringsim.schema.Schema;
 import io.ringsim.spi.FailureHook;
 import io.ringsim.spi.LocalStore;
 import io.ringsim.spi.Maintenance;
@@ -52,6 +53,11 @@ public record OperationContext(
         boolean isReset = record.stage() == NodeRecord.Stage.IN_PROGRESS
                 && settings.resetBootstrapProgress().orElse(false);
         return settings.resumable() && !isReset;
+    }
+
+    /** Returns the newest schema that the node knew when the operation started. A member always has one. */
+    Schema schema() {
+        return record.metadata().schema().orElseThrow();
     }
 
     /** Returns the transfers that still have to run. */

@@ -1,5 +1,6 @@
 package io.ringsim.operation;
 
+import static io.ringsim.operation.OperationKind.Effect.CONCURRENT;
 import static io.ringsim.operation.OperationKind.Effect.JOINS;
 import static io.ringsim.operation.OperationKind.Effect.LEAVES;
 import static io.ringsim.operation.OperationKind.Effect.MAINTENANCE;
@@ -32,6 +33,9 @@ public enum OperationKind {
     REPAIR(List.of(), REFILLS_REPLICAS, MAINTENANCE),
     CLEANUP(List.of(), MAINTENANCE),
     FLUSH(List.of(), MAINTENANCE),
+    SNAPSHOT(List.of(), MAINTENANCE, CONCURRENT),
+    CLEAR_SNAPSHOT(List.of(), MAINTENANCE, CONCURRENT),
+    LOAD_SNAPSHOT(List.of(), MAINTENANCE),
     DRAIN(List.of(Status.SHUTDOWN)),
     UNSAFE_RECOVER(List.of());
 
@@ -51,6 +55,8 @@ public enum OperationKind {
         REFILLS_REPLICAS,
         /** The operation's node is dead, so another member runs the operation. */
         TARGETS_DEAD_NODE,
+        /** The operation runs beside any other operation of the node, and reports only its outcome. */
+        CONCURRENT,
         /** The operation does not disturb the ring, so the checks grant no exemption for it. */
         MAINTENANCE
     }

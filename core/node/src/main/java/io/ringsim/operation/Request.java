@@ -8,6 +8,8 @@ import io.ringsim.ring.RingView;
 import io.ringsim.ring.Status;
 import io.ringsim.ring.TokenRing;
 import io.ringsim.ring.movement.MovementPlan;
+import io.ringsim.ring.movement.RangeMovement;
+import io.ringsim.ring.movement.Refusal;
 import io.ringsim.ring.movement.SourceChoice;
 import java.time.Duration;
 import java.util.List;
@@ -75,14 +77,18 @@ public interface Request {
     }
 
     /**
-     * Plans the data movement of the operation.
+     * Plans the data movement of the operation. By default, no data moves, and the node must be up.
      *
      * @param view the ring before the operation
      * @param choice the rules for selecting stream sources
      * @return the required transfers, or the reason why the ring change is not allowed
      */
     @API(status = API.Status.INTERNAL)
-    MovementPlan movement(RingView view, List<Keyspace> keyspaces, SourceChoice choice);
+    default MovementPlan movement(RingView view, List<Keyspace> keyspaces, SourceChoice choice) {
+        return choice.alive().test(node())
+                ? new RangeMovement(node(), List.of(), List.of(), List.of())
+                : Refusal.down(node());
+    }
 
     /** {@return the token ring after the operation has completed} */
     default TokenRing after(TokenRing ring) {

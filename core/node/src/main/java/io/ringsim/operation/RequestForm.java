@@ -36,7 +36,11 @@ public record RequestForm(
         /** An integer of at least 1. */
         COUNT,
         /** A comma-separated list of node names. */
-        NODES
+        NODES,
+        /** The name of a snapshot, or of a keyspace or table that need not exist. */
+        NAME,
+        /** A duration with a unit. */
+        TIME
     }
 
     /**

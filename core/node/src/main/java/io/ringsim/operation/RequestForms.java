@@ -17,8 +17,14 @@ public final class RequestForms {
             Cleanup.FORM,
             Alter.FORM,
             FlushMemtables.FORM,
+            TakeSnapshot.FORM,
+            ClearSnapshot.FORM,
+            LoadSnapshot.FORM,
             Drain.FORM,
             UnsafeRecover.FORM);
+
+    /** The operations on snapshots. A host runs them on all its nodes, and they have no plan. */
+    public static final List<RequestForm> SNAPSHOTS = List.of(TakeSnapshot.FORM, ClearSnapshot.FORM, LoadSnapshot.FORM);
 
     private RequestForms() {}
 

@@ -33,6 +33,7 @@ import io.ringsim.ring.movement.RangeMovement;
 import io.ringsim.ring.movement.Refusal;
 import io.ringsim.ring.movement.SourceChoice;
 import io.ringsim.schema.SchemaOutcome;
+import io.ringsim.spi.LocalStore;
 import io.ringsim.spi.Maintenance;
 import io.ringsim.spi.Membership.Announce;
 import io.ringsim.spi.NodeRecord.Stage;
@@ -280,7 +281,7 @@ final class Steps {
      * @param command builds the command from the reply address
      */
     Behavior<Command> runMaintenance(
-            Function<ActorRef<Maintenance.Result>, Maintenance.Command> command, LongFunction<Behavior<Command>> next) {
+            Function<ActorRef<Maintenance.Result>, LocalStore.Command> command, LongFunction<Behavior<Command>> next) {
         operation.store().tell(command.apply(context.messageAdapter(Maintenance.Result.class, StoreReplied::new)));
         return Behaviors.receive(Command.class)
                 .onMessage(

@@ -3,13 +3,7 @@ package io.ringsim.operation;
 import akka.actor.typed.Behavior;
 import io.ringsim.metadata.MetadataRequest;
 import io.ringsim.operation.RequestForm.Field;
-import io.ringsim.ring.Keyspace;
 import io.ringsim.ring.NodeId;
-import io.ringsim.ring.RingView;
-import io.ringsim.ring.movement.MovementPlan;
-import io.ringsim.ring.movement.RangeMovement;
-import io.ringsim.ring.movement.Refusal;
-import io.ringsim.ring.movement.SourceChoice;
 import io.ringsim.schema.SchemaOutcome;
 import java.util.List;
 import org.apiguardian.api.API;
@@ -37,14 +31,6 @@ public record UnsafeRecover(NodeId node, boolean force) implements Request {
     @API(status = API.Status.INTERNAL)
     public OperationKind kind() {
         return OperationKind.UNSAFE_RECOVER;
-    }
-
-    @Override
-    @API(status = API.Status.INTERNAL)
-    public MovementPlan movement(RingView view, List<Keyspace> keyspaces, SourceChoice choice) {
-        return choice.alive().test(node)
-                ? new RangeMovement(node, List.of(), List.of(), List.of())
-                : Refusal.down(node);
     }
 
     @Override

@@ -86,6 +86,7 @@ public enum Probe {
     HINT_CREATED("a hint is in memory, and not yet on disk"),
     REPAIR_MISMATCH("a repair has found ranges that differ, and has not yet streamed them"),
     HINTS_RESTORED("a node restarts with hints"),
+    HINT_SEGMENT_LOADED("one of several segments of hints is read from disk"),
     HINT_FAILED("the delivery of a hint fails"),
     HINTS_TRANSFERRED("a leaving node hands its hints to a peer"),
     HINTS_ORPHANED("hints are discarded, because their replica has left the ring"),

@@ -98,14 +98,24 @@ public interface LocalStore {
     /**
      * Replaces the store's table definitions. Replies once the new tables are available.
      *
+     * @param snapshots the automatic snapshots of the dropped tables, which the store takes first if it can
      * @param dropped the incarnations whose data is deleted
      * @param tables the complete new list of tables
      */
-    record DefineTables(List<TableId> dropped, List<TableMetadata> tables, ActorRef<? super ApplyOutcome> replyTo)
+    record DefineTables(
+            List<Snapshots.Spec> snapshots,
+            List<TableId> dropped,
+            List<TableMetadata> tables,
+            ActorRef<? super ApplyOutcome> replyTo)
             implements Command {
         public DefineTables {
+            snapshots = List.copyOf(snapshots);
             dropped = List.copyOf(dropped);
             tables = List.copyOf(tables);
+        }
+
+        public DefineTables(List<TableId> dropped, List<TableMetadata> tables, ActorRef<? super ApplyOutcome> replyTo) {
+            this(List.of(), dropped, tables, replyTo);
         }
     }
 

@@ -17,6 +17,7 @@ public interface Maintenance {
             permits SaveRecordAndReply,
                     Flush,
                     Compact,
+                    Reclaim,
                     Cleanup,
                     StopCleanup,
                     Discard,
@@ -42,6 +43,9 @@ public interface Maintenance {
 
     /** Runs a major compaction of each table, like {@code nodetool compact}. */
     record Compact(ActorRef<? super Result> replyTo) implements Command {}
+
+    /** Flushes and compacts one table, to free the space of its deleted rows. There is no reply. */
+    record Reclaim(TableId table) implements Command {}
 
     /**
      * Rewrites the SSTables that contain keys outside the owned ranges, like {@code nodetool cleanup}. Keyspaces that
@@ -111,7 +115,7 @@ public interface Maintenance {
      */
     record Done(long bytes) implements Result {}
 
-    record Failed(String reason) implements Result, Validation {}
+    record Failed(String reason) implements Result, Validation, Snapshots.SearchOutcome {}
 
     /** Requests the number of resources that streaming holds. Both counts are 0 when no stream is running. */
     record GetOpenResources(ActorRef<? super OpenResources> replyTo) implements Command {}

@@ -4,6 +4,7 @@ import akka.actor.typed.ActorRef;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.movement.Transfer;
 import java.util.List;
+import java.util.Optional;
 import org.apiguardian.api.API;
 
 /** The protocol for streaming token ranges between this node and other nodes. */
@@ -17,12 +18,23 @@ public interface RangeStreamer {
      *
      * @param plan the plan id; unique per node and generation
      * @param operation the stream operation, such as {@code Bootstrap} or {@code Unbootstrap}
+     * @param snapshot the snapshot from which this node sends, instead of its live tables
      */
-    record Stream(String plan, String operation, List<Transfer> transfers, ActorRef<? super Event> replyTo)
+    record Stream(
+            String plan,
+            String operation,
+            List<Transfer> transfers,
+            Optional<Snapshots.Stored> snapshot,
+            ActorRef<? super Event> replyTo)
             implements Command {
         /** Creates the command with an immutable copy of the list. */
         public Stream {
             transfers = List.copyOf(transfers);
+        }
+
+        /** Creates a plan that streams the live tables. */
+        public Stream(String plan, String operation, List<Transfer> transfers, ActorRef<? super Event> replyTo) {
+            this(plan, operation, transfers, Optional.empty(), replyTo);
         }
     }
 

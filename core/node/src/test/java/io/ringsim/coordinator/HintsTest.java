@@ -3,6 +3,9 @@ package io.ringsim.coordinator;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringsim.client.ConsistencyLevel;
+import io.ringsim.client.NotCoordinated;
+import io.ringsim.client.ReadOutcome;
+import io.ringsim.client.RequestListener.Discard;
 import io.ringsim.client.WriteOutcome;
 import io.ringsim.data.Bytes;
 import io.ringsim.data.Cell;
@@ -10,13 +13,18 @@ import io.ringsim.data.Key;
 import io.ringsim.data.Mutation;
 import io.ringsim.data.Partition;
 import io.ringsim.data.PartitionQuery;
+import io.ringsim.data.Rejection;
 import io.ringsim.data.Row;
 import io.ringsim.node.SmallRing;
+import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Partitioner;
+import io.ringsim.spi.LocalStore;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Hinted handoff among members n1 to n3, which all replicate all data. Node n3 misses writes. */
 class HintsTest {
@@ -84,6 +92,21 @@ class HintsTest {
     }
 
     @Test
+    void hintsSurviveARestartAfterTheClockWasSetBack() {
+        try (var ring = withoutN3(Long.MAX_VALUE)) {
+            ring.setClock("n1", Duration.ofHours(1));
+            write(ring);
+            ring.crash("n1");
+            ring.crash("n2");
+            ring.start("n1");
+            ring.start("n3");
+            ring.runFor(MINUTE);
+
+            assertThat(heldBy(ring, "n3")).isEqualTo(WRITES);
+        }
+    }
+
+    @Test
     void aLeavingNodeTransfersItsHints() {
         try (var ring = new SmallRing(1, 3).withTopologyByGossip()) {
             ring.members(4);
@@ -116,6 +139,25 @@ class HintsTest {
             ring.runFor(MINUTE);
 
             assertThat(heldBy(ring, "n1")).isEqualTo(WRITES);
+        }
+    }
+
+    @Test
+    void atAnyAHintIsEnoughForAReplicaThatTimesOut() {
+        try (var ring = new SmallRing(1, 1)) {
+            ring.members(2);
+            ring.network.partition(List.of(new NodeId("n1")));
+            var outcomes = IntStream.range(0, WRITES)
+                    .mapToObj(i -> ring.write("n2", mutation(i), ConsistencyLevel.ANY))
+                    .toList();
+            ring.runFor(MINUTE);
+            assertThat(heldBy(ring, "n1")).isZero();
+            assertThat(outcomes).allMatch(outcome -> outcome.get(0) instanceof WriteOutcome.Written);
+
+            ring.network.partition(List.of());
+            ring.runFor(MINUTE);
+
+            assertThat(heldBy(ring, "n1")).isPositive().isEqualTo(WRITES - heldBy(ring, "n2"));
         }
     }
 
@@ -155,8 +197,8 @@ class HintsTest {
     @Test
     void hintDeliveryIsThrottled() {
         try (var ring = new SmallRing(1, 3)) {
-            ring.requests =
-                    ring.requests.with(new HintSettings(Duration.ofHours(3), 100, Duration.ofSeconds(10), 1_000, true));
+            ring.requests = ring.requests.with(
+                    new HintSettings(Duration.ofHours(3), 100, Duration.ofSeconds(10), 1 << 20, true));
             ring.members(3);
             ring.crash("n3");
             ring.runFor(MINUTE);
@@ -180,6 +222,107 @@ class HintsTest {
             ring.runFor(Duration.ofSeconds(20));
 
             assertThat(heldBy(ring, "n3")).isEqualTo(WRITES);
+        }
+    }
+
+    private static Mutation large(int number, int bytes) {
+        var row = Row.of(Bytes.utf8("row"), Cell.live(Bytes.utf8("value"), number, Bytes.wrap(new byte[bytes])));
+        return Mutation.of(SmallRing.TABLE.id(), Partition.of(key(number), row));
+    }
+
+    /** Returns a ring without a throttle, in which n3 is marked down. */
+    private static SmallRing withoutN3(long maxBytes) {
+        var ring = new SmallRing(1, 3);
+        ring.requests =
+                ring.requests.with(new HintSettings(Duration.ofHours(3), 0, Duration.ofSeconds(10), maxBytes, true));
+        ring.members(3);
+        ring.crash("n3");
+        ring.runFor(MINUTE);
+        return ring;
+    }
+
+    private static void writeLarge(SmallRing ring, int bytes) {
+        for (int i = 0; i < WRITES; i++) {
+            ring.write("n1", large(i, bytes), ConsistencyLevel.ONE);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void hintsAreReadFromDiskInPieces(boolean restarts) {
+        try (var ring = withoutN3(Long.MAX_VALUE)) {
+            writeLarge(ring, 400_000);
+            ring.runFor(MINUTE);
+            if (restarts) {
+                ring.crash("n1");
+                ring.start("n1");
+            }
+
+            ring.start("n3");
+            ring.runFor(MINUTE);
+
+            assertThat(heldBy(ring, "n3")).isEqualTo(WRITES);
+            assertThat(ring.disk("n1").largestRead()).isBetween(1_000_000L, 1_500_000L);
+            assertThat(ring.discarded).isEmpty();
+        }
+    }
+
+    @Test
+    void hintsBeyondTheLimitOfAReplicaAreDiscarded() {
+        try (var ring = withoutN3(50_000)) {
+            writeLarge(ring, 10_000);
+
+            ring.start("n3");
+            ring.runFor(MINUTE);
+
+            assertThat(heldBy(ring, "n3")).isEqualTo(5);
+            assertThat(ring.discarded).hasSize(WRITES - 5).containsOnly(Discard.OVERFLOW);
+        }
+    }
+
+    @Test
+    void hintsThatTheStoreRejectsAreDeliveredFromTheHeapUpToALimit() {
+        try (var ring = withoutN3(Long.MAX_VALUE)) {
+            ring.disk("n1").reject(LocalStore.HINTS.id());
+            writeLarge(ring, 1 << 20);
+            ring.runFor(MINUTE);
+
+            ring.start("n3");
+            ring.runFor(MINUTE);
+
+            assertThat(heldBy(ring, "n3")).isEqualTo(16);
+            assertThat(ring.discarded).hasSize(WRITES - 16).containsOnly(Discard.OVERFLOW);
+        }
+    }
+
+    @Test
+    void rejectedHintsAreSavedOnceTheStoreAcceptsThem() {
+        try (var ring = withoutN3(Long.MAX_VALUE)) {
+            ring.disk("n1").reject(LocalStore.HINTS.id());
+            write(ring);
+            ring.disk("n1").acceptAll();
+            ring.runFor(MINUTE);
+
+            ring.crash("n1");
+            ring.start("n1");
+            ring.start("n3");
+            ring.runFor(MINUTE);
+
+            assertThat(heldBy(ring, "n3")).isEqualTo(WRITES);
+        }
+    }
+
+    @Test
+    void writesAreRejectedWhileTooManyHintsWaitForTheDisk() {
+        try (var ring = withoutN3(Long.MAX_VALUE)) {
+            ring.disk("n1").stall(LocalStore.HINTS.id());
+            writeLarge(ring, 3 << 20);
+
+            assertThat(ring.write("n1", mutation(0), ConsistencyLevel.ONE))
+                    .containsExactly(new NotCoordinated(new Rejection.Overloaded("Too many in flight hints on n1")));
+            assertThat(ring.read("n1", PartitionQuery.all(SmallRing.TABLE.id(), key(0)), ConsistencyLevel.ONE))
+                    .hasOnlyElementsOfType(ReadOutcome.Found.class);
+            assertThat(ring.discarded).isEmpty();
         }
     }
 }

@@ -150,8 +150,9 @@ class IncarnationsTest {
     void anUnreadableHintBlocksNoOther() {
         writeWhileN3IsDown(write(ORDERS));
         ring.crash("n1");
-        var garbage = Row.of(Bytes.ofLong(0), Cell.live(Bytes.utf8("write"), 1, Bytes.utf8("garbage")));
-        ring.disk("n1").put(LocalStore.HINTS, Partition.of(Key.of(Partitioner.MURMUR3, Bytes.utf8("n3")), garbage));
+        var garbage = Row.of(
+                Bytes.utf8("\0".repeat(Long.BYTES) + "n3"), Cell.live(Bytes.utf8("write"), 1, Bytes.utf8("garbage")));
+        ring.disk("n1").put(LocalStore.HINTS, Partition.of(Key.of(Partitioner.MURMUR3, Bytes.ofLong(0)), garbage));
         ring.start("n1");
         ring.start("n3");
         ring.runFor(MINUTE);

@@ -2,6 +2,8 @@ package io.ringsim.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ringsim.metadata.MetadataMessage;
+import io.ringsim.metadata.RingFormat;
 import io.ringsim.operation.Assassinate;
 import io.ringsim.operation.Cleanup;
 import io.ringsim.operation.Decommission;
@@ -74,6 +76,84 @@ class MetadataLogTest {
                             SchemaOutcome.Unavailable.class,
                             failure -> assertThat(failure.reason()).contains("[n1, n2] did not respond to n3"));
             assertThat(keyspaces(ring, "n3")).containsExactly("agreed", "shop");
+        }
+    }
+
+    @Test
+    void aNodeThatLearnsAFormatThatItDoesNotSupportLeavesTheServiceAndKeepsItsEntry() {
+        try (var ring = ringOf(3)) {
+            commit(ring, new RingFormat(RingFormat.supported() + 1, List.of()), List.of("n3"));
+
+            assertThat(ring.state("n3").mode()).isEqualTo(Mode.DRAINED);
+            assertThat(ring.disk("n3").record().metadata().format()).isEqualTo(RingFormat.supported());
+        }
+    }
+
+    @Test
+    void aNodeThatWasRolledBackWithdrawsItsHigherFormat() {
+        try (var ring = ringOf(3)) {
+            int own = RingFormat.supported();
+
+            commit(
+                    ring,
+                    new RingFormat(own, List.of(new RingFormat.Upgraded(id("n3"), own + 1))),
+                    List.of("n1", "n2", "n3"));
+
+            var entry = ring.disk("n1").record().metadata().committed().orElseThrow();
+            assertThat(entry.epoch()).isEqualTo(2);
+            assertThat(entry.format()).isEqualTo(new RingFormat(own, List.of()));
+        }
+    }
+
+    private static void commit(SmallRing ring, RingFormat format, List<String> nodes) {
+        var entry = ring.state("n1")
+                .record()
+                .metadata()
+                .committed()
+                .orElseThrow()
+                .with(format)
+                .next(1);
+        nodes.forEach(node -> ring.network.send(
+                id("n1"), id(node), MetadataMessage.CHANNEL, new MetadataMessage.Commit(entry, false)));
+        ring.runFor(LONG);
+    }
+
+    @Test
+    void aChangeThatTheVotersCannotStoreNamesTheirDisks() {
+        try (var ring = ringOf(3)) {
+            ring.disk("n2").full(true);
+            ring.disk("n3").full(true);
+
+            var outcome = create(ring, "n1", "first");
+            ring.runFor(LONG);
+
+            assertThat(outcome)
+                    .singleElement()
+                    .isInstanceOfSatisfying(
+                            SchemaOutcome.Unavailable.class,
+                            failure -> assertThat(failure.reason())
+                                    .contains("The disk of n2 failed: no space left")
+                                    .doesNotContain("no majority"));
+        }
+    }
+
+    @Test
+    void aNodeThatCannotStoreAnEntryDoesNotServeTheOldSchemaOrAcknowledgeTheNew() {
+        try (var ring = ringOf(3)) {
+            ring.disk("n3").full(true);
+
+            var outcome = create(ring, "n1", "first");
+            ring.runFor(LONG);
+
+            assertThat(keyspaces(ring, "n3")).containsExactly("first", "shop");
+            assertThat(outcome)
+                    .singleElement()
+                    .isInstanceOfSatisfying(
+                            Changed.class, changed -> assertThat(changed.late()).containsExactly(id("n3")));
+            ring.disk("n3").full(false);
+            ring.runFor(LONG);
+            assertThat(ring.disk("n3").record().metadata().schema())
+                    .contains(ring.state("n1").schema());
         }
     }
 

@@ -159,6 +159,11 @@ public final class SmallRing implements AutoCloseable {
         settle();
     }
 
+    /** Puts the clock of a node ahead until the node restarts. */
+    public void setClock(String name, Duration ahead) {
+        simulation.setClock(node(name), ahead);
+    }
+
     /** Starts members with one token each, at 0, 100, 200 and so on. */
     public void members(int count) {
         var founders = IntStream.rangeClosed(1, count)

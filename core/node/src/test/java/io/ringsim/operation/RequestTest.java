@@ -125,6 +125,7 @@ class RequestTest {
     void eachFormMakesTheRequestOfItsName() {
         var values = new TreeMap<String, String>();
         values.put("token", "5");
+        values.put("tag", "monday");
 
         for (var form : RequestForms.ALL) {
             var request = form.request(new RequestForm.Arguments(N1, Partitioner.MURMUR3, values));

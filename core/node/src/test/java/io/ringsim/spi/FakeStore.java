@@ -39,7 +39,10 @@ public final class FakeStore {
         private NodeRecord record = NodeRecord.NEW;
         private final List<String> cleanups = new ArrayList<>();
         private final List<TableId> rejected = new ArrayList<>();
+        private final List<TableId> stalled = new ArrayList<>();
+        private long largestRead;
         private boolean broken;
+        private boolean isFull;
         private boolean cleansForever;
 
         public Disk(TableMetadata... tables) {
@@ -89,6 +92,11 @@ public final class FakeStore {
             cleansForever = true;
         }
 
+        /** Sets whether the writes of the record that have a reply fail. */
+        public void full(boolean full) {
+            isFull = full;
+        }
+
         /** Makes the store reject all reads and writes. */
         public void breakDown() {
             broken = true;
@@ -97,6 +105,21 @@ public final class FakeStore {
         /** Makes the store reject all reads and writes of one table. */
         public void reject(TableId table) {
             rejected.add(table);
+        }
+
+        /** Ends all {@link #reject rejections}. */
+        public void acceptAll() {
+            rejected.clear();
+        }
+
+        /** Makes the store ignore the writes to a table, as if they waited for the disk. */
+        public void stall(TableId table) {
+            stalled.add(table);
+        }
+
+        /** Returns the data size of the largest partition that a read has returned. */
+        public long largestRead() {
+            return largestRead;
         }
 
         private boolean keeps(TableId table) {
@@ -121,7 +144,9 @@ public final class FakeStore {
         public Partition read(PartitionQuery query) {
             var table = requireNonNull(tables.get(query.table()));
             var all = table.rows().getOrDefault(query.key(), Partition.empty(query.key()));
-            return FakeStore.read(all, query, table.metadata());
+            var read = FakeStore.read(all, query, table.metadata());
+            largestRead = Math.max(largestRead, read.dataSize());
+            return read;
         }
     }
 
@@ -152,6 +177,9 @@ public final class FakeStore {
     public static Behavior<LocalStore.Command> create(Disk disk, long load) {
         return Behaviors.receive(LocalStore.Command.class)
                 .onMessage(LocalStore.Apply.class, apply -> {
+                    if (disk.stalled.contains(apply.mutation().updates().get(0).table())) {
+                        return Behaviors.same();
+                    }
                     if (apply.mutation().updates().stream().allMatch(update -> disk.keeps(update.table()))) {
                         disk.apply(apply.mutation());
                         apply.replyTo().tell(new LocalStore.Applied());
@@ -185,6 +213,10 @@ public final class FakeStore {
                     return Behaviors.same();
                 })
                 .onMessage(Maintenance.SaveRecordAndReply.class, note -> {
+                    if (disk.isFull) {
+                        note.replyTo().tell(new Maintenance.Failed("no space left"));
+                        return Behaviors.same();
+                    }
                     disk.record(note.record());
                     note.replyTo().tell(new Maintenance.Done(0));
                     return Behaviors.same();
@@ -204,6 +236,7 @@ public final class FakeStore {
                     discard.replyTo().tell(new Maintenance.Done(0));
                     return Behaviors.same();
                 })
+                .onMessage(Maintenance.Reclaim.class, reclaim -> Behaviors.same())
                 .onMessage(Maintenance.ServeDiscarded.class, serve -> Behaviors.same())
                 .onMessage(Maintenance.StopCleanup.class, stop -> {
                     disk.cleanups.add("stopped");

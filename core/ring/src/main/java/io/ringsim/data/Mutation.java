@@ -50,4 +50,13 @@ public record Mutation(Key key, List<Update> updates) {
     public String keyspace() {
         return updates.get(0).table().keyspace();
     }
+
+    /** {@return the sum of the {@linkplain Partition#dataSize data sizes} of the updates, in bytes} */
+    public long dataSize() {
+        long size = 0;
+        for (var update : updates) {
+            size += update.partition().dataSize();
+        }
+        return size;
+    }
 }

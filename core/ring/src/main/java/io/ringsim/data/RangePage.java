@@ -4,6 +4,9 @@ import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Spliterator;
+import java.util.Spliterators;
+import java.util.stream.StreamSupport;
 import org.apiguardian.api.API;
 
 /**
@@ -12,9 +15,14 @@ import org.apiguardian.api.API;
  * @param partitions the partitions in token order, including tombstones
  * @param rows the number of live rows that count toward the limit
  * @param rowsOfLast the number of those rows in the last partition
- * @param end the position at which the limit was reached, or empty if the range is exhausted
+ * @param end the position at which the row limit or {@link #MAX_BYTES} was reached, or empty if the range is exhausted
  */
 public record RangePage(List<Partition> partitions, int rows, int rowsOfLast, Optional<RangeQuery.PagingPosition> end) {
+    /** The size in bytes at which a page ends, even if it has fewer rows than the query's limit. */
+    public static final int MAX_BYTES = 4 << 20;
+
+    private static final List<Slice> WHOLE = List.of(Slice.ALL);
+
     /** Creates the page with an immutable copy of the list. */
     public RangePage {
         partitions = List.copyOf(partitions);
@@ -33,6 +41,7 @@ public record RangePage(List<Partition> partitions, int rows, int rowsOfLast, Op
         var partitions = new ArrayList<Partition>();
         int rows = 0;
         int ofLast = 0;
+        long bytes = 0;
         while (source.hasNext()) {
             var next = source.next();
             int before = query.rowsBefore(next.key());
@@ -41,16 +50,19 @@ public record RangePage(List<Partition> partitions, int rows, int rowsOfLast, Op
                 continue;
             }
             int allowed = Math.min(wanted, query.limit() - rows);
-            var taken = LimitedPartition.of(query.of(next, table), query.columns(), allowed, nowSeconds);
-            var partition = taken.partition();
+            var slices = query.slicesOf(next.key(), table);
+            var taken = LimitedPartition.of(
+                    rowsIn(slices, next, table), query.columns(), allowed, MAX_BYTES - bytes, nowSeconds);
+            var partition = within(slices, taken.partition(), table);
             if (!partition.isEmpty()) {
+                bytes += taken.bytes();
                 partitions.add(partition);
                 boolean onlyStatic = taken.liveRows() == 0 && before == 0 && selectsAllRows(query);
                 ofLast = onlyStatic && partition.staticRow().isLive(nowSeconds) ? 1 : taken.liveRows();
                 rows += ofLast;
             }
-            if (rows == query.limit()) {
-                boolean isTruncated = taken.liveRows() == allowed && allowed < wanted;
+            if (rows == query.limit() || bytes >= MAX_BYTES) {
+                boolean isTruncated = taken.isCut() || (taken.liveRows() == allowed && allowed < wanted);
                 var end = isTruncated
                         ? new RangeQuery.PagingPosition(
                                 next.key(), Optional.of(last(partition)), before + taken.liveRows())
@@ -61,8 +73,31 @@ public record RangePage(List<Partition> partitions, int rows, int rowsOfLast, Op
         return new RangePage(partitions, rows, ofLast, Optional.empty());
     }
 
+    /** Skips the rows outside the slices while the partition is read, because it may be larger than the heap. */
+    private static UnfilteredRows rowsIn(List<Slice> slices, UnfilteredRows all, TableMetadata table) {
+        if (slices.equals(WHOLE)) {
+            return all;
+        }
+        var content = StreamSupport.stream(Spliterators.spliteratorUnknownSize(all, Spliterator.ORDERED), false)
+                .filter(item -> !(item instanceof Row row)
+                        || slices.stream().anyMatch(slice -> slice.contains(row, table.comparator())));
+        return new UnfilteredRows(all.key(), all.deletion(), all.staticRow(), false, content.iterator());
+    }
+
+    /** Restricts the range tombstones to the slices. */
+    private static Partition within(List<Slice> slices, Partition partition, TableMetadata table) {
+        if (slices.equals(WHOLE) || partition.rangeTombstones().isEmpty()) {
+            return partition;
+        }
+        return slices.isEmpty()
+                ? Partition.of(partition.key(), partition.deletion(), partition.staticRow(), List.of(), List.of())
+                : Partition.of(UnfilteredRows.concat(slices.stream()
+                        .map(slice -> partition.read(slice, false, table))
+                        .toList()));
+    }
+
     private static boolean selectsAllRows(RangeQuery query) {
-        return query.slices().equals(List.of(Slice.ALL));
+        return query.slices().equals(WHOLE);
     }
 
     private static Bytes last(Partition partition) {

@@ -7,7 +7,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A paged query for the rows of a token range, in token order. Immutable.
+ * A paged query for the rows of a token range, in token order. A page also ends once it has about
+ * {@link RangePage#MAX_BYTES}, so only its paging position tells whether more rows follow. Immutable.
  *
  * @param after the position at which the previous page ended; empty for the first page
  * @param slices the rows to read in each partition, sorted and non-overlapping; not empty
@@ -161,25 +162,12 @@ public record RangeQuery(
         return remainingRanges;
     }
 
-    /** Restricts a partition to the queried slices, skipping the rows that the previous page returned. */
-    UnfilteredRows of(UnfilteredRows partition, TableMetadata metadata) {
-        var position = after.filter(last -> last.key().equals(partition.key())).flatMap(PagingPosition::clustering);
-        var wanted = position.map(last -> Slice.after(slices, last, metadata.comparator()))
+    /** Returns the queried slices of a partition, without the rows that the previous page returned. */
+    List<Slice> slicesOf(Key key, TableMetadata metadata) {
+        return after.filter(last -> last.key().equals(key))
+                .flatMap(PagingPosition::clustering)
+                .map(last -> Slice.after(slices, last, metadata.comparator()))
                 .orElse(slices);
-        if (wanted.equals(List.of(Slice.ALL))) {
-            return partition;
-        }
-        var whole = Partition.of(partition);
-        return wanted.isEmpty()
-                ? new UnfilteredRows(
-                        whole.key(),
-                        whole.deletion(),
-                        whole.staticRow(),
-                        false,
-                        List.<Row>of().iterator())
-                : UnfilteredRows.concat(wanted.stream()
-                        .map(slice -> whole.read(slice, false, metadata))
-                        .toList());
     }
 
     /** {@return the number of live rows that earlier pages returned from a partition} */

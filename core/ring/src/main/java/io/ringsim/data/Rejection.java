@@ -41,6 +41,34 @@ public sealed interface Rejection {
     }
 
     /**
+     * The node has reached one of its memory limits. The request may succeed later, or on another node.
+     *
+     * @param message the message for the client
+     */
+    @API(status = API.Status.EXPERIMENTAL)
+    record Overloaded(String message) implements Rejection {
+        @Override
+        public String toString() {
+            return message;
+        }
+    }
+
+    /**
+     * The rows of a partition read exceed the limit of a replica. A read with a lower row limit may succeed.
+     *
+     * @param rows the number of live rows that reached the limit
+     * @param limit the limit in bytes
+     */
+    @API(status = API.Status.EXPERIMENTAL)
+    record ReadTooLarge(int rows, long limit) implements Rejection {
+        @Override
+        public String toString() {
+            return "READ_SIZE: the read exceeds " + limit + " bytes after " + rows
+                    + " live rows; read fewer rows at a time";
+        }
+    }
+
+    /**
      * A reason that no node handles specially, such as a disk error.
      *
      * @param message the message for the client

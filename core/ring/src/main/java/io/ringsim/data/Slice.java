@@ -50,6 +50,10 @@ public record Slice(Position from, Position to) {
         return remaining;
     }
 
+    boolean contains(Row row, ComparatorType order) {
+        return from.compareTo(row.position(), order) < 0 && row.position().compareTo(to, order) < 0;
+    }
+
     /** {@return the slice that contains exactly one row} */
     public static Slice of(Bytes clustering) {
         return new Slice(Position.before(clustering), Position.after(clustering));

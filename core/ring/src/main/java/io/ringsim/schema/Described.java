@@ -13,6 +13,9 @@ import java.util.TreeMap;
  */
 public record Described(String kind, String keyspace, String title, SortedMap<String, String> properties)
         implements Definition {
+    /** The kind of a user-defined type. Its properties are its fields, by position. */
+    public static final String TYPE = "type";
+
     /** Creates the definition with an immutable copy of the map. */
     public Described {
         properties = Collections.unmodifiableSortedMap(new TreeMap<>(properties));

@@ -9,7 +9,9 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.UUID;
+import java.util.function.Predicate;
 import org.apiguardian.api.API;
 
 /**
@@ -62,8 +64,17 @@ public record Schema(String configured, List<Entry> entries) {
      * first change, and a UUID afterwards.
      */
     public String version() {
-        var changes = changes();
+        var changes = changes().stream().map(Schema::identityOf).toList();
         return changes.isEmpty() ? configured : uuid(configured + changes).toString();
+    }
+
+    /** Leaves out the content, whose text differs between releases that must agree on the version during an upgrade. */
+    private static String identityOf(Entry entry) {
+        var name = entry.name();
+        var id = entry.definition().orElse(null) instanceof TableDefinition table
+                ? table.id().toString()
+                : "";
+        return String.join(" ", name.kind(), name.keyspace(), name.name(), Integer.toString(entry.version()), id);
     }
 
     /**
@@ -224,6 +235,23 @@ public record Schema(String configured, List<Entry> entries) {
         return tables().stream()
                 .filter(table -> table.name().keyspace().equals(keyspace))
                 .toList();
+    }
+
+    /** {@return a schema with only the selected tables, their keyspaces, and the user-defined types of those keyspaces} */
+    @API(status = API.Status.INTERNAL)
+    public Schema restrictedTo(Predicate<TableId> isSelected) {
+        var kept = new TreeSet<Definition.Name>();
+        for (var table : tables()) {
+            if (isSelected.test(table.metadata().id())) {
+                kept.add(table.name());
+                if (kept.add(KeyspaceDefinition.named(table.name().keyspace()))) {
+                    described(Described.TYPE, table.name().keyspace()).forEach(type -> kept.add(type.name()));
+                }
+            }
+        }
+        return new Schema(
+                configured,
+                entries.stream().filter(entry -> kept.contains(entry.name())).toList());
     }
 
     /**

@@ -34,11 +34,11 @@ public sealed interface SchemaOutcome {
     }
 
     /**
-     * Too few voters responded. The change was not applied, and never will be.
+     * Too few voters responded, or could store their votes. The change was not applied, and never will be.
      *
      * @param required the size of a majority
      * @param alive the number of voters that responded
-     * @param reason the voters that are missing, and the remedy
+     * @param reason the voters that are missing or whose disks fail, and the remedy
      */
     record Unavailable(int required, int alive, String reason) implements Failure {}
 

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.UUID;
+import org.apiguardian.api.API;
 
 /**
  * The definition of a table: its storage metadata and its CQL structure. Immutable.
@@ -22,6 +23,10 @@ public record TableDefinition(
         List<IndexDefinition> indexes,
         SortedMap<String, String> properties)
         implements Definition {
+    /** The name of the map among the properties that records dropped columns. Its keys are {@code dropped/COLUMN}. */
+    @API(status = API.Status.INTERNAL)
+    public static final String DROPPED_COLUMNS = "dropped";
+
     private static final String KIND = "table";
     private static final UUID NONE = new UUID(0, 0);
 

@@ -119,6 +119,7 @@ final class WorldConfig {
         var overrides = new LinkedHashMap<String, Object>();
         overrides.put(World.CONFIG_KEY, world.id);
         overrides.put(PROCESS, process);
+        overrides.put("ringsim.assumed-heap", "512MiB"); // memory limits must not depend on the JVM
         overrides.put("akka.scheduler.implementation", VirtualScheduler.class.getName());
         overrides.put("akka.jvm-shutdown-hooks", false);
         overrides.put("akka.jvm-exit-on-fatal-error", false);

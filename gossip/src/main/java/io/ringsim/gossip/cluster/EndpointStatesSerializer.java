@@ -9,19 +9,18 @@ import io.ringsim.network.wire.WireCodec;
 import io.ringsim.ring.Endpoint;
 import java.io.NotSerializableException;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Serializes {@link EndpointStates} as a format version byte followed by a {@link Form} in {@link WireCodec} encoding.
+ * Serializes {@link EndpointStates} as a {@link Form} in {@link WireCodec} encoding.
  * Equal states produce identical bytes, which Distributed Data relies on to detect differences between hosts.
  */
 final class EndpointStatesSerializer extends SerializerWithStringManifest {
     private static final int IDENTIFIER = 0x52_43_53; // "RCS"; Akka reserves 0 to 40
     private static final String MANIFEST = "S";
-    private static final byte VERSION = 2;
+
     private static final int BYTES_MAX = 64 << 20;
 
     private final WireCodec codec = new WireCodec(BYTES_MAX);
@@ -57,29 +56,21 @@ final class EndpointStatesSerializer extends SerializerWithStringManifest {
                 tombstones.add(tombstone);
             }
         }
-        var body = codec.write(new Form(
+        return codec.write(new Form(
                 hosts.entrySet().stream()
                         .map(host -> new Host(host.getKey(), host.getValue()))
                         .toList(),
                 tombstones));
-        var bytes = new byte[body.length + 1];
-        bytes[0] = VERSION;
-        System.arraycopy(body, 0, bytes, 1, body.length);
-        return bytes;
     }
 
     @Override
     public EndpointStates fromBinary(byte[] bytes, String manifest) throws NotSerializableException {
-        if (!manifest.equals(MANIFEST) || bytes.length == 0) {
+        if (!manifest.equals(MANIFEST)) {
             throw new NotSerializableException(
                     "endpoint states with the unknown manifest '" + manifest + "' in " + bytes.length + " bytes");
         }
-        if (bytes[0] != VERSION) {
-            throw new NotSerializableException("endpoint states in format " + bytes[0] + ", but this host reads format "
-                    + VERSION + " only: run the same release on all hosts");
-        }
         try {
-            return read(codec.read(Form.class, Arrays.copyOfRange(bytes, 1, bytes.length)));
+            return read(codec.read(Form.class, bytes));
         } catch (UnreadableException unreadable) {
             throw new NotSerializableException("endpoint states: " + unreadable.getMessage());
         }

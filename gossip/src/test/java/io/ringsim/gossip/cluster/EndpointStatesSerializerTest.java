@@ -86,17 +86,6 @@ class EndpointStatesSerializerTest {
     }
 
     @Test
-    void anotherVersionIsRejectedWithAReason() {
-        var bytes = serializer.toBinary(EndpointStates.of(List.of(present("n1", 1, 1, true))));
-        bytes[0] = 3;
-
-        assertThatThrownBy(() -> serializer.fromBinary(bytes, "S"))
-                .isInstanceOf(NotSerializableException.class)
-                .hasMessage("endpoint states in format 3, but this host reads format 2 only: run the same release on"
-                        + " all hosts");
-    }
-
-    @Test
     void anUnknownManifestAndMalformedBytesAreRejected() {
         assertThatThrownBy(() -> serializer.fromBinary(new byte[] {1, 2, 3}, "T"))
                 .isInstanceOf(NotSerializableException.class)

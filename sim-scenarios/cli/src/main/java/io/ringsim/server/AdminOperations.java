@@ -1,20 +1,24 @@
 package io.ringsim.server;
 
 import io.ringsim.host.HostSettings;
+import io.ringsim.host.HostedNode;
 import io.ringsim.host.RingHost;
 import io.ringsim.host.local.EmbeddedRing;
-import io.ringsim.input.FormValues;
 import io.ringsim.input.MalformedText;
 import io.ringsim.node.Node;
+import io.ringsim.operation.FormValues;
+import io.ringsim.operation.LoadSnapshot;
 import io.ringsim.operation.Operation;
 import io.ringsim.operation.Request;
 import io.ringsim.operation.RequestForm;
 import io.ringsim.operation.RequestForms;
+import io.ringsim.operation.TakeSnapshot;
 import io.ringsim.ring.Keyspace;
 import io.ringsim.ring.NodeId;
 import java.io.IOException;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -71,6 +75,14 @@ final class AdminOperations {
     }
 
     private void route(HttpResponder response, String operationName, Map<String, String> arguments) throws IOException {
+        var accepted = AdminParameters.byOperation().get(operationName);
+        for (var name : arguments.keySet()) {
+            if (accepted != null && !accepted.contains(name)) {
+                response.sendText(
+                        400, operationName + " has no parameter '" + name + "'; " + AdminParameters.remedy(accepted));
+                return;
+            }
+        }
         var rejection = TestOperation.named(operationName)
                 .flatMap(operation -> operation.rejectionByHost(arguments.containsKey("node")));
         if (testRing.isPresent() && !TestControls.isForHost(operationName, arguments)) {
@@ -92,14 +104,17 @@ final class AdminOperations {
             return;
         }
         boolean force = "true".equals(arguments.get("force"));
-        if (operationName.equals("remove") && force) {
+        if (operationName.equals("remove") && force && arguments.containsKey("node")) {
+            response.sendText(400, "force completes whichever removal this host coordinates; omit the node");
+            return;
+        } else if (operationName.equals("remove") && force) {
             runAndStream(response, any -> true, host::forceRemoval, outcome -> {});
             return;
-        }
-        if (operationName.equals("drain") && !arguments.containsKey("node")) {
+        } else if (operationName.equals("drain") && !arguments.containsKey("node")) {
             drain(response);
             return;
         }
+
         switch (operationName) {
             case "init" -> runAndStream(response, any -> false, host::init, outcome -> {});
             case "leave" -> runAndStream(response, any -> true, () -> host.leave(force), this::stopIfCompleted);
@@ -111,6 +126,8 @@ final class AdminOperations {
                 runAndStream(response, moved -> moved.node().equals(node), () -> host.resumeJoin(node), outcome -> {});
             case "flush" -> maintain(response, node, RingHost.MaintenanceTask.FLUSH);
             case "compact" -> maintain(response, node, RingHost.MaintenanceTask.COMPACT);
+            case "snapshots" ->
+                outcome(response, HostSnapshots.of(host, nodes(arguments)).json());
             case "stop" -> {
                 outcome(response, Outcomes.json("completed", "the host is stopping"));
                 host.stop();
@@ -127,18 +144,53 @@ final class AdminOperations {
             response.sendText(
                     404,
                     "unknown operation " + operationName
-                            + "; use one of init, leave, cancel, resume, compact, stop, "
+                            + "; use one of init, leave, cancel, resume, compact, snapshots, stop, "
                             + String.join(", ", RequestForms.names()));
             return;
         }
-        Request request;
         try {
-            request = read(form.get(), node, arguments);
+            if (RequestForms.SNAPSHOTS.contains(form.get())) {
+                var requests = snapshotRequests(form.get(), arguments);
+                runAndStream(
+                        response,
+                        moved -> requests.contains(moved.request()),
+                        () -> host.operateAll(requests),
+                        outcome -> {});
+            } else {
+                runAndStream(response, read(form.get(), node, arguments));
+            }
         } catch (MalformedText invalid) {
             response.sendText(400, invalid.description() + "; " + invalid.remedy());
-            return;
         }
-        runAndStream(response, request);
+    }
+
+    /** Returns the given node, or else the nodes of the host that have not left the ring. */
+    private List<NodeId> nodes(Map<String, String> arguments) {
+        if (arguments.containsKey("node")) {
+            return List.of(new NodeId(arguments.get("node")));
+        }
+        var all = host.state().nodes();
+        var present = all.stream().filter(node -> !node.mode().hasLeft()).toList();
+        return (present.isEmpty() ? all : present)
+                .stream().map(HostedNode::node).toList();
+    }
+
+    /** Returns one request for each node that the operation concerns, and at least one. */
+    private List<Request> snapshotRequests(RequestForm form, Map<String, String> arguments) {
+        var nodes = nodes(arguments);
+        var requests = nodes.stream().map(node -> read(form, node, arguments)).toList();
+        if (requests.get(0) instanceof TakeSnapshot) {
+            return requests;
+        } else if (requests.get(0) instanceof LoadSnapshot load && arguments.containsKey("directory")) {
+            return List.of(
+                    new LoadSnapshot(load.node(), load.scope(), Optional.of(Path.of(arguments.get("directory")))));
+        }
+        // A node has no automatic snapshot of a table without local data.
+        var listed = HostSnapshots.of(host, nodes);
+        var holders = requests.stream()
+                .filter(each -> !listed.lacks(each.node(), arguments.getOrDefault("tag", "")))
+                .toList();
+        return holders.isEmpty() ? requests : holders;
     }
 
     private Request read(RequestForm form, NodeId node, Map<String, String> arguments) {

@@ -108,7 +108,7 @@ final class AdminServer implements Closeable {
             case "/" -> response.sendPage(path, () -> HttpPage.html(page.html()));
             case "/play" -> response.stream(page::stream);
             case "/alive" -> response.sendText(200, "alive");
-            case "/ready" -> response.sendPage(path, this::ready);
+            case "/ready" -> response.sendPage(path, () -> ready(ring()));
             case "/events" -> response.stream(this::events);
             case "/metrics" ->
                 response.sendPage(path, () -> new HttpPage(200, PrometheusExporter.CONTENT_TYPE, metrics()));
@@ -141,13 +141,17 @@ final class AdminServer implements Closeable {
         return PrometheusExporter.of(ring(), requests);
     }
 
-    private HttpPage ready() {
-        var ring = ring();
+    /** Returns the page {@code /ready}: the verdict with its reason, and then the other problems of the host's nodes. */
+    static HttpPage ready(LiveRing ring) {
         var notReadyReason = Readiness.notReadyReason(ring);
         var text =
                 new StringBuilder(notReadyReason.map(why -> "not ready: " + why).orElse("ready"));
         ring.host().nodes().stream()
                 .filter(HostedNode::isSettled)
+                // The reason may already quote the problem.
+                .filter(node -> node.problem()
+                        .filter(notReadyReason.orElse("")::endsWith)
+                        .isEmpty())
                 .flatMap(node -> node.problemDescription().stream())
                 .forEach(problem -> text.append('\n').append(problem));
         return HttpPage.text(notReadyReason.isEmpty() ? 200 : 503, text.toString());

@@ -2,6 +2,7 @@ package io.ringsim.server;
 
 import akka.Done;
 import akka.actor.CoordinatedShutdown;
+import akka.actor.setup.ActorSystemSetup;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.Behavior;
@@ -10,7 +11,6 @@ import akka.actor.typed.PostStop;
 import akka.actor.typed.Signal;
 import akka.actor.typed.TypedActorContext;
 import akka.actor.typed.javadsl.Behaviors;
-import com.typesafe.config.Config;
 import io.ringsim.host.HostDirectory;
 import io.ringsim.host.HostParts;
 import io.ringsim.host.RingHost;
@@ -65,8 +65,8 @@ public final class HostProcess implements AutoCloseable {
     private final ActorSystem<RingHost.Command> system;
     private final AdminServer admin;
     private final GcInspector gcInspector;
-    /** Completes when the host and all of its nodes have stopped. */
-    private final CompletableFuture<Done> stopped;
+    /** Completes {@link #TERMINATION_TIMEOUT} after the host and all of its nodes have stopped. */
+    private final CompletableFuture<Done> gaveUp;
 
     private HostProcess(
             HostDirectory directory,
@@ -78,7 +78,7 @@ public final class HostProcess implements AutoCloseable {
         this.system = system;
         this.admin = admin;
         this.gcInspector = gcInspector;
-        this.stopped = stopped;
+        this.gaveUp = stopped.thenCompose(done -> terminationTimeout());
     }
 
     /**
@@ -93,7 +93,7 @@ public final class HostProcess implements AutoCloseable {
     /** Starts a host, and runs a check after it has locked its data directory and before it binds any port. */
     public static HostProcess start(HostConfig config, Runnable check) throws IOException {
         var token = AdminToken.read(config.admin().tokenFile());
-        config.directories().check(); // before a misplaced first directory is claimed
+        config.directories().check(config.settings()); // before a misplaced or empty first directory is claimed
         var directory = HostDirectory.take(config.settings());
         var gcInspector = GcInspector.logging(config.gcLogThreshold(), config.gcWarnThreshold());
         try {
@@ -106,7 +106,7 @@ public final class HostProcess implements AutoCloseable {
                             .withGcInspector(gcInspector::start)
                             .host(config.settings()),
                     stopped);
-            var system = startSystem(host, GuardedClusterProvider.in(config.akka()));
+            var system = startSystem(host, GuardedClusterProvider.setup(config.akka(), config.internodeTls()));
             try {
                 var admin = AdminServer.start(system, config, token, requests);
                 HostParts.drainOnShutdown(system);
@@ -145,8 +145,8 @@ public final class HostProcess implements AutoCloseable {
                 host);
     }
 
-    /** Akka reports a port in use, an unreadable key store or an invalid setting with various exceptions. Some are checked but undeclared, such as the {@code TimeoutException} of a bind. */
-    private static ActorSystem<RingHost.Command> startSystem(Behavior<RingHost.Command> host, Config akka)
+    /** Akka reports a port in use or an invalid setting with various exceptions. Some are checked but undeclared, such as the {@code TimeoutException} of a bind. */
+    private static ActorSystem<RingHost.Command> startSystem(Behavior<RingHost.Command> host, ActorSystemSetup akka)
             throws IOException {
         try {
             return ActorSystem.create(host, HostConfig.SYSTEM, akka);
@@ -177,11 +177,10 @@ public final class HostProcess implements AutoCloseable {
     public TerminationReason awaitTermination() throws IOException {
         try {
             var terminated = system.getWhenTerminated().toCompletableFuture();
-            CompletableFuture.anyOf(terminated, stopped.thenCompose(done -> terminationTimeout()))
-                    .join();
+            CompletableFuture.anyOf(terminated, gaveUp).join();
             if (!terminated.isDone()) {
                 LoggerFactory.getLogger(HostProcess.class)
-                        .warn("All nodes have stopped, but Akka is still closing its connections; not waiting for it");
+                        .info("All nodes have stopped, but Akka is still closing its connections; not waiting for it");
             }
         } catch (CompletionException failed) {
             throw new IOException("the host failed: " + failed.getCause(), failed);

@@ -1,6 +1,12 @@
 package io.ringsim.server;
 
 import io.prometheus.metrics.expositionformats.PrometheusTextFormatWriter;
+import io.prometheus.metrics.instrumentation.jvm.JvmBufferPoolMetrics;
+import io.prometheus.metrics.instrumentation.jvm.JvmGarbageCollectorMetrics;
+import io.prometheus.metrics.instrumentation.jvm.JvmMemoryMetrics;
+import io.prometheus.metrics.instrumentation.jvm.JvmThreadsMetrics;
+import io.prometheus.metrics.instrumentation.jvm.ProcessMetrics;
+import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import io.prometheus.metrics.model.snapshots.CounterSnapshot;
 import io.prometheus.metrics.model.snapshots.CounterSnapshot.CounterDataPointSnapshot;
 import io.prometheus.metrics.model.snapshots.GaugeSnapshot;
@@ -12,11 +18,15 @@ import io.ringsim.host.HostMetrics.Store;
 import io.ringsim.host.HostedNode;
 import io.ringsim.host.LiveRing;
 import io.ringsim.host.Readiness;
+import io.ringsim.metadata.RingFormat;
+import io.ringsim.ring.NodeId;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.ToDoubleFunction;
 
 /**
@@ -27,6 +37,8 @@ final class PrometheusExporter {
     private static final PrometheusTextFormatWriter TEXT = PrometheusTextFormatWriter.create();
 
     static final String CONTENT_TYPE = PrometheusTextFormatWriter.CONTENT_TYPE;
+
+    private static final PrometheusRegistry JVM = jvmMetrics();
 
     private final MetricSnapshots.Builder all = MetricSnapshots.builder();
     private final HostMetrics hostMetrics;
@@ -40,8 +52,46 @@ final class PrometheusExporter {
         metrics.addRing(ring);
         metrics.addStores();
         metrics.addStreams();
+        metrics.addConnections();
+        MetadataSummary.of(ring).ifPresent(metrics::addMetadata);
+        JVM.scrape().forEach(metrics.all::metricSnapshot);
         requests.collect().forEach(metrics.all::metricSnapshot);
         return metrics.text();
+    }
+
+    private static PrometheusRegistry jvmMetrics() {
+        var registry = new PrometheusRegistry();
+        JvmMemoryMetrics.builder().register(registry);
+        JvmBufferPoolMetrics.builder().register(registry);
+        JvmGarbageCollectorMetrics.builder().register(registry);
+        JvmThreadsMetrics.builder().register(registry);
+        ProcessMetrics.builder().register(registry);
+        return registry;
+    }
+
+    private void addMetadata(MetadataSummary metadata) {
+        gauge("metadata_epoch", "The newest epoch of the cluster metadata that this host knows", metadata.epoch());
+        gauge(
+                "metadata_voters",
+                "Nodes that vote on changes of the cluster metadata",
+                metadata.voters().size());
+        gauge("metadata_voters_up", "Voters that this host sees as up", metadata.votersUp());
+    }
+
+    private void addConnections() {
+        var peers = hostMetrics.peers();
+        var skews = new TreeMap<String, Double>();
+        for (var peer : peers) {
+            var address = peer.host().hostPort().replaceFirst(".*@", "");
+            peer.clockSkew().ifPresent(skew -> skews.put(address, seconds(skew)));
+        }
+        gauges("client_connections", "Open CQL connections of each node", "node", hostMetrics.clients());
+        gauge("peer_connections", "Hosts to which this host has an open connection", peers.size());
+        gauges(
+                "clock_skew_seconds",
+                "How far the clock of each connected host is ahead of this host's clock",
+                "peer",
+                skews);
     }
 
     private void addRing(LiveRing ring) {
@@ -72,12 +122,18 @@ final class PrometheusExporter {
                 "ring_nodes_up",
                 "Nodes in the ring that this host sees as up",
                 lines.stream().filter(LiveRing.Line::up).count());
-        var loads = GaugeSnapshot.builder()
-                .name("ringsim_node_load_bytes")
-                .help("Bytes of live data that each node in the ring last reported");
-        lines.forEach(line -> loads.dataPoint(
-                point(line.node().value(), (double) line.endpoint().load())));
-        all.metricSnapshot(loads.build());
+        gauge(
+                "supported_format",
+                "The newest format of messages and records that this release supports",
+                RingFormat.supported());
+        ring.from()
+                .ifPresent(state -> gauge(
+                        "ring_format",
+                        "The format that all members of the ring support",
+                        state.record().metadata().format()));
+        var loads = new TreeMap<NodeId, Long>();
+        lines.forEach(line -> loads.put(line.node(), line.endpoint().load()));
+        gauges("node_load_bytes", "Bytes of live data that each node in the ring last reported", "node", loads);
     }
 
     private void addStores() {
@@ -100,6 +156,11 @@ final class PrometheusExporter {
         counters("flushed_bytes_total", "Bytes of SSTables written by flushes", Store::flushedBytes);
         counters("compactions_total", "Completed compactions", Store::compactions);
         counters("compacted_bytes_total", "Bytes of SSTables that were compacted", Store::compactedBytes);
+        gauges(
+                "compaction_pending_bytes",
+                "Bytes of SSTables whose compaction is running or queued",
+                Store::compactingBytes);
+        gauges("sstables", "Live SSTables of all tables", Store::sstables);
         gauges(
                 "tables_quarantined",
                 "Tables that are unavailable because a file is corrupt",
@@ -134,8 +195,15 @@ final class PrometheusExporter {
 
     /** Adds a gauge with one data point for each running node of this host. */
     private void gauges(String name, String help, ToDoubleFunction<Store> value) {
+        var values = new TreeMap<NodeId, Double>();
+        hostMetrics.stores().forEach((node, store) -> values.put(node, value.applyAsDouble(store)));
+        gauges(name, help, "node", values);
+    }
+
+    private void gauges(String name, String help, String label, SortedMap<?, ? extends Number> values) {
         var gauge = GaugeSnapshot.builder().name("ringsim_" + name).help(help);
-        hostMetrics.stores().forEach((node, store) -> gauge.dataPoint(point(node.value(), value.applyAsDouble(store))));
+        values.forEach((key, value) -> gauge.dataPoint(
+                new GaugeDataPointSnapshot(value.doubleValue(), Labels.of(label, key.toString()), null)));
         all.metricSnapshot(gauge.build());
     }
 
@@ -148,13 +216,6 @@ final class PrometheusExporter {
                 .forEach((node, store) ->
                         counter.dataPoint(count(Labels.of("node", node.value()), value.applyAsDouble(store))));
         all.metricSnapshot(counter.build());
-    }
-
-    private static GaugeDataPointSnapshot point(String node, double value) {
-        return GaugeDataPointSnapshot.builder()
-                .labels(Labels.of("node", node))
-                .value(value)
-                .build();
     }
 
     private static CounterDataPointSnapshot count(Labels labels, double value) {

@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import io.prometheus.metrics.core.datapoints.CounterDataPoint;
 import io.prometheus.metrics.core.datapoints.DistributionDataPoint;
 import io.prometheus.metrics.core.metrics.Counter;
+import io.prometheus.metrics.core.metrics.Gauge;
 import io.prometheus.metrics.core.metrics.Histogram;
 import io.prometheus.metrics.model.snapshots.MetricSnapshot;
 import io.ringsim.client.RequestListener;
@@ -52,6 +53,20 @@ final class RequestMetrics implements RequestListener {
             .withoutExemplars()
             .build();
 
+    private final Gauge hints = Gauge.builder()
+            .name("ringsim_hints_pending")
+            .help("Hints that a node has stored and not yet delivered")
+            .labelNames("node")
+            .withoutExemplars()
+            .build();
+
+    private final Gauge hintBytes = Gauge.builder()
+            .name("ringsim_hints_pending_bytes")
+            .help("The serialized size of the pending hints")
+            .labelNames("node")
+            .withoutExemplars()
+            .build();
+
     private record Point(CounterDataPoint count, DistributionDataPoint time) {}
 
     /** The data points by kind and result, resolved in advance to avoid label lookups on the request path. */
@@ -84,6 +99,12 @@ final class RequestMetrics implements RequestListener {
     }
 
     @Override
+    public void onPendingHints(NodeId node, int count, long bytes) {
+        hints.labelValues(node.value()).set(count);
+        hintBytes.labelValues(node.value()).set((double) bytes);
+    }
+
+    @Override
     public void onSpeculated() {
         speculated.inc();
     }
@@ -95,6 +116,12 @@ final class RequestMetrics implements RequestListener {
 
     List<MetricSnapshot> collect() {
         return List.of(
-                requests.collect(), durations.collect(), discarded.collect(), speculated.collect(), expired.collect());
+                requests.collect(),
+                durations.collect(),
+                discarded.collect(),
+                speculated.collect(),
+                expired.collect(),
+                hints.collect(),
+                hintBytes.collect());
     }
 }

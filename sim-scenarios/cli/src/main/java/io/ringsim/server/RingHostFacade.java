@@ -14,6 +14,7 @@ import io.ringsim.operation.Request;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Partitioner;
 import io.ringsim.spi.Maintenance;
+import io.ringsim.spi.Snapshots;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -105,6 +106,31 @@ record RingHostFacade(ActorSystem<RingHost.Command> host) {
                         (ActorRef<Maintenance.Result> replyTo) -> new RingHost.Maintain(node, chore, replyTo),
                         OPERATION_TIMEOUT)
                 .join();
+    }
+
+    Snapshots.SearchOutcome snapshots(NodeId node) {
+        return ask(
+                        host,
+                        (ActorRef<Snapshots.SearchOutcome> replyTo) -> new RingHost.ListSnapshots(node, replyTo),
+                        OPERATION_TIMEOUT)
+                .join();
+    }
+
+    /** Runs operations one after the other, until one does not complete. Its reason then names its node. */
+    CompletableFuture<Operation.Outcome> operateAll(List<Request> requests) {
+        var first = requests.get(0);
+        return operate(first).thenCompose(outcome -> {
+            if (outcome instanceof Operation.Completed) {
+                return requests.size() > 1
+                        ? operateAll(requests.subList(1, requests.size()))
+                        : CompletableFuture.completedFuture(outcome);
+            }
+            var reason = first.node() + ": " + outcome.reason();
+            return CompletableFuture.completedFuture(
+                    outcome instanceof Operation.Refused
+                            ? new Operation.Refused(reason)
+                            : new Operation.Failed(reason, outcome.sessions()));
+        });
     }
 
     /** Starts a graceful shutdown of the host, after which the process exits with code 0. Does not block. */

@@ -12,6 +12,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** The status pages of the admin server and of stored runs. Each page is available as JSON and in nodetool's text format. */
 public enum StatusPage {
@@ -112,13 +113,18 @@ public enum StatusPage {
                 }
                 node.problem().ifPresent(problem -> text.append(row(INFO_ROW, "Problem", problem)));
             });
+            MetadataSummary.of(ring).ifPresent(metadata -> text.append(textOf(metadata)));
             return text.toString();
         }
 
         @Override
         public String json(LiveRing ring) {
             record Row(NodeId node, boolean running, String mode, long generation, String operation, String problem) {}
-            record Page(String schema, String phase, List<Row> nodes) {}
+            record Page(
+                    String schema,
+                    String phase,
+                    List<Row> nodes,
+                    @Nullable MetadataSummary metadata) {}
             var rows = ring.host().nodes().stream()
                     .map(node -> new Row(
                             node.node(),
@@ -127,8 +133,11 @@ public enum StatusPage {
                             node.generation(),
                             node.activity(),
                             node.problem().orElse("")));
-            return Json.pretty(
-                    new Page("ringsim/live-info/1", ring.host().phase().name(), rows.toList()));
+            return Json.pretty(new Page(
+                    "ringsim/live-info/1",
+                    ring.host().phase().name(),
+                    rows.toList(),
+                    MetadataSummary.of(ring).orElse(null)));
         }
     },
     NETSTATS {
@@ -195,6 +204,7 @@ public enum StatusPage {
     private static final String STATUS_ROW = "%-3s %-16s %12s %7s %8s  %s\n";
     private static final String RING_ROW = "%-16s %-8s %-7s %-8s %12s  %s\n";
     private static final String INFO_ROW = "  %-14s : %s\n";
+    private static final String VOTER_ROW = "    %-4s %s (host %s, datacenter %s, rack %s)\n";
 
     /** Renders the page in nodetool's format. */
     public abstract String text(LiveRing ring);
@@ -211,6 +221,29 @@ public enum StatusPage {
         return ring.host().nodes().stream()
                 .flatMap(node -> node.problemDescription().stream())
                 .toList();
+    }
+
+    private static String textOf(MetadataSummary metadata) {
+        var text = new StringBuilder("Cluster metadata\n");
+        text.append(row(INFO_ROW, "Ring", metadata.ring()));
+        text.append(row(INFO_ROW, "Epoch", metadata.epoch() + " (entry " + metadata.entry() + ")"));
+        text.append(row(INFO_ROW, "Schema version", metadata.schemaVersion()));
+        text.append(row(INFO_ROW, "Members", metadata.members()));
+        metadata.changing().forEach((node, status) -> text.append(row(INFO_ROW, "Changing", node + " is " + status)));
+        text.append(row(
+                INFO_ROW,
+                "Voters",
+                metadata.votersUp() + " of " + metadata.voters().size() + " up; a change needs "
+                        + metadata.majority()));
+        metadata.voters()
+                .forEach(voter -> text.append(row(
+                        VOTER_ROW,
+                        voter.up() ? "Up" : "Down",
+                        voter.node(),
+                        voter.host(),
+                        voter.datacenter(),
+                        voter.rack())));
+        return text.toString();
     }
 
     private static String row(String format, Object... cells) {

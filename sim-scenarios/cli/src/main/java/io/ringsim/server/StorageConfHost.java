@@ -34,6 +34,7 @@ import static io.ringsim.nodetool.StorageConfElement.THRIFT_ADDRESS;
 import static io.ringsim.nodetool.StorageConfElement.THRIFT_FRAMED;
 import static io.ringsim.nodetool.StorageConfElement.THRIFT_PORT;
 
+import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.ringsim.coordinator.AcknowledgementRule;
 import io.ringsim.coordinator.CoordinatorSettings;
@@ -71,6 +72,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 
 /**
  * Converts a Cassandra 0.6 {@code storage-conf.xml} into the configuration of a host with one node. The host is named
@@ -91,7 +93,7 @@ public final class StorageConfHost {
     private final List<String> seeds = new ArrayList<>();
     private final HostConfig host;
 
-    private StorageConfHost(Path file) {
+    StorageConfHost(Path file, Supplier<Config> defaults) {
         this.file = file;
         this.conf = StorageConf.parse(source(file), problems);
         var listen = resolve(conf.text(LISTEN_ADDRESS), conf.place(LISTEN_ADDRESS));
@@ -114,7 +116,7 @@ public final class StorageConfHost {
                 : CqlAccessSettings.OPEN;
         problems.throwIfAny();
         warnWithoutEffect();
-        this.host = configure(admission);
+        this.host = configure(admission, defaults);
     }
 
     /**
@@ -123,7 +125,7 @@ public final class StorageConfHost {
      * @throws BadInput with all errors in the file
      */
     public static StorageConfHost of(Path file) {
-        return new StorageConfHost(file);
+        return new StorageConfHost(file, ConfigFactory::load);
     }
 
     public HostConfig config() {
@@ -279,7 +281,7 @@ public final class StorageConfHost {
         }
     }
 
-    private HostConfig configure(CqlAccessSettings admission) {
+    private HostConfig configure(CqlAccessSettings admission, Supplier<Config> defaults) {
         var base = HostConfig.of(
                 file,
                 ConfigFactory.parseMap(
@@ -292,7 +294,8 @@ public final class StorageConfHost {
                                         OTHER_THREADS + Math.min(conf.integer(CONCURRENT_READS), 1024)),
                                 file.toString())
                         .withFallback(ConfigFactory.parseMap(hostKeys(), file.toString())
-                                .atPath("ringsim.host")));
+                                .atPath("ringsim.host")),
+                defaults);
         var tuning = base.settings().tuning();
         var settings = base.settings()
                 .with(new HostSettings.ClientPorts(clientAddress, conf.integer(THRIFT_PORT), admission))
@@ -302,7 +305,7 @@ public final class StorageConfHost {
                 .with(tuning.operations()
                         .withConsistentRangeMovement(false)
                         .with(OperationSettings.LegacyDelays.DEFAULTS));
-        OpenPorts.warning(file, settings, base.akka()).ifPresent(problems::add);
+        OpenPorts.warning(file, settings).ifPresent(problems::add);
         return new HostConfig(base.name(), settings, base.admin(), base.akka(), problems.warnings());
     }
 

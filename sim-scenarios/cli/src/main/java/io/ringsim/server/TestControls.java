@@ -21,7 +21,16 @@ import java.util.stream.Stream;
 /** Runs one {@link TestOperation} on an embedded ring. The response is sent when all nodes have seen the effect. */
 final class TestControls {
     /** The operations of a deployed host that apply too. The others would change the members without the ring's knowledge. */
-    private static final List<String> HOST_OPERATIONS = List.of("repair", "cleanup", "rebuild", "flush", "compact");
+    private static final List<String> HOST_OPERATIONS = List.of(
+            "repair",
+            "cleanup",
+            "rebuild",
+            "flush",
+            "compact",
+            "snapshot",
+            "snapshots",
+            "clear-snapshot",
+            "load-snapshot");
 
     private record RuleJson(
             String statements, String effect, Optional<String> node, OptionalInt times, Duration delay, int fired) {}
@@ -76,15 +85,6 @@ final class TestControls {
     }
 
     private void run(TestOperation operation) throws IOException {
-        for (var name : arguments.keySet()) {
-            if (!operation.parameters().contains(name)) {
-                throw new MalformedText(
-                        operation + " has no parameter '" + name + "'",
-                        operation.parameters().isEmpty()
-                                ? "omit it"
-                                : "use " + String.join(", ", operation.parameters()));
-            }
-        }
         switch (operation) {
             case STOP -> nodes().forEach(ring::stop);
             case CRASH -> nodes().forEach(ring::crash);

@@ -43,7 +43,7 @@ public enum TestOperation {
     }
 
     /** Returns the names of the query parameters that the operation accepts. */
-    public List<String> parameters() {
+    List<String> parameters() {
         return parameters;
     }
 

@@ -9,6 +9,7 @@ import io.ringsim.host.RingHost;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Partitioner;
 import io.ringsim.spi.Maintenance;
+import io.ringsim.storage.disk.Reserve;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -185,7 +186,7 @@ class DataFormatTest {
         Files.createDirectories(FIXTURES);
         try (var out = new ZipOutputStream(Files.newOutputStream(archive))) {
             for (var file : files(directory)) {
-                if (!file.endsWith("lock")) {
+                if (!file.endsWith("lock") && !file.resolveSibling("").endsWith(Reserve.DIRECTORY)) {
                     out.putNextEntry(
                             new ZipEntry(directory.relativize(file).toString().replace('\\', '/')));
                     Files.copy(file, out);

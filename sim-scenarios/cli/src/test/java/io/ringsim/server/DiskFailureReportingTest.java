@@ -13,6 +13,7 @@ import io.ringsim.sim.AcknowledgedWrites;
 import io.ringsim.sim.DrivenHosts;
 import io.ringsim.sim.SimulatedHostsTest;
 import io.ringsim.storage.disk.SimulatedDisk;
+import io.ringsim.storage.engine.TableDirectories;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -116,7 +117,7 @@ class DiskFailureReportingTest {
     }
 
     @Test
-    void aQuarantinedTableIsLoggedOncePerHostStart() throws IOException {
+    void aQuarantinedTableIsLoggedOncePerHostStartUntilItsDirectoryIsRemoved() throws IOException {
         try (var hosts = three(23)) {
             var writes = new AcknowledgedWrites(hosts);
             writes.write(50, 1);
@@ -140,6 +141,14 @@ class DiskFailureReportingTest {
             assertThat(Scraped.of(hosts, 1, new RequestMetrics()).value("ringsim_tables_quarantined{node=\"host1-1\"}"))
                     .isEqualTo(1);
             assertThat(reported("host1-1: table shop.orders is quarantined")).hasSize(2);
+
+            assertThat(problem(hosts)).contains("move the table's directory out");
+            hosts.stop(1);
+            TableDirectories.delete(hosts.disk(1, NODE), "data/shop/orders");
+            hosts.start(1);
+            assertThat(hosts.awaitOneCluster(MINUTES)).isTrue();
+            assertThat(problem(hosts)).isEmpty();
+            assertThat(writes.missing(1)).isEmpty();
         }
     }
 

@@ -90,10 +90,9 @@ class MessagePortTest {
         int port = TestPorts.reserve();
         var keys = TestHosts.createKeyStore(folder, "secret");
         var tls = """
-                akka.remote.artery { transport = tls-tcp, ssl.config-ssl-engine {
-                  key-store = "%1$s", trust-store = "%1$s", protocol = "TLSv1.3", enabled-algorithms = [TLS_AES_256_GCM_SHA384]
-                  key-store-password = secret, key-password = secret, trust-store-password = secret
-                } }
+                ringsim.host.internode-tls {
+                  key-store = "%1$s", trust-store = "%1$s", key-store-password = secret, trust-store-password = secret
+                }
                 """.formatted(keys);
         var sockets = Tls.ofKeyStores(keys, "secret".toCharArray(), keys, "secret".toCharArray())
                 .getSocketFactory();

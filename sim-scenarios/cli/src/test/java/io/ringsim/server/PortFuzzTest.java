@@ -13,8 +13,8 @@ import io.ringsim.cql.server.Passwords;
 import io.ringsim.host.local.EmbeddedRing;
 import io.ringsim.host.local.RingLayout;
 import io.ringsim.live.LiveServer;
+import io.ringsim.streaming.channel.SharedSecret;
 import io.ringsim.sweep.cluster.SweepHost;
-import io.ringsim.sweep.cluster.SweepSecret;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.net.InetAddress;
@@ -99,7 +99,7 @@ class PortFuzzTest {
                 var page = LiveServer.start(0, () -> "page", Optional.empty());
                 var sweep = new SweepHost(
                         new InetSocketAddress(InetAddress.getLoopbackAddress(), sweepPort),
-                        new SweepSecret("s".repeat(32)),
+                        new SharedSecret("only-for-this-test"),
                         "build",
                         line -> {})) {
             int openCql = open.contactPoints().get(0).getPort();

@@ -42,7 +42,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Replaces the hosts of a cluster one by one after each loses its data directory, until no data is on its original
- * host. Streaming between the hosts uses TLS.
+ * host. Messages and streams between the hosts use TLS with certificates.
  */
 @ExtendWith(HostLogs.class)
 @Tag("full")
@@ -108,9 +108,9 @@ class ReplaceHostTest {
               replace-delay = 100ms
               keyspaces.shop { replication { class = SimpleStrategy, replication_factor = 2 }, tables = [orders] }
               admin.port = 0
-              stream-tls {
+              internode-tls {
                 key-store = "%s", key-store-password = secret
-                trust-store = ${ringsim.host.stream-tls.key-store}, trust-store-password = secret
+                trust-store = ${ringsim.host.internode-tls.key-store}, trust-store-password = secret
               }
               %s
             }

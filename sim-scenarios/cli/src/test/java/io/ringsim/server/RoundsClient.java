@@ -155,6 +155,11 @@ final class RoundsClient implements AutoCloseable {
         return CLOCK.updateAndGet(last -> Math.max(last + 1, micros));
     }
 
+    /** Executes a statement without recording it in the history. */
+    ResultSet execute(SimpleStatement statement, DefaultConsistencyLevel level) {
+        return session.execute(statement.setConsistencyLevel(level).setNode(nextNode()));
+    }
+
     private ResultSet execute(SimpleStatement statement) {
         return execute(statement, nextNode());
     }

@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
  */
 record Scraped(Map<String, String> types, Map<String, Double> values) {
     private static final Pattern HELP = Pattern.compile("# HELP [a-z_]+ \\S.*");
-    private static final Pattern TYPE = Pattern.compile("# TYPE ([a-z_]+) (counter|gauge|histogram)");
+    private static final Pattern TYPE = Pattern.compile("# TYPE ([a-z_]+) (counter|gauge|histogram|summary)");
     private static final Pattern SAMPLE =
             Pattern.compile("([a-z_]+(?:\\{[a-z_]+=\"[^\"]*\"(?:,[a-z_]+=\"[^\"]*\")*})?) ([0-9.E+-]+)");
 

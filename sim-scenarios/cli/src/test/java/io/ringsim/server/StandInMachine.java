@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringsim.cli.Main;
 import io.ringsim.runtime.OtherJvm;
+import io.ringsim.streaming.channel.Tls;
 import java.io.File;
 import java.io.IOException;
 import java.net.URI;
@@ -203,13 +204,16 @@ final class StandInMachine {
         return connection;
     }
 
-    /** Asserts that a port is open, and presents a certificate of the ring's authority. */
+    /** Asserts that a port is open, and proves the ring's secret to hosts, or else has a certificate of its authority. */
     void assertServesTls(String port) throws IOException {
+        boolean isForHosts = List.of("25520", "25521").contains(port);
+        var client = isForHosts ? Tls.ofSecret(network.directory().resolve("secrets/host/ring-secret")) : network.tls();
         try (var socket =
-                (SSLSocket) network.tls().getSocketFactory().createSocket(address, Integer.parseInt(localized(port)))) {
+                (SSLSocket) client.getSocketFactory().createSocket(address, Integer.parseInt(localized(port)))) {
             socket.setSoTimeout((int) Wait.LIMIT.toMillis());
             socket.startHandshake();
-            assertThat(socket.getSession().getPeerPrincipal().getName()).isEqualTo("CN=RingSim host");
+            assertThat(socket.getSession().getPeerPrincipal().getName())
+                    .isEqualTo(isForHosts ? "CN=ringsim" : "CN=RingSim host");
         }
     }
 }

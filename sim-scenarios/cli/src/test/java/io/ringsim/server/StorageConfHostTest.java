@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
+import com.typesafe.config.ConfigFactory;
 import io.ringsim.coordinator.HintSettings;
 import io.ringsim.coordinator.ReadRepair;
 import io.ringsim.cql.server.Permissions;
@@ -26,6 +27,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -188,6 +190,21 @@ class StorageConfHostTest {
                 .extracting(Problem::what)
                 .containsExactly(
                         "ListenAddress resolves to the loopback address 127.0.0.1, which the remote seeds (10.0.0.1) cannot reach");
+    }
+
+    @Test
+    void beyondLoopbackTheSecretIsRequiredAsASystemProperty() throws IOException {
+        var file = Files.writeString(folder.resolve("remote.xml"), FILE.replace(">127.8.9.2<", ">10.8.9.2<"));
+        var secret = Files.writeString(folder.resolve("secret"), "only-for-this-test");
+        var property = ConfigFactory.parseMap(Map.of("ringsim.host.internode-tls.secret-file", secret.toString()));
+
+        assertThatThrownBy(() -> StorageConfHost.of(file))
+                .hasMessageContaining("10.8.9.2 is not a loopback address")
+                .hasMessageContaining("RINGSIM_JAVA_OPTS=-Dringsim.host.internode-tls.secret-file=");
+        assertThat(new StorageConfHost(file, () -> property.withFallback(ConfigFactory.load()))
+                        .config()
+                        .internodeTls())
+                .isPresent();
     }
 
     /** Replaces each value of the file in turn. Any exception other than BadInput would be exit code 70. */

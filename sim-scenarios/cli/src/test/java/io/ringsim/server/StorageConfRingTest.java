@@ -12,6 +12,7 @@ import io.ringsim.runtime.SimulationSettings;
 import io.ringsim.schema.Schema;
 import io.ringsim.sim.AcknowledgedWrites;
 import io.ringsim.sim.DrivenHosts;
+import io.ringsim.sim.LibraryConfig;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -64,8 +65,9 @@ class StorageConfRingTest {
             </Storage>
             """.formatted(number);
         try {
-            return StorageConfHost.of(
-                            Files.writeString(folder.resolve("storage-conf" + number + ".xml"), edit.apply(text)))
+            return new StorageConfHost(
+                            Files.writeString(folder.resolve("storage-conf" + number + ".xml"), edit.apply(text)),
+                            () -> LibraryConfig.DEFAULTS)
                     .config();
         } catch (IOException e) {
             throw new UncheckedIOException(e);

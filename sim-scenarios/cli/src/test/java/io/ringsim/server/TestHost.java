@@ -4,16 +4,19 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringsim.cli.Main;
+import java.io.File;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
@@ -29,6 +32,7 @@ final class TestHost {
     private final String name;
     private final TestLan.Place place;
     private final List<String> options = new ArrayList<>(TestHosts.OPTIONS);
+    private String firstOnClassPath = "";
     private int lives;
     private @Nullable ChildProcess process;
 
@@ -66,6 +70,7 @@ final class TestHost {
               admin { address = "%s", port = %d, token-file = "%s" }
               commitlog-sync = batch
               ring-delay = 2s
+              internode-tls.secret-file = ${ringsim.host.admin.token-file}
               # Requests to a host that has failed must expire.
               write-request-timeout = 2s
               read-request-timeout = 5s
@@ -100,6 +105,10 @@ final class TestHost {
         return folder.resolve(name);
     }
 
+    String log() throws IOException {
+        return Files.readString(folder.resolve(name + ".log"));
+    }
+
     /** Starts a {@link HostUnderLoad}. */
     void start() throws IOException {
         lives++;
@@ -114,6 +123,8 @@ final class TestHost {
     private void launch(Class<?> main, String... arguments) throws IOException {
         var command = new ArrayList<>(place.command());
         command.addAll(ChildProcess.java(options, main, arguments));
+        int classPath = command.indexOf("-cp") + 1;
+        command.set(classPath, firstOnClassPath + command.get(classPath));
         var builder = new ProcessBuilder(command)
                 .redirectOutput(replies().toFile())
                 .redirectError(ProcessBuilder.Redirect.appendTo(
@@ -128,6 +139,11 @@ final class TestHost {
     /** Adds a JVM option for the processes that are started later. */
     void option(String option) {
         options.add(option);
+    }
+
+    /** Makes the processes that are started later prefer the classes in a directory, or those of this build if it is empty. */
+    void useClasses(Optional<Path> directory) {
+        firstOnClassPath = directory.map(path -> path + File.pathSeparator).orElse("");
     }
 
     private ChildProcess running() {
@@ -200,6 +216,15 @@ final class TestHost {
             }
         }
         return found;
+    }
+
+    /** Returns the bytes on the heap of the process after a full garbage collection. */
+    long liveHeap() throws IOException {
+        var jcmd = Path.of(System.getProperty("java.home"), "bin", "jcmd").toString();
+        var command = new ProcessBuilder(jcmd, Long.toString(running().pid()), "GC.class_histogram").start();
+        var total = lastLine(new String(command.getInputStream().readAllBytes(), StandardCharsets.UTF_8));
+        assertThat(total).startsWith("Total");
+        return Long.parseLong(total.substring(total.lastIndexOf(' ') + 1));
     }
 
     private static String target(Path handle) {

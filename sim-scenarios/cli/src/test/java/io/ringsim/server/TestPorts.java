@@ -38,4 +38,15 @@ public final class TestPorts {
         }
         throw new IllegalStateException("all " + COUNT + " ports from " + FIRST + " are in use");
     }
+
+    /** Returns the first of several consecutive free ports. */
+    static synchronized int reserve(int count) {
+        int first = reserve();
+        for (int next = first + 1; next < first + count; next++) {
+            if (reserve() != next) {
+                return reserve(count);
+            }
+        }
+        return first;
+    }
 }

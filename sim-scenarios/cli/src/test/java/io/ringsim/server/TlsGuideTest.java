@@ -51,7 +51,7 @@ class TlsGuideTest {
                 folder,
                 QUICK_KEYTOOL,
                 block -> !block.file().isEmpty()
-                        || block.section().equals("TLS")
+                        || block.section().equals("Certificates")
                         || block.definesAwaitNodes()
                         || block.text().contains("> token"),
                 INTRUDERS);
@@ -61,6 +61,31 @@ class TlsGuideTest {
                 .hasSize(4)
                 .noneMatch(line -> line.contains("host3"));
         assertThat(folder.resolve("foreign.log")).content().contains("SSLHandshakeException", "bad_certificate");
-        assertThat(guide.page()).contains("1 of 3 hosts have met", "SSLHandshakeException", "bad_certificate");
+        assertThat(guide.page()).contains("1 of 3 hosts have met", "SSLHandshakeException");
+    }
+
+    @Test
+    @EnabledOnOs(value = OS.LINUX, disabledReason = "elsewhere there is one loopback address, and the guide uses three")
+    void hostsWithTheSharedSecretFormARingAndOneWithAnotherSaysWhyItCannotJoin() throws IOException {
+        var guide = Guide.read("docs/guides/deploy.md", "docs/guides/secure.md");
+
+        var output = guide.run(
+                folder,
+                "",
+                block -> !block.file().isEmpty()
+                        || block.section().equals("Share a secret")
+                        || block.definesAwaitNodes()
+                        || block.text().contains("> token"),
+                """
+                sed 's/host3/host4/; s/127.0.0.3/127.0.0.4/' host3.conf > host4.conf
+                echo 'ringsim.host.internode-tls.secret-file = token' >> host4.conf
+                ringsim node --config host4.conf 2> host4.log & echo $! > host4.pid
+                until grep -qs "the peer has a different secret" host4.log; do sleep 1; done
+                ringsim status --live 127.0.0.1:7180
+                """);
+
+        assertThat(output.lines().filter(line -> line.startsWith("UN"))).hasSize(6);
+        assertThat(output).doesNotContain("host4");
+        assertThat(guide.page()).contains("the peer has a different secret");
     }
 }

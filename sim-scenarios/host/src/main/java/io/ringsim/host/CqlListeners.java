@@ -175,6 +175,17 @@ final class CqlListeners {
                 : Optional.empty();
     }
 
+    /** Returns the number of client connections of each node whose server listens. */
+    SortedMap<NodeId, Integer> clients() {
+        var clients = new TreeMap<NodeId, Integer>();
+        results.forEach((node, result) -> {
+            if (result instanceof CqlServer.Listening listening) {
+                clients.put(node, listening.connections().getAsInt());
+            }
+        });
+        return clients;
+    }
+
     void stop(NodeId node) {
         results.remove(node);
         var listener = listeners.remove(node);

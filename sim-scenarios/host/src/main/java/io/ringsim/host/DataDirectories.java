@@ -20,8 +20,7 @@ import org.apiguardian.api.API;
 
 /**
  * The directories of a process, each with a subdirectory for every node. The first data directory is the
- * {@link HostDirectory}. Its file {@value #FILE} lists the others, because a start without one of them would lose the
- * writes in it. In the other data directories, the file {@value #FIRST} of each node leads to the node's first directory,
+ * {@link HostDirectory}. {@link DirectoryIdentities} ties the others to it. In the other data directories, the file {@value #FIRST} of each node leads to the node's first directory,
  * where tools find the schema.
  *
  * @param data the directories for SSTables, at least one
@@ -29,7 +28,7 @@ import org.apiguardian.api.API;
  */
 @API(status = API.Status.INTERNAL)
 public record DataDirectories(List<Path> data, Optional<Path> commitLog) {
-    private static final String FILE = "directories";
+
     private static final String FIRST = "first-directory";
 
     public DataDirectories {
@@ -48,16 +47,12 @@ public record DataDirectories(List<Path> data, Optional<Path> commitLog) {
         return all.subList(1, all.size());
     }
 
-    private LinesFile used() throws IOException {
-        return new LinesFile(RealDisk.at(data.get(0)), FILE);
-    }
-
     /**
-     * Checks that the directories include all files of earlier starts. Changes nothing.
+     * Checks that a host may start on the directories. Changes nothing, and needs no lock.
      *
-     * @throws IOException if a directory of an earlier start is not configured, or the first one is no longer first
+     * @throws IOException if a directory is missing, empty, foreign or older than the others, or the first one is no longer first
      */
-    public void check() throws IOException {
+    public void check(HostSettings settings) throws IOException {
         for (var other : others()) {
             if (Files.exists(other.resolve(DataFormat.FILE))) {
                 throw new DataFormat.Unsupported(
@@ -65,14 +60,8 @@ public record DataDirectories(List<Path> data, Optional<Path> commitLog) {
                                 + data.get(0) + ". List it first, or use another directory");
             }
         }
-        var file = data.get(0).resolve(FILE);
-        for (var line : Files.exists(file) ? used().read() : List.<String>of()) {
-            if (!line.isEmpty() && !others().contains(Path.of(line))) {
-                throw new DataFormat.Unsupported("the host has files in " + line
-                        + ", which is no longer configured. Configure it again, or move its content to a configured"
-                        + " directory and remove its line from " + file);
-            }
-        }
+        HostDirectory.check(settings);
+        DirectoryIdentities.check(settings, disks());
     }
 
     /**
@@ -105,21 +94,33 @@ public record DataDirectories(List<Path> data, Optional<Path> commitLog) {
     }
 
     /**
-     * Checks and records the directories, and returns the disks in them. The caller holds the {@link HostDirectory}.
+     * Creates the missing directories, and returns the disks in them. The caller has passed {@link #check}, and holds the
+     * {@link HostDirectory}.
      *
-     * @throws IOException if {@link #check} fails, or a directory cannot be created
+     * @throws IOException if a directory cannot be created
      */
     public HostDisks open() throws IOException {
-        check();
+        for (var other : others()) {
+            RealDisk.at(other);
+        }
+        return disks();
+    }
+
+    private HostDisks disks() {
         var first = HostDisks.in(data.get(0));
         if (others().isEmpty()) {
             return first;
         }
-        for (var other : others()) {
-            RealDisk.at(other); // fails the start if the directory cannot be created
-        }
-        used().write(others().stream().map(Path::toString).toList());
         return new HostDisks() {
+            @Override
+            public List<Root> roots(Path ignored) {
+                var roots = new ArrayList<Root>();
+                data.forEach(path ->
+                        roots.add(new Root(path, HostDisks.in(path), true, roots.isEmpty() && commitLog.isEmpty())));
+                commitLog.ifPresent(path -> roots.add(new Root(path, HostDisks.in(path), false, true)));
+                return roots;
+            }
+
             @Override
             public NodeDisk of(NodeId node) throws IOException {
                 var disks = new ArrayList<Disk>();

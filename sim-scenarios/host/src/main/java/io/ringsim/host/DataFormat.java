@@ -52,8 +52,8 @@ public final class DataFormat {
             checkVersion(directory);
         } else if (Files.isDirectory(directory) && hasData(directory)) {
             throw new Unsupported(directory + " is not empty, but has no file " + FILE
-                    + ": it is no RingSim data directory, or a release without format versions wrote it."
-                    + " Nothing was changed. Run the release that wrote it, or specify another directory");
+                    + ": its volume is not mounted, or it is no data directory of a RingSim release."
+                    + " Nothing was changed. Mount the volume, or specify another directory");
         }
     }
 

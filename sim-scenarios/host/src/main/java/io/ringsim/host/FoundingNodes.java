@@ -14,7 +14,9 @@ import io.ringsim.ring.Token;
 import io.ringsim.runtime.Randomness;
 import io.ringsim.spi.NodeRecord;
 import io.ringsim.storage.NodeRecordFile;
+import io.ringsim.storage.SnapshotFiles;
 import io.ringsim.storage.disk.Disk;
+import io.ringsim.storage.disk.Reserve;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -125,13 +127,16 @@ final class FoundingNodes {
         return records(node).read().isMember();
     }
 
+    static boolean hasLeft(NodeRecord record) {
+        return record.stage() == NodeRecord.Stage.DECOMMISSIONED || record.stage() == NodeRecord.Stage.REMOVED;
+    }
+
     /**
-     * Empties the disk of a node that was decommissioned or removed, and returns whether it was. The record goes last, so the
-     * next start repeats an interrupted deletion.
+     * Empties the disk of a node that was decommissioned or removed, and returns whether it was. The identities, the
+     * reserve and the snapshots stay. The record goes last, so the next start repeats an interrupted deletion.
      */
     boolean deleteIfLeft(NodeId node) throws IOException {
-        var stage = records(node).read().stage();
-        if (stage != NodeRecord.Stage.DECOMMISSIONED && stage != NodeRecord.Stage.REMOVED) {
+        if (!hasLeft(records(node).read())) {
             return false;
         }
         var disk = disks.of(node).disk();
@@ -141,13 +146,16 @@ final class FoundingNodes {
         return true;
     }
 
-    private static void deleteData(Disk disk, String directory) throws IOException {
+    static void deleteData(Disk disk, String directory) throws IOException {
         for (var name : disk.list(directory)) {
             var path = (directory.isEmpty() ? "" : directory + "/") + name.replace("/", "");
-            if (name.endsWith("/")) {
+            if (name.endsWith("/") && !path.equals(Reserve.DIRECTORY) && !path.equals(SnapshotFiles.ROOT)) {
                 deleteData(disk, path);
             }
-            if (!path.equals(NodeRecordFile.NAME)) {
+            boolean isKept = name.endsWith("/")
+                    ? !disk.list(path).isEmpty()
+                    : path.equals(NodeRecordFile.NAME) || name.startsWith(DirectoryIdentities.PREFIX);
+            if (!isKept) {
                 disk.delete(path);
             }
         }

@@ -43,8 +43,11 @@ import io.ringsim.operation.Operation;
 import io.ringsim.ring.NodeId;
 import io.ringsim.runtime.Clock;
 import io.ringsim.runtime.Randomness;
+import io.ringsim.spi.BlockingIo;
+import io.ringsim.spi.LocalStore;
 import io.ringsim.spi.Maintenance;
 import io.ringsim.spi.NodeRecord;
+import io.ringsim.spi.Snapshots;
 import io.ringsim.spi.StartupLog;
 import java.io.IOException;
 import java.time.Duration;
@@ -79,6 +82,8 @@ final class HostActor extends AbstractBehavior<Command> {
     /** Passes the shutdown of an application on to the {@link ClusterFollower}. */
     record HandOver(ClusterFollower.HandOver request) implements Internal {}
 
+    private record DirectoriesChecked(Optional<String> refusal) implements Internal {}
+
     private record NodeEvent(Node.Event event) implements Internal {}
 
     private record NodeStateChanged(Node.State state) implements Internal {}
@@ -111,6 +116,7 @@ final class HostActor extends AbstractBehavior<Command> {
     private final NodeStartup starts;
     private final FoundingNodes founders;
     private final HostDisks disks;
+    private final DirectoryKeeper directories;
     private final NodeHooks hooks;
     private final Optional<ActorRef<Object>> supervisor;
     private final HostedNodes nodes;
@@ -122,6 +128,9 @@ final class HostActor extends AbstractBehavior<Command> {
 
     /** The nodes that have left the ring while it follows its cluster, and that start again as new nodes once they have stopped. */
     private final Set<NodeId> renewing = new TreeSet<>();
+
+    /** The nodes that start once the host may use its directories again. */
+    private final Set<NodeId> awaitingDirectories = new TreeSet<>();
 
     private final HostStreams streams = new HostStreams();
     private final Set<ActorRef<? super Node.Event>> watchers = new LinkedHashSet<>();
@@ -158,6 +167,7 @@ final class HostActor extends AbstractBehavior<Command> {
         this.settings = settings;
         this.supervisor = supervisor;
         this.disks = parts.disks();
+        this.directories = new DirectoryKeeper(settings, disks, system);
         this.hooks = parts.nodes();
         this.starts = new NodeStartup(settings, disks, system);
         this.layer = ClusterLayer.create(
@@ -198,6 +208,7 @@ final class HostActor extends AbstractBehavior<Command> {
                 .onMessage(FormationProgressed.class, wrapped -> onFormation(wrapped.progress()))
                 .onMessageEquals(StartFormation.INSTANCE, this::onStartFormation)
                 .onMessage(Init.class, this::onInit)
+                .onMessage(DirectoriesChecked.class, checked -> onDirectoriesChecked(checked.refusal()))
                 .onMessage(NodeStateChanged.class, changed -> onNodeState(changed.state()))
                 .onMessage(JoinAttempted.class, attempt -> onJoinAttempted(attempt.what()))
                 .onMessage(ListenerChanged.class, opened -> onListenerChanged(opened.listener()))
@@ -217,6 +228,10 @@ final class HostActor extends AbstractBehavior<Command> {
                 .onMessage(Leave.class, this::onLeave)
                 .onMessage(LeaveEnded.class, this::onLeaveEnded)
                 .onMessage(Maintain.class, this::onMaintain)
+                .onMessage(
+                        RingHost.ListSnapshots.class,
+                        list -> tellStore(
+                                list.node(), new Snapshots.Find(Optional.empty(), list.replyTo()), list.replyTo()))
                 .onMessage(Watch.class, this::onWatch)
                 .onMessage(Drain.class, this::onDrain)
                 .onMessage(Flushed.class, this::onFlushed)
@@ -276,13 +291,44 @@ final class HostActor extends AbstractBehavior<Command> {
         } else {
             phase = Phase.RUNNING;
             starts.nodes().forEach(this::start);
+            var self = getContext().getSelf();
+            getContext()
+                    .spawn(
+                            directories.periodically(refusal -> self.tell(new DirectoriesChecked(refusal))),
+                            "directories",
+                            BlockingIo.DISPATCHER);
         }
         publishNodeChanges();
         return this;
     }
 
+    /**
+     * Stops the nodes without a flush, which would write to the wrong directory, and starts them when the directories are back.
+     * A process does not exit, because its next start would take a bare mount point for a new host. An embedded host fails.
+     */
+    private Behavior<Command> onDirectoriesChecked(Optional<String> refusal) {
+        if (refusal.isPresent()) {
+            var reason = refusal.get()
+                    + (supervisor.isEmpty() ? ".\nThe node starts again once the directories are back" : "");
+            for (var node : nodes.running()) {
+                getContext().getLog().error("{} stops: {}", node, reason);
+                nodes.problem(node, Optional.of(reason));
+                nodes.actor(node).ifPresent(getContext()::stop);
+                awaitingDirectories.add(node);
+            }
+        } else if (phase == Phase.RUNNING) {
+            List.copyOf(awaitingDirectories).stream()
+                    .filter(node -> nodes.actor(node).isEmpty())
+                    .forEach(this::start);
+        }
+        return this;
+    }
+
     private void start(NodeId node) {
         try {
+            awaitingDirectories.add(node);
+            directories.prepare(node);
+            awaitingDirectories.remove(node);
             if (following.isPresent() && founders.deleteIfLeft(node)) {
                 getContext()
                         .getLog()
@@ -323,6 +369,7 @@ final class HostActor extends AbstractBehavior<Command> {
     private Behavior<Command> onNodeState(Node.State state) {
 
         nodes.observe(state);
+        wiring.onLiveness(nodes.up());
         nodes.actor(state.node())
                 .ifPresent(actor -> follower.ifPresent(each -> each.tell(new ClusterFollower.Observed(actor, state))));
         if (following.isPresent()
@@ -428,7 +475,8 @@ final class HostActor extends AbstractBehavior<Command> {
     }
 
     private Behavior<Command> onGetState(GetState command) {
-        var metrics = wiring.metrics(streams.metrics());
+        var metrics = wiring.metrics(
+                streams.metrics(), listeners.map(CqlListeners::clients).orElseGet(TreeMap::new));
         var all = nodes.all(StoreProblems.of(metrics.stores(), settings));
         command.replyTo().tell(new State(phase, all, layer.endpoints(), streams.netstats(), metrics));
         return this;
@@ -449,7 +497,7 @@ final class HostActor extends AbstractBehavior<Command> {
     /** Notifies the supervisor and the formation, and replies to the callers whose nodes have started or cannot start. */
     private void publishNodeChanges() {
         supervisor.ifPresent(parent -> parent.tell(nodes.view(phase)));
-        formation.ifPresent(actor -> actor.tell(new ClusterFormation.RingSeen(nodes.ringView())));
+        formation.ifPresent(actor -> actor.tell(new ClusterFormation.RingSeen(nodes.ringView(), nodes.ringFormat())));
         awaitingStart.removeIf(waiter -> {
             var outcome = startOutcome(waiter.node());
             outcome.ifPresent(waiter.replyTo()::tell);
@@ -630,16 +678,20 @@ final class HostActor extends AbstractBehavior<Command> {
     }
 
     private Behavior<Command> onMaintain(Maintain command) {
-        var store = wiring.storeOf(command.node());
-        var node = nodes.actor(command.node());
-        if (store.isEmpty() || node.isEmpty()) {
-            command.replyTo().tell(new Maintenance.Failed(nodes.unavailableReason(command.node())));
-            return this;
-        }
-        switch (command.task()) {
-            case FLUSH -> store.get().tell(new Maintenance.Flush(command.replyTo()));
-            case COMPACT -> store.get().tell(new Maintenance.Compact(command.replyTo()));
-        }
+        LocalStore.Command task = switch (command.task()) {
+            case FLUSH -> new Maintenance.Flush(command.replyTo());
+            case COMPACT -> new Maintenance.Compact(command.replyTo());
+        };
+        return tellStore(command.node(), task, command.replyTo());
+    }
+
+    private Behavior<Command> tellStore(
+            NodeId node, LocalStore.Command command, ActorRef<? super Maintenance.Failed> replyTo) {
+        wiring.storeOf(node)
+                .filter(any -> nodes.actor(node).isPresent())
+                .ifPresentOrElse(
+                        store -> store.tell(command),
+                        () -> replyTo.tell(new Maintenance.Failed(nodes.unavailableReason(node))));
         return this;
     }
 
@@ -698,6 +750,7 @@ final class HostActor extends AbstractBehavior<Command> {
     private void replyIfDrained() {
         if (phase == Phase.DRAINING && nodes.running().isEmpty()) {
             phase = Phase.DRAINED;
+            directories.finish();
         }
         if (phase == Phase.DRAINED) {
             awaitingDrain.forEach(replyTo -> replyTo.tell(new Drained(List.copyOf(flushFailures.values()))));

@@ -128,7 +128,13 @@ public final class HostDirectory implements Closeable {
             }
         } catch (CorruptFile corrupt) {
             throw new DataFormat.Unsupported(directory + "/" + corrupt.getMessage());
+        } catch (NodeRecordFile.NewerFormat newer) {
+            throw refusal(directory, newer);
         }
+    }
+
+    private static DataFormat.Unsupported refusal(Path directory, NodeRecordFile.NewerFormat newer) {
+        return new DataFormat.Unsupported(directory + ": " + newer.getMessage() + ". Nothing was changed");
     }
 
     /** A member that changed its datacenter or rack would own other ranges without having their data. */
@@ -138,6 +144,8 @@ public final class HostDirectory implements Closeable {
             record = new NodeRecordFile(disk, settings.ring().partitioner()).read();
         } catch (CorruptFile reportedByTheNode) {
             return;
+        } catch (NodeRecordFile.NewerFormat newer) {
+            throw refusal(settings.directory().resolve(node.value()), newer);
         }
         var directory = settings.directory().resolve(node.value());
         for (var saved : record.isMember() ? record.peers() : List.<Endpoint>of()) {

@@ -24,6 +24,31 @@ public interface HostDisks {
      */
     record NodeDisk(Disk disk, DiskTime nanos) {}
 
+    /**
+     * A configured directory of a host.
+     *
+     * @param disks the host's and the nodes' files in this directory alone
+     * @param hasData whether new SSTables may go to it
+     * @param hasCommitLog whether new commit log segments go to it
+     */
+    record Root(Path path, HostDisks disks, boolean hasData, boolean hasCommitLog) {}
+
+    /** The size of each node's reserved space on a real disk, in bytes. */
+    int REAL_RESERVE = 4 << 20;
+
+    /** The size of each node's reserved space on a simulated disk, in bytes. It is small, because it occupies the heap. */
+    int SIMULATED_RESERVE = 256 << 10;
+
+    /** Returns the directories of the host, starting with the data directory, whose path is given. */
+    default List<Root> roots(Path first) {
+        return List.of(new Root(first, this, true, true));
+    }
+
+    /** Returns the size of each node's reserved space, in bytes. */
+    default int reserveBytes() {
+        return REAL_RESERVE;
+    }
+
     /** Opens the disk of a starting node. */
     NodeDisk of(NodeId node) throws IOException;
 
@@ -44,16 +69,19 @@ public interface HostDisks {
         return new HostDisks() {
             @Override
             public NodeDisk of(NodeId node) throws IOException {
-                return new NodeDisk(RealDisk.at(directory.resolve(node.value())), () -> 0);
+                return new NodeDisk(RealDisk.of(directory.resolve(node.value())), () -> 0);
             }
 
             @Override
             public Disk ofHost() throws IOException {
-                return RealDisk.at(directory);
+                return RealDisk.of(directory);
             }
 
             @Override
             public List<NodeId> nodes() throws IOException {
+                if (!Files.exists(directory)) {
+                    return List.of();
+                }
                 try (var entries = Files.list(directory)) {
                     return entries.filter(each -> Files.isDirectory(each) && Files.isReadable(each))
                             .map(each -> String.valueOf(each.getFileName()))
@@ -82,6 +110,11 @@ public interface HostDisks {
             @Override
             public Disk ofHost() {
                 return own;
+            }
+
+            @Override
+            public int reserveBytes() {
+                return 0;
             }
 
             @Override

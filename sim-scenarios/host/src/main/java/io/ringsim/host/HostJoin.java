@@ -108,7 +108,7 @@ final class HostJoin {
         return joining(candidate, rest, logged);
     }
 
-    /** Waits for the outcome of the candidate's join, or for its retry timer. {@code logged} is the last reason in the log. */
+    /** Waits for the outcome of the candidate's join, or for its retry timer. {@code logged} is the last line in the log. */
     private Behavior<Command> joining(Candidate candidate, List<Candidate> rest, String logged) {
         return Behaviors.receive(Command.class)
                 .onMessage(Ended.class, ended -> onEnded(ended.outcome(), candidate, rest, logged))
@@ -152,15 +152,17 @@ final class HostJoin {
         var reason = withRemedy(outcome, candidate.node());
         setup.owner().tell(new JoinResult(candidate.node(), outcome, Optional.of(reason)));
         var retry = outcome instanceof Operation.Refused ? REJECTED_RETRY_DELAY : setup.retryAfter();
-        if (!reason.equals(logged)) {
-            context.getLog()
-                    .warn(
-                            "{} could not join: {}; retrying every {}",
-                            candidate.node(),
-                            reason,
-                            Amounts.duration(retry));
+        boolean isQueued = outcome.cause() == Operation.Cause.RANGES_MOVING;
+        var line = candidate.node() + (isQueued ? " waits to join: " : " could not join: ") + reason
+                + "; retrying every " + Amounts.duration(retry);
+        if (!line.equals(logged)) {
+            if (isQueued) {
+                context.getLog().info("{}", line);
+            } else {
+                context.getLog().warn("{}", line);
+            }
         }
         timers.startSingleTimer(Retry.INSTANCE, Retry.INSTANCE, retry);
-        return joining(candidate, rest, reason);
+        return joining(candidate, rest, line);
     }
 }

@@ -32,6 +32,8 @@ import io.ringsim.storage.commitlog.ReplayPolicy;
 import io.ringsim.storage.engine.EngineSettings;
 import io.ringsim.storage.engine.SyncMode;
 import io.ringsim.streaming.channel.DataChannelSettings;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -52,6 +54,9 @@ import org.jspecify.annotations.Nullable;
 @API(status = API.Status.INTERNAL)
 public final class HostKeys {
     public static final String ROOT = "ringsim.host";
+
+    /** The key of Artery's transport, which is {@code tls-tcp} for TLS. */
+    public static final String TRANSPORT = "akka.remote.artery.transport";
 
     /** All valid keys, with their defaults. */
     public static final Config KNOWN = ConfigFactory.parseResources(HostKeys.class.getClassLoader(), "reference.conf")
@@ -82,8 +87,11 @@ public final class HostKeys {
     /** Implements {@link HostSettings#create}. */
     static HostSettings embedded(ActorSystem<?> system) {
         var problems = new Problems();
-        var settings = new HostKeys(ROOT, system.settings().config().getConfig(ROOT), problems, Optional.of(system))
-                .settings();
+        var keys = new HostKeys(ROOT, system.settings().config().getConfig(ROOT), problems, Optional.of(system));
+        var settings = keys.settings();
+        if (settings.channels().isPresent()) { // otherwise all traffic uses the Artery that the application owns
+            keys.checkInternodeTls("");
+        }
         if (problems.hasErrors()) {
             throw new IllegalArgumentException(problems.errors().stream()
                     .map(Problem::headline)
@@ -341,9 +349,54 @@ public final class HostKeys {
                 .with(warnings())
                 .withRole(text("role"));
         // An application has not secured or opened a port that it did not ask for.
-        return application.isEmpty() || isChanged("stream-port") || isChanged("stream-tls")
+        return application.isEmpty()
+                        || isChanged("stream-port")
+                        || internodeTls().isSetForPeers()
                 ? all.with(channels())
                 : all;
+    }
+
+    private TlsKeys internodeTls() {
+        return new TlsKeys(this, TlsKeys.INTERNODE);
+    }
+
+    /**
+     * Checks that the ports between hosts have mutual TLS, or listen on a loopback address, unless the configuration
+     * waives that.
+     *
+     * @param prefix the text before a key in the remedy, which shows how to set it
+     */
+    public void checkInternodeTls(String prefix) {
+        var required = TlsKeys.INTERNODE + ".required";
+        if (!read(required, false, config -> config.getBoolean(required), "use on or off")
+                || isLoopback(bindAddress())) {
+            return;
+        }
+        var waiver = "; on a network that only hosts can reach, " + prefix + required + "=off waives this";
+        if (!internodeTls().isSetForPeers()) {
+            invalid(
+                    text("bind-address").isEmpty() ? "listen-address" : "bind-address",
+                    bindAddress()
+                            + " is not a loopback address, and without TLS between hosts, anyone on the network can read the ring's data",
+                    "create a secret with (umask 077; head -c 24 /dev/urandom | base64 > secret), copy it to every host, and set "
+                            + prefix + TlsKeys.INTERNODE + ".secret-file=secret" + waiver);
+        } else if (application
+                .filter(system ->
+                        !system.settings().config().getString(TRANSPORT).equals("tls-tcp"))
+                .isPresent()) {
+            invalid(
+                    TlsKeys.INTERNODE,
+                    "protects only the streamed files of an embedded host, and the application's Artery has no TLS",
+                    "set " + TRANSPORT + " = tls-tcp" + waiver);
+        }
+    }
+
+    private static boolean isLoopback(String address) {
+        try {
+            return Stream.of(InetAddress.getAllByName(address)).allMatch(InetAddress::isLoopbackAddress);
+        } catch (UnknownHostException unknown) {
+            return false; // the name may resolve to any address by the time that it is bound
+        }
     }
 
     private Passwords users() {
@@ -589,6 +642,6 @@ public final class HostKeys {
         var channels = DataChannelSettings.at(bindAddress())
                 .advertising(listenAddress())
                 .withPort(port("stream-port"));
-        return new TlsKeys(this, "stream-tls").ofPeers().map(channels::withTls).orElse(channels);
+        return internodeTls().ofPeers().map(channels::withTls).orElse(channels);
     }
 }

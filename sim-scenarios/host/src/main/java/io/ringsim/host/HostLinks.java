@@ -41,11 +41,14 @@ record HostLinks(Network network, Optional<DataChannels> channels) implements Au
         return system.address().hasGlobalScope() && system.settings().config().getBoolean("akka.remote.artery.enabled");
     }
 
+    /** Returns the network to other hosts, or empty without Artery. */
+    Optional<HostNetwork> remote() {
+        return network instanceof HostNetwork remote ? Optional.of(remote) : Optional.empty();
+    }
+
     @Override
     public void close() throws IOException {
-        if (network instanceof HostNetwork remote) {
-            remote.close();
-        }
+        remote().ifPresent(HostNetwork::close);
         if (channels.isPresent()) {
             channels.get().close();
         }

@@ -1,6 +1,7 @@
 package io.ringsim.host;
 
 import io.ringsim.data.TableId;
+import io.ringsim.network.remote.HostNetwork;
 import io.ringsim.ring.NodeId;
 import io.ringsim.storage.engine.StoreMetrics;
 import io.ringsim.streaming.StreamState;
@@ -17,9 +18,16 @@ import org.apiguardian.api.API;
  *
  * @param stores the storage metrics of each running node
  * @param down the nodes of the ring that the host sees as down, even if none of its own nodes takes part in the ring
+ * @param clients the number of open CQL connections of each node that listens
+ * @param peers the hosts to which this host has an open connection
  */
 @API(status = API.Status.INTERNAL)
-public record HostMetrics(SortedMap<NodeId, Store> stores, Streams streams, List<NodeId> down) {
+public record HostMetrics(
+        SortedMap<NodeId, Store> stores,
+        Streams streams,
+        List<NodeId> down,
+        SortedMap<NodeId, Integer> clients,
+        List<HostNetwork.Peer> peers) {
     /**
      * The metrics of one node's store. Counts and times are totals since the node started.
      *
@@ -43,6 +51,8 @@ public record HostMetrics(SortedMap<NodeId, Store> stores, Streams streams, List
             long flushedBytes,
             long compactions,
             long compactedBytes,
+            long compactingBytes,
+            int sstables,
             long diskFailures,
             Optional<String> diskError,
             SortedMap<TableId, String> quarantined,
@@ -62,6 +72,8 @@ public record HostMetrics(SortedMap<NodeId, Store> stores, Streams streams, List
                     work.flushedBytes(),
                     work.compactions(),
                     work.compactedBytes(),
+                    work.compactingBytes(),
+                    store.sstables(),
                     work.failures(),
                     work.refusal(),
                     store.quarantined(),
@@ -88,10 +100,13 @@ public record HostMetrics(SortedMap<NodeId, Store> stores, Streams streams, List
     public HostMetrics {
         stores = Collections.unmodifiableSortedMap(new TreeMap<>(stores));
         down = List.copyOf(down);
+        clients = Collections.unmodifiableSortedMap(new TreeMap<>(clients));
+        peers = List.copyOf(peers);
     }
 
     /** Returns metrics that cover only streaming. */
     static HostMetrics of(Streams streams) {
-        return new HostMetrics(Collections.emptySortedMap(), streams, List.of());
+        return new HostMetrics(
+                Collections.emptySortedMap(), streams, List.of(), Collections.emptySortedMap(), List.of());
     }
 }

@@ -167,6 +167,7 @@ final class HostSupervisor extends AbstractBehavior<Object> {
             if (refusal.isPresent()) {
                 return fail(refusal.get());
             }
+            DirectoryIdentities.check(settings, disks.get());
         } catch (IOException unusable) {
             return fail(String.valueOf(unusable.getMessage()));
         }
@@ -191,6 +192,7 @@ final class HostSupervisor extends AbstractBehavior<Object> {
         } else {
             directory = Optional.of(HostDirectory.take(settings));
         }
+
         if (hasDefaultName && stored.isEmpty()) {
             nameFile.write(List.of(settings.name()));
         }

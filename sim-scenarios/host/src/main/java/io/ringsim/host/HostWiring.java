@@ -6,10 +6,12 @@ import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.javadsl.ActorContext;
 import io.ringsim.client.RequestListener;
+import io.ringsim.cql.system.DescribeExecution;
 import io.ringsim.gossip.cluster.ClusterLayer;
 import io.ringsim.metadata.MetadataStep;
 import io.ringsim.metadata.SavedMetadata;
 import io.ringsim.network.Network;
+import io.ringsim.network.remote.HostNetwork;
 import io.ringsim.node.Launch;
 import io.ringsim.node.Node;
 import io.ringsim.node.Subsystems;
@@ -23,6 +25,7 @@ import io.ringsim.spi.Membership;
 import io.ringsim.spi.RangeStreamer;
 import io.ringsim.spi.StartupLog;
 import io.ringsim.storage.Storage;
+import io.ringsim.storage.engine.EngineSettings;
 import io.ringsim.storage.engine.StorageEngine;
 import io.ringsim.storage.sstable.SSTableWriter;
 import io.ringsim.streaming.Streamer;
@@ -31,6 +34,7 @@ import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Supplier;
@@ -47,12 +51,14 @@ final class HostWiring implements Subsystems {
     private final SortedMap<NodeId, Supplier<Node.State>> states = new ConcurrentSkipListMap<>();
     private final SortedMap<NodeId, Launch> launches = new ConcurrentSkipListMap<>();
     private final Network network;
+    private final RingChangeLog changes;
 
     HostWiring(HostSettings settings, HostParts parts, ClusterLayer layer, HostLinks links) {
         this.settings = settings;
         this.parts = parts;
         this.layer = layer;
         this.links = links;
+        this.changes = new RingChangeLog(settings);
         this.network = parts.network().apply(links.network());
     }
 
@@ -109,6 +115,12 @@ final class HostWiring implements Subsystems {
     @Override
     public void onMetadata(NodeId node, MetadataStep step, SavedMetadata state) {
         parts.nodes().onMetadata(node, step, state);
+        state.committed().ifPresent(changes::onMetadata);
+    }
+
+    /** Logs changes of liveness. Connects to the hosts that have come up, so that an idle host measures their clocks too. */
+    void onLiveness(SortedSet<NodeId> up) {
+        changes.onLiveness(up).forEach(node -> links.remote().ifPresent(remote -> remote.connect(node)));
     }
 
     @Override
@@ -121,13 +133,16 @@ final class HostWiring implements Subsystems {
     private Storage.Setup store(ActorSystem<?> system, NodeId self) {
         var blocking = system.dispatchers().lookup(BlockingIo.DISPATCHER);
         var disk = diskOf(self);
+        var engine = settings.tuning().engine();
         return new Storage.Setup(
                 disk.disk(),
                 disk.nanos(),
                 settings.ring().partitioner(),
                 settings.ring().schema(),
-                settings.tuning().engine(),
+                engine.with(new EngineSettings.AutoSnapshot(
+                        engine.autoSnapshot().ttl(), settings.warnings().freeBytes())),
                 new SSTableWriter.Options(blocking::execute, false),
+                schema -> DescribeExecution.script(schema, settings.ring().partitioner()),
                 opened -> engines.put(self, opened));
     }
 
@@ -178,10 +193,15 @@ final class HostWiring implements Subsystems {
         return Optional.ofNullable(stores.get(node));
     }
 
-    HostMetrics metrics(HostMetrics.Streams streams) {
+    HostMetrics metrics(HostMetrics.Streams streams, SortedMap<NodeId, Integer> clients) {
         var metrics = new TreeMap<NodeId, HostMetrics.Store>();
         engines.forEach((node, engine) -> metrics.put(node, HostMetrics.Store.of(engine.metrics())));
-        return new HostMetrics(metrics, streams, layer.down());
+        return new HostMetrics(
+                metrics,
+                streams,
+                layer.down(),
+                clients,
+                links.remote().map(HostNetwork::peers).orElseGet(List::of));
     }
 
     /** Disconnects a node, then cuts the power of its disk. In this order, peers see silence instead of disk errors. */

@@ -1,6 +1,7 @@
 package io.ringsim.host;
 
 import akka.actor.typed.ActorRef;
+import io.ringsim.metadata.RingFormat;
 import io.ringsim.node.Mode;
 import io.ringsim.node.Node;
 import io.ringsim.operation.Operation;
@@ -111,12 +112,33 @@ final class HostedNodes {
         }
     }
 
+    /**
+     * Returns the nodes that take part in the ring on this host, and those that any of them marks up. The nodes of a host
+     * learn of a change one after another, but this set changes only once.
+     */
+    SortedSet<NodeId> up() {
+        var up = new TreeSet<NodeId>();
+        states.values().stream().filter(state -> !state.mode().hasLeft()).forEach(state -> {
+            up.add(state.node());
+            up.addAll(state.knowledge().up());
+        });
+        return up;
+    }
+
     /** Returns the view of a running member of the ring, or empty if this host has none. */
     Optional<RingView> ringView() {
         return states.values().stream()
                 .filter(state -> COORDINATING.contains(state.mode()))
                 .map(state -> state.knowledge().view())
                 .findFirst();
+    }
+
+    /** Returns the highest agreed format that a running node knows. */
+    int ringFormat() {
+        return states.values().stream()
+                .mapToInt(state -> state.record().metadata().format())
+                .max()
+                .orElse(RingFormat.FIRST);
     }
 
     HostView view(RingHost.Phase phase) {

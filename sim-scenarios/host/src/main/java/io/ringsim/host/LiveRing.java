@@ -1,6 +1,7 @@
 package io.ringsim.host;
 
 import io.ringsim.gossip.GossipState;
+import io.ringsim.metadata.ClusterMetadata;
 import io.ringsim.node.Node;
 import io.ringsim.ring.Endpoint;
 import io.ringsim.ring.Keyspace;
@@ -67,6 +68,11 @@ public record LiveRing(
         return from.map(state -> state.knowledge().keyspaces()).orElse(List.of());
     }
 
+    /** Returns the newest entry of the metadata log, or empty if no node of the host has one and takes part in the ring. */
+    public Optional<ClusterMetadata> metadata() {
+        return from.flatMap(state -> state.record().metadata().committed());
+    }
+
     /** Returns all members and joining nodes, sorted by datacenter and name. */
     public List<Line> lines() {
         var owns = ring().ownership();
@@ -119,12 +125,12 @@ public record LiveRing(
     }
 
     /** Returns the ring of members that the host's nodes use to compute quorums. */
-    TokenRing members() {
+    public TokenRing members() {
         return from.map(state -> state.knowledge().view().ring()).orElseGet(() -> TokenRing.empty(partitioner));
     }
 
     /** Returns whether a node is up. The host's own nodes are up while they run and have not left or drained. */
-    boolean isUp(NodeId node) {
+    public boolean isUp(NodeId node) {
         var own = host.nodes().stream()
                 .filter(hosted -> hosted.node().equals(node))
                 .findFirst();

@@ -52,7 +52,7 @@ final class PeerWait {
         return Behaviors.receive(Object.class)
                 .onMessage(Node.State.class, this::onState)
                 .onMessageEquals(TimedOut.INSTANCE, () -> {
-                    context.getLog().warn("opening a CQL port although these members are down: {}", missing);
+                    context.getLog().info("opening a CQL port although these members are down: {}", missing);
                     return listening();
                 })
                 .build();

@@ -7,6 +7,8 @@ import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.Receive;
 import akka.actor.typed.javadsl.TimerScheduler;
+import akka.cluster.MemberStatus;
+import akka.cluster.typed.Cluster;
 import io.ringsim.host.config.HostConfig;
 import io.ringsim.network.remote.Hosts;
 import io.ringsim.node.Mode;
@@ -112,7 +114,7 @@ final class ReadinessLogger extends AbstractBehavior<ReadinessLogger.Command> {
         if (!isEmbedded && state.phase() == RingHost.Phase.RUNNING && !reason.equals(lastLogged)) {
             if (reason.isEmpty()) {
                 getContext().getLog().info("ready for clients");
-            } else if (lastLogged.isEmpty()) {
+            } else if (lastLogged.isEmpty() && hasFault(state)) {
                 getContext().getLog().warn("no longer ready for clients: {}", reason.get());
             } else {
                 getContext().getLog().info("not ready for clients: {}", reason.get());
@@ -120,6 +122,18 @@ final class ReadinessLogger extends AbstractBehavior<ReadinessLogger.Command> {
             lastLogged = reason;
         }
         return this;
+    }
+
+    /**
+     * Returns whether a node has a problem, or a host is unreachable without having been stopped. Otherwise only an
+     * operator makes a host unready: by a leave or a drain, or by stopping other hosts.
+     */
+    private boolean hasFault(RingHost.State state) {
+        var system = getContext().getSystem();
+        return state.nodes().stream().anyMatch(node -> node.problem().isPresent())
+                || (HostLinks.hasArtery(system)
+                        && Cluster.get(system).state().getUnreachable().stream()
+                                .anyMatch(member -> member.status() != MemberStatus.exiting()));
     }
 
     private void logWarnings(Node.State node) {

@@ -18,6 +18,7 @@ import io.ringsim.ring.Token;
 import io.ringsim.runtime.Stages;
 import io.ringsim.spi.BlockingIo;
 import io.ringsim.spi.Maintenance;
+import io.ringsim.spi.Snapshots;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
@@ -57,6 +58,7 @@ public final class RingHost {
                     Leave,
                     Init,
                     Maintain,
+                    ListSnapshots,
                     Watch,
                     Drain,
                     HostActor.Internal {}
@@ -187,6 +189,10 @@ public final class RingHost {
     @API(status = API.Status.INTERNAL)
     public record Maintain(NodeId node, MaintenanceTask task, ActorRef<? super Maintenance.Result> replyTo)
             implements Command {}
+
+    /** Requests the snapshots of a running node. */
+    @API(status = API.Status.INTERNAL)
+    public record ListSnapshots(NodeId node, ActorRef<? super Snapshots.SearchOutcome> replyTo) implements Command {}
 
     /** A maintenance task for a node's store. */
     @API(status = API.Status.INTERNAL)

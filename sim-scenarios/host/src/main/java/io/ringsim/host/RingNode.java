@@ -1,11 +1,19 @@
 package io.ringsim.host;
 
 import io.ringsim.operation.Cleanup;
+import io.ringsim.operation.ClearSnapshot;
 import io.ringsim.operation.Decommission;
+import io.ringsim.operation.LoadSnapshot;
+import io.ringsim.operation.Operation;
 import io.ringsim.operation.RemoveNode;
 import io.ringsim.operation.Repair;
 import io.ringsim.operation.RepairOptions;
+import io.ringsim.operation.SnapshotScope;
+import io.ringsim.operation.TakeSnapshot;
 import io.ringsim.ring.NodeId;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Optional;
 
 /**
  * The operations of one node, from {@link RingHost#node}. They are refused if the host has no such node. Thread-safe, and
@@ -46,6 +54,52 @@ public final class RingNode {
     /** Deletes the data of the ranges that the node no longer replicates ({@code nodetool cleanup}). */
     public RingOperation cleanup() {
         return host.operate(new Cleanup(node));
+    }
+
+    /**
+     * Takes a snapshot of all tables, in the directory {@code NODE/snapshots/NAME} below the data directory. It can run beside
+     * other operations, and has every write that the node has acknowledged.
+     *
+     * @param name a new name that consists of letters, digits, '.', '_' and '-', and does not start with {@code auto-};
+     *     use the same one on all nodes
+     * @param ttl the time after which the node deletes the snapshot, or zero to keep it
+     * @return the operation, which fails if the snapshot exists, and is refused if the name is reserved
+     * @throws IllegalArgumentException if the name is not valid
+     */
+    public RingOperation snapshot(String name, Duration ttl) {
+        return host.operate(new TakeSnapshot(node, new SnapshotScope(name), ttl));
+    }
+
+    /**
+     * Deletes a snapshot.
+     *
+     * @return the operation, which fails if the node has no such snapshot
+     * @throws IllegalArgumentException if the name is not valid
+     */
+    public RingOperation clearSnapshot(String name) {
+        return host.operate(new ClearSnapshot(node, new SnapshotScope(name)));
+    }
+
+    /**
+     * Streams a snapshot of this node to the current replicas. Run it on every node to undo a DROP or TRUNCATE.
+     *
+     * @return the operation, as for {@link #loadSnapshot(String, Path)}
+     * @throws IllegalArgumentException if the name is not valid
+     */
+    public RingOperation loadSnapshot(String name) {
+        return host.operate(new LoadSnapshot(node, new SnapshotScope(name), Optional.empty()));
+    }
+
+    /**
+     * Streams snapshots of this or another ring to the current replicas, and creates the tables that the ring lacks.
+     *
+     * @param directory a local directory, which is searched at any depth for the snapshots of that name
+     * @return the operation, which is refused while a replica is down or the ring changes. Repeating it is safe. Its
+     *     result lists the ranges that no snapshot in the directory has as {@link Operation.Completed#missing}
+     * @throws IllegalArgumentException if the name is not valid
+     */
+    public RingOperation loadSnapshot(String name, Path directory) {
+        return host.operate(new LoadSnapshot(node, new SnapshotScope(name), Optional.of(directory)));
     }
 
     /**

@@ -13,6 +13,7 @@ import static io.ringsim.host.SettingType.size;
 import io.ringsim.coordinator.ReadRouting;
 import io.ringsim.data.SpeculativeRetry;
 import io.ringsim.host.HostSettings.Tuning;
+import io.ringsim.storage.engine.EngineSettings;
 import io.ringsim.storage.engine.SyncMode;
 import io.ringsim.storage.table.CompactionSettings;
 import io.ringsim.storage.table.MemtableLimits;
@@ -279,6 +280,14 @@ public final class SettingTable {
             List.of("2", "3"),
             tuning -> tiers(tuning).minThreshold(),
             (tuning, sstables) -> withTiers(tuning, sstables, tiers(tuning).minSSTableSize()));
+
+    public static final Setting<Duration> AUTO_SNAPSHOT_TTL = add(
+            "auto_snapshot_ttl",
+            TIME,
+            "How long a node keeps the snapshot that it takes before DROP and TRUNCATE. `0s` disables these snapshots.",
+            List.of("0s", "1m"),
+            tuning -> tuning.engine().autoSnapshot().ttl(),
+            (tuning, ttl) -> tuning.with(tuning.engine().with(new EngineSettings.AutoSnapshot(ttl, 0))));
 
     private SettingTable() {}
 

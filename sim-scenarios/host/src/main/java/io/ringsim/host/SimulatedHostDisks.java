@@ -60,6 +60,11 @@ public final class SimulatedHostDisks implements HostDisks, VirtualDevice {
     }
 
     @Override
+    public int reserveBytes() {
+        return SIMULATED_RESERVE;
+    }
+
+    @Override
     public List<NodeId> nodes() {
         return disks.keySet().stream()
                 .filter(node -> !node.equals(HOST))

@@ -2,6 +2,7 @@ package io.ringsim.host;
 
 import io.ringsim.data.Amounts;
 import io.ringsim.ring.NodeId;
+import io.ringsim.storage.disk.Reserve;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -19,9 +20,6 @@ import java.util.stream.Collectors;
  */
 record StoreProblems(SortedMap<Problem, String> found, SortedMap<NodeId, String> space) {
     private static final int SKIPPED_SECTIONS_SHOWN = 3;
-
-    /** A disk with less free space counts as full, because the commit log writes more than that at once. */
-    private static final long FULL = 4L << 20;
 
     /**
      * The identity of a problem, which stays the same while its description changes.
@@ -79,7 +77,7 @@ record StoreProblems(SortedMap<Problem, String> found, SortedMap<NodeId, String>
 
     /** Returns whether a node rejects writes because its disk is full or failing. */
     static boolean rejectsWrites(HostMetrics.Store store) {
-        return store.freeBytes() < FULL || store.diskError().isPresent();
+        return store.freeBytes() < Reserve.FREE_MIN || store.diskError().isPresent();
     }
 
     private void add(NodeId node, String what, String text) {

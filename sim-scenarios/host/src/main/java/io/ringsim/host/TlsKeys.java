@@ -3,11 +3,19 @@ package io.ringsim.host;
 import io.ringsim.cql.server.CqlAccessSettings;
 import io.ringsim.streaming.channel.Tls;
 import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 
-/** Reads a TLS section of {@code ringsim.host}, which names either PEM files or key stores. */
+/**
+ * Reads a TLS section of {@code ringsim.host}, which names PEM files, key stores or, between hosts, a shared secret. The
+ * contexts reload their files when those change.
+ */
 final class TlsKeys {
+    static final String INTERNODE = "internode-tls";
+
     private final HostKeys keys;
     private final String section;
 
@@ -18,7 +26,18 @@ final class TlsKeys {
 
     /** Returns the context for connections between hosts, which always use mutual authentication. */
     Optional<SSLContext> ofPeers() {
-        return read(true);
+        var secret = file("secret-file");
+        if (secret.isEmpty()) {
+            return read(true);
+        } else if (!files().isEmpty()) {
+            return invalid("has both a secret-file and certificates", "specify one of them");
+        }
+        return load(List.of(secret.get()), () -> Tls.ofSecret(secret.get()));
+    }
+
+    /** Returns true if the section for connections between hosts names any file, valid or not. */
+    boolean isSetForPeers() {
+        return has("secret-file") || !files().isEmpty();
     }
 
     /**
@@ -32,61 +51,70 @@ final class TlsKeys {
     private Optional<SSLContext> read(boolean requiresTrust) {
         boolean isPem = has("certificates") || has("key") || has("trusted");
         boolean isStore = has("key-store") || has("trust-store");
-        try {
-            if (isPem && isStore) {
-                invalid("has both PEM files and a key store", "specify PEM files or key stores, not both");
-            } else if (isPem && requiresTrust && !has("trusted")) {
-                invalid("has certificates, but no trusted certificates", "set trusted too");
-            } else if (isStore && requiresTrust && !has("trust-store")) {
-                invalid("has a key-store, but no trust-store", "set trust-store too");
-            } else if (isPem) {
-                return pem();
-            } else if (isStore) {
-                return store();
-            }
-        } catch (IOException unreadable) {
-            invalid(String.valueOf(unreadable.getMessage()), "check the paths and permissions of the files");
+        if (isPem && isStore) {
+            return invalid("has both PEM files and a key store", "specify PEM files or key stores, not both");
+        } else if (isPem && requiresTrust && !has("trusted")) {
+            return invalid("has certificates, but no trusted certificates", "set trusted too");
+        } else if (isStore && requiresTrust && !has("trust-store")) {
+            return invalid("has a key-store, but no trust-store", "set trust-store too");
         }
-        return Optional.empty();
+        return isPem ? pem() : isStore ? store() : Optional.empty();
     }
 
-    private Optional<SSLContext> pem() throws IOException {
-        var certificates = keys.file(section + ".certificates");
-        var key = keys.file(section + ".key");
+    private Optional<SSLContext> pem() {
+        var certificates = file("certificates");
+        var key = file("key");
         if (certificates.isEmpty() || key.isEmpty()) {
-            invalid("needs both certificates and key", "specify both files, or neither");
-            return Optional.empty();
+            return invalid("needs both certificates and key", "specify both files, or neither");
         }
-        var trusted = keys.file(section + ".trusted");
-        return Optional.of(
-                trusted.isPresent()
+        var trusted = file("trusted");
+        return load(
+                files(),
+                () -> trusted.isPresent()
                         ? Tls.ofPem(certificates.get(), key.get(), trusted.get())
                         : Tls.ofPem(certificates.get(), key.get()));
     }
 
-    private Optional<SSLContext> store() throws IOException {
-        var store = keys.file(section + ".key-store");
+    private Optional<SSLContext> store() {
+        var store = file("key-store");
         if (store.isEmpty()) {
-            invalid("has a trust-store, but no key-store", "set key-store too");
-            return Optional.empty();
+            return invalid("has a trust-store, but no key-store", "set key-store too");
         }
         var password = keys.text(section + ".key-store-password").toCharArray();
-        var trusted = keys.file(section + ".trust-store");
-        return Optional.of(
-                trusted.isPresent()
-                        ? Tls.ofKeyStores(
-                                store.get(),
-                                password,
-                                trusted.get(),
-                                keys.text(section + ".trust-store-password").toCharArray())
+        var trusted = file("trust-store");
+        var trustPassword = keys.text(section + ".trust-store-password").toCharArray();
+        return load(
+                files(),
+                () -> trusted.isPresent()
+                        ? Tls.ofKeyStores(store.get(), password, trusted.get(), trustPassword)
                         : Tls.ofKeyStore(store.get(), password));
     }
 
-    private boolean has(String key) {
-        return keys.file(section + "." + key).isPresent();
+    private Optional<SSLContext> load(List<Path> files, RenewingTls.Loader loader) {
+        try {
+            return Optional.of(RenewingTls.of(section, files, loader));
+        } catch (IOException unusable) {
+            return invalid(
+                    String.valueOf(unusable.getMessage()), "check the paths, permissions and content of the files");
+        }
     }
 
-    private void invalid(String what, String remedy) {
+    private List<Path> files() {
+        return Stream.of("certificates", "key", "trusted", "key-store", "trust-store")
+                .flatMap(key -> file(key).stream())
+                .toList();
+    }
+
+    private Optional<Path> file(String key) {
+        return keys.file(section + "." + key);
+    }
+
+    private boolean has(String key) {
+        return file(key).isPresent();
+    }
+
+    private Optional<SSLContext> invalid(String what, String remedy) {
         keys.invalid(section, what, remedy);
+        return Optional.empty();
     }
 }

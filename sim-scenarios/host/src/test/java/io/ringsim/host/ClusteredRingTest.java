@@ -171,6 +171,17 @@ class ClusteredRingTest {
     }
 
     @Test
+    void aRunningHostStopsWhenTheDirectoryOfItsNodeDisappears() {
+        startRing();
+        var disks = Members.disks(stores.get(0));
+        var terminated = Ring.get(stores.get(0)).init().whenTerminated();
+
+        disks.byName().remove(disks.nodes().get(0));
+
+        members.assertFails(terminated, Kind.FAILED, "missing, empty or not mounted");
+    }
+
+    @Test
     void aMinorityIsUnavailableUntilThePartitionHeals() {
         startRing();
         var events = new ArrayList<RingEvent>();

@@ -25,7 +25,7 @@ class CqlListenerTest {
     /** Listens, and fails after a second. */
     private static Behavior<?> failing(ActorRef<CqlServer.BindStatus> opened) {
         return Behaviors.<Duration>withTimers(timers -> {
-            opened.tell(new CqlServer.Listening(ADDRESS));
+            opened.tell(new CqlServer.Listening(ADDRESS, () -> 0));
             timers.startSingleTimer(SECOND, SECOND);
             return Behaviors.receiveMessage(now -> {
                 throw new IllegalStateException("a bug");
@@ -34,7 +34,7 @@ class CqlListenerTest {
     }
 
     private static Behavior<?> listening(ActorRef<CqlServer.BindStatus> opened) {
-        opened.tell(new CqlServer.Listening(ADDRESS));
+        opened.tell(new CqlServer.Listening(ADDRESS, () -> 0));
         return Behaviors.empty();
     }
 

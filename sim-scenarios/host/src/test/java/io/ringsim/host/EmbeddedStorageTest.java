@@ -54,6 +54,7 @@ class EmbeddedStorageTest {
                     List.of(TableMetadata.standard(ORDERS)),
                     EngineSettings.simulated(),
                     new SSTableWriter.Options(blocking::execute, false),
+                    any -> "",
                     engine -> {});
             store.complete(context.spawn(Storage.create(setup), "store", DispatcherSelector.blocking()));
             return Behaviors.receiveMessage(close -> Behaviors.stopped());

@@ -11,6 +11,7 @@ import akka.actor.typed.ActorSystem;
 import akka.actor.typed.Props;
 import akka.actor.typed.SupervisorStrategy;
 import akka.actor.typed.javadsl.Behaviors;
+import com.typesafe.config.ConfigUtil;
 import io.ringsim.host.RingException.Kind;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Partitioner;
@@ -20,6 +21,8 @@ import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.net.InetAddress;
 import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -36,6 +39,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** The extension in an actor system without a cluster. */
 @Tag("agent")
@@ -204,6 +208,23 @@ class LocalRingTest {
     }
 
     @Test
+    void aSnapshotIsTakenDuringABootstrapAndRestoresATruncatedTable() {
+        var node = host.node("shop-1");
+        var joining = addNodeSlowly();
+        members.runFor(1);
+        members.await(node.snapshot("monday", Duration.ZERO).result());
+        members.assertFails(node.loadSnapshot("monday").result(), Kind.REFUSED, "joining");
+        members.await(joining.result());
+        cql("TRUNCATE shop.orders");
+
+        members.await(node.loadSnapshot("monday").result());
+
+        assertThat(cql("SELECT key FROM shop.orders")).hasSize(100);
+        members.await(node.clearSnapshot("monday").result());
+        members.assertFails(node.loadSnapshot("monday").result(), Kind.REFUSED, "has no snapshot monday");
+    }
+
+    @Test
     void aSecondInitReturnsTheRunningHostUnlessItsSettingsDiffer() {
         assertThat(ring.init()).isSameAs(host);
         assertThatThrownBy(() -> ring.init(HostSettings.create(system).withNodes("shop", 4)))
@@ -276,5 +297,32 @@ class LocalRingTest {
         assertThatThrownBy(Ring.get(other)::init)
                 .hasMessageContainingAll(
                         "did you mean initial-hosts", "canonical.port", "did you mean tables", "cql-tls.kye");
+    }
+
+    @Test
+    void aStreamPortBeyondLoopbackNeedsTlsOnBothPortsOrAnOptOut(@TempDir Path folder) throws IOException {
+        var open = "ringsim.host { bind-address = \"0.0.0.0\", stream-port = 25521 }\n";
+        var secret = open + "ringsim.host.internode-tls.secret-file = "
+                + ConfigUtil.quoteString(Files.writeString(folder.resolve("secret"), "only-for-this-test")
+                        .toString());
+
+        assertThatThrownBy(() -> settings(open)).hasMessageContaining("0.0.0.0 is not a loopback address");
+        assertThatThrownBy(() -> settings(secret)).hasMessageContaining("the application's Artery has no TLS");
+        assertThat(settings(secret + "\nakka.remote.artery.transport = tls-tcp")
+                        .channels()
+                        .orElseThrow()
+                        .tls())
+                .isPresent();
+        assertThat(settings(open + "ringsim.host.internode-tls.required = off").channels())
+                .isPresent();
+        assertThat(settings("ringsim.host { bind-address = \"0.0.0.0\", internode-tls.required = off }")
+                        .channels())
+                .isEmpty();
+    }
+
+    private static HostSettings settings(String config) {
+        try (var application = new Members()) {
+            return HostSettings.create(application.start(config));
+        }
     }
 }

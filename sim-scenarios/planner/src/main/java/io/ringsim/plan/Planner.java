@@ -108,7 +108,7 @@ public record Planner(
         }
         boolean needsMajority = switch (request.kind()) {
             case BOOTSTRAP, JOIN, REPLACE, DECOMMISSION, MOVE, REMOVE, ASSASSINATE, ALTER, CLEANUP -> true;
-            case REBUILD, REPAIR, FLUSH, DRAIN, UNSAFE_RECOVER -> false;
+            case REBUILD, REPAIR, FLUSH, SNAPSHOT, CLEAR_SNAPSHOT, LOAD_SNAPSHOT, DRAIN, UNSAFE_RECOVER -> false;
         };
         var own = joins || request.isRunByAnotherNode() ? Optional.<String>empty() : memberRejection(view, request);
         return own.or(

@@ -61,6 +61,11 @@ public enum Check {
             Scope.CLIENTS, "every replica gets every write", "replica write", "no write was acknowledged"),
     WRITES_ARE_DURABLE(
             Scope.CLIENTS, "acknowledged writes are durable", "replica write", "no single write was acknowledged"),
+    SNAPSHOTS_ARE_COMPLETE(
+            Scope.CLIENTS,
+            "snapshots hold the acknowledged writes",
+            "replica write",
+            "no snapshot followed an acknowledged write"),
     BATCHES_ARE_ATOMIC(Scope.CLIENTS, "logged batches are atomic", "batch", "no logged batch was written"),
     REPAIR_UPDATES_REPLICAS(
             Scope.CLIENTS,
@@ -78,6 +83,10 @@ public enum Check {
     VOTERS_ARE_MEMBERS("metadata voters are members", "voter", "the ring has no running member"),
     HOSTS_FORM_ONE_RING(Scope.HOSTS, "the hosts form one ring", "host", "no host has joined a ring"),
     HOSTS_ARE_READY(Scope.HOSTS, "healthy hosts are ready", "host", "no host runs"),
+    DIRECTORIES_ARE_CHECKED(
+            Scope.HOSTS, "hosts do not start on a wrong directory", "start", "no host had a wrong directory"),
+    FULL_DISKS_STORE_METADATA(
+            Scope.HOSTS, "full disks store the metadata", "update", "no metadata changed while a disk was full"),
     NOTHING_LEAKS("no session, reference or file leaks", "node", "no node is running"),
     NO_ACTOR_THROWS("no actor throws an exception", "event", "no actor ran");
 

@@ -26,7 +26,7 @@ final class CoordinatorReports implements RequestListener {
     public void onCompleted(Kind kind, Result result, long nanos) {}
 
     @Override
-    public void onPendingHints(NodeId node, int count) {
+    public void onPendingHints(NodeId node, int count, long bytes) {
         hints.put(node, count);
     }
 

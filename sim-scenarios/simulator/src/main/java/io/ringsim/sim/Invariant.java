@@ -215,6 +215,15 @@ public interface Invariant extends Plugin {
     }
 
     /**
+     * {@return the invariant that each snapshot holds the writes that its node had acknowledged before}
+     *
+     * @param clients the clients whose writes are checked
+     */
+    static Invariant snapshotsAreComplete(RingClients clients) {
+        return of(Check.SNAPSHOTS_ARE_COMPLETE, ring -> new ReplicaData(ring, clients).missedBySnapshots());
+    }
+
+    /**
      * Returns the invariant that, after a repair of one replica of a key, all replicas have the writes that were
      * acknowledged before the repair.
      */

@@ -7,10 +7,13 @@ import io.ringsim.check.Violation;
 import io.ringsim.client.ConsistencyLevel;
 import io.ringsim.data.Amounts;
 import io.ringsim.data.Partition;
+import io.ringsim.operation.ClearSnapshot;
 import io.ringsim.operation.Replace;
+import io.ringsim.operation.TakeSnapshot;
 import io.ringsim.ring.NaiveReplicas;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.TokenRing;
+import io.ringsim.storage.Coverage;
 import io.ringsim.workload.Attempt;
 import io.ringsim.workload.Attempt.Acknowledged;
 import io.ringsim.workload.Attempt.Found;
@@ -122,6 +125,60 @@ final class ReplicaData {
                                 repair.node() + " was repaired at " + Amounts.timestamp(repair.started()),
                                 exemptions.fromRepair(write, replica, repair)))
                         .reduce((earlier, later) -> earlier.exemption().isEmpty() ? earlier : later));
+    }
+
+    /** Checks that each completed snapshot is on its disk, with the writes that its node had acknowledged before. */
+    CheckResult missedBySnapshots() {
+        var tally = new CheckTally();
+        for (var operation : ring.operations()) {
+            operation
+                    .request(TakeSnapshot.class)
+                    .filter(request -> operation.hasCompleted()
+                            && request.scope().includes(clients.table().table()))
+                    .ifPresent(request -> checkSnapshot(request, operation.started(), tally));
+        }
+        return tally.result();
+    }
+
+    private void checkSnapshot(TakeSnapshot request, Duration started, CheckTally tally) {
+        var node = ring.node(request.node());
+        var name = request.scope().name();
+        var disk = (RowsNodeDisk) node.disk();
+        var snapshot = disk.snapshot(name);
+        if (snapshot.isEmpty()) {
+            boolean mayBeGone = !request.ttl().isZero()
+                    || node.hasLostDisk()
+                    || ring.operations().stream()
+                            .anyMatch(other -> other.node().equals(node.id())
+                                    && (other.is(ClearSnapshot.class) || other.is(Replace.class)));
+            if (mayBeGone) {
+                tally.skip("a snapshot was cleared, has expired, or was on a lost disk");
+            } else {
+                tally.violation(node + " has lost its snapshot " + name);
+            }
+            return;
+        }
+        var table = clients.table();
+        var exemptions = new WriteExemptions(ring, clients, ring.latestMembers(), this::contains);
+        var owned = Coverage.of(snapshot.get().spec().ranges().stream()
+                .filter(each -> each.keyspace().equals(table.table().keyspace()))
+                .flatMap(each -> each.ranges().stream())
+                .toList());
+        for (var attempt : history.attempts()) {
+            if (attempt.request() instanceof Write write
+                    && attempt.result() instanceof Acknowledged
+                    && attempt.ended().compareTo(started) < 0
+                    && clients.isAcknowledgedBy(attempt, node.id())
+                    && owned.contains(table.keys().get(write.key()).token())) {
+                var exemption = exemptions.fromDurability(attempt, node.id());
+                exemption.ifPresentOrElse(tally::skip, () -> tally.examined(1));
+                var held = stored(
+                        disk.read(snapshot.get(), table.table(), table.keys().get(write.key())));
+                if (exemption.isEmpty() && lacks(held, write)) {
+                    tally.violation("in its snapshot " + name + ", " + lack(node.id(), held, attempt));
+                }
+            }
+        }
     }
 
     /**

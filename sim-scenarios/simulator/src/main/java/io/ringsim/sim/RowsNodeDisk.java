@@ -2,13 +2,16 @@ package io.ringsim.sim;
 
 import akka.actor.typed.Behavior;
 import io.ringsim.check.DataLocation;
+import io.ringsim.cql.system.DescribeExecution;
 import io.ringsim.data.Candidates;
 import io.ringsim.data.Key;
 import io.ringsim.data.Partition;
 import io.ringsim.data.PartitionQuery;
 import io.ringsim.data.RangeQuery;
+import io.ringsim.data.Slice;
 import io.ringsim.data.TableId;
 import io.ringsim.data.TableMetadata;
+import io.ringsim.data.UnfilteredRows;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Partitioner;
 import io.ringsim.ring.TokenRange;
@@ -17,10 +20,12 @@ import io.ringsim.runtime.Randomness;
 import io.ringsim.sim.DiskFaultHistory.Cause;
 import io.ringsim.spi.LocalStore;
 import io.ringsim.spi.NodeRecord;
+import io.ringsim.spi.Snapshots;
 import io.ringsim.spi.StartupLog;
 import io.ringsim.spi.Tracing;
 import io.ringsim.storage.Coverage;
 import io.ringsim.storage.NodeRecordFile;
+import io.ringsim.storage.SnapshotFiles;
 import io.ringsim.storage.Storage;
 import io.ringsim.storage.disk.CorruptFile;
 import io.ringsim.storage.disk.SimulatedDisk;
@@ -150,6 +155,7 @@ final class RowsNodeDisk implements NodeDisk {
                         shared.schema(),
                         shared.settings(),
                         writing,
+                        schema -> DescribeExecution.script(schema, shared.partitioner()),
                         opened -> {
                             host.accept(opened);
                             if (mounted == disk) {
@@ -217,6 +223,35 @@ final class RowsNodeDisk implements NodeDisk {
         var table = query.table();
         // bypass the engine's read path, which would fsync the commit log
         return ofServed(table, engine -> Optional.of(engine.table(table).read(query, Tracing.NONE)));
+    }
+
+    /** Returns the complete snapshot of that name. */
+    Optional<Snapshots.Stored> snapshot(String name) {
+        return untimed(() -> new SnapshotFiles(disk.reached()).find(Optional.empty())).snapshots().stream()
+                .filter(each -> each.spec().name().equals(name))
+                .findFirst();
+    }
+
+    /** Reads a partition from the SSTables of a snapshot. */
+    Partition read(Snapshots.Stored snapshot, TableId id, Key key) {
+        var table = snapshot.spec().schema().table(id).orElseThrow().metadata();
+        return untimed(() -> {
+            var versions = new ArrayList<>(List.of(Partition.empty(key).read(table)));
+            for (var files :
+                    snapshot.restrictedTo(table.id()::equals).manifest().tables()) {
+                for (long generation : files.generations()) {
+                    var sstable =
+                            new SnapshotFiles(disk.reached()).open(snapshot, table, generation, shared.partitioner());
+                    var entry = sstable.locate(key);
+                    if (entry.isPresent()) {
+                        versions.add(Partition.of(sstable.read(entry.get(), key, List.of(Slice.ALL), false))
+                                .read(table));
+                    }
+                    sstable.release();
+                }
+            }
+            return Partition.of(UnfilteredRows.merge(versions, table));
+        });
     }
 
     @Override
@@ -339,12 +374,13 @@ final class RowsNodeDisk implements NodeDisk {
             return engine.filter(opened -> !opened.isClosed()).map(opened -> untimed(() -> inspect.at(opened)));
         }
         return Optional.of(untimed(() -> {
+            var record = new NodeRecordFile(disk, shared.partitioner()).read();
             try (var opened = StorageEngine.open(
                     disk,
                     new ImmediateIo(),
                     shared.clock(),
                     shared.partitioner(),
-                    shared.schema(),
+                    Storage.tables(disk, record, shared.schema()),
                     shared.settings(),
                     SSTableWriter.Options.DEFAULT)) {
                 return inspect.at(opened);
@@ -458,7 +494,7 @@ final class RowsNodeDisk implements NodeDisk {
         faultHistory.set(Cause.FULL, full);
         sized.full(full);
         if (full) {
-            disk.faults().noSpaceFrom(0);
+            disk.faults().noSpaceAbove(disk.usedBytes());
         } else {
             disk.faults().clearNoSpace();
         }

@@ -204,6 +204,11 @@ public final class RunningOperation {
         return request.filter(kind::isInstance).isPresent();
     }
 
+    /** Returns the request, if the operation has one of that type. */
+    <R extends Request> Optional<R> request(Class<R> kind) {
+        return request.filter(kind::isInstance).map(kind::cast);
+    }
+
     /** {@return whether the operation has a request whose kind has the given effect} */
     @API(status = API.Status.INTERNAL)
     public boolean has(Effect effect) {

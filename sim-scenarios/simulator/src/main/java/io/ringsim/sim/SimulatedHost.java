@@ -82,6 +82,8 @@ public final class SimulatedHost implements HostDisks {
     /** The request for which the host is configured. */
     private Optional<Request> join = Optional.empty();
 
+    private final WrongDirectories wrongDirectories;
+
     private SimulatedDisk ownDisk = SimulatedDisk.empty();
     private Optional<Incarnation> process = Optional.empty();
     private Optional<String> refusal = Optional.empty();
@@ -105,6 +107,7 @@ public final class SimulatedHost implements HostDisks {
         this.nodes = nodes;
         this.joining = joining;
         this.random = simulation.randomness().fork("host " + address);
+        this.wrongDirectories = new WrongDirectories(this, ring, random.fork("directories"));
     }
 
     List<SimulatedNode> members() {
@@ -118,6 +121,22 @@ public final class SimulatedHost implements HostDisks {
     /** Returns the error with which the host has exited for good, if it has not been started since. */
     public Optional<String> refusal() {
         return refusal;
+    }
+
+    /** Checks the directories of a running host as its next start would, with one of them empty, old or foreign. */
+    public void tryWrongDirectory() {
+        live().ifPresent(running -> wrongDirectories.attempt(running.settings));
+    }
+
+    /** Returns for each attempt on a wrong directory what the host has failed to reject, or empty if it has rejected it. */
+    public List<Optional<String>> wrongDirectoryStarts() {
+        return wrongDirectories.outcomes();
+    }
+
+    /** Returns whether a fault has filled the disk of a node, which can otherwise be written. */
+    public boolean hasFullDisk(NodeId node) {
+        return diskOf(node).faultHistory().wasFull(Duration.ZERO, Duration.ZERO)
+                && !diskOf(node).files().faults().isReadOnly();
     }
 
     /** Returns the problem that {@code /ready} would report. Runs the simulation until the host responds. */
@@ -211,8 +230,11 @@ public final class SimulatedHost implements HostDisks {
         simulation.events().schedule(LAUNCH_TIME.toNanos(), () -> {
             if (isWanted && !isPaused && process.isEmpty() && (join.isPresent() || hosts.startsUnasked(nodes.get(0)))) {
                 var next = new Incarnation(hosts.config(address));
-                process = Optional.of(next);
-                next.start();
+                refusal = WrongDirectories.refusal(next.settings, this);
+                if (refusal.isEmpty()) {
+                    process = Optional.of(next);
+                    next.start();
+                }
             }
         });
     }
@@ -250,6 +272,7 @@ public final class SimulatedHost implements HostDisks {
         process.ifPresent(running -> {
             running.isStopping = true;
             process = Optional.empty();
+            wrongDirectories.forgetBackup();
             running.system
                     .filter(simulation::isRunning)
                     .ifPresent(shutdown == Shutdown.POWER_LOSS ? simulation::crash : simulation::kill);
@@ -272,6 +295,7 @@ public final class SimulatedHost implements HostDisks {
 
     Runnable pause() {
         isPaused = true;
+        wrongDirectories.forgetBackup();
         system().ifPresent(simulation::pause);
         return () -> {
             isPaused = false;
@@ -289,14 +313,20 @@ public final class SimulatedHost implements HostDisks {
         return process.flatMap(running -> running.system);
     }
 
-    private RowsNodeDisk diskOf(NodeId node) {
+    RowsNodeDisk diskOf(NodeId node) {
         return (RowsNodeDisk) ring.node(node).disk();
     }
 
     /** The files of a node that the host itself reads. They cost no time until the node's store uses the disk. */
     @Override
     public HostDisks.NodeDisk of(NodeId node) {
-        return new HostDisks.NodeDisk(diskOf(node).files(), () -> 0);
+        var files = diskOf(node).files();
+        return new HostDisks.NodeDisk(files, () -> files.reached().equals(files) ? 0 : Long.MAX_VALUE);
+    }
+
+    @Override
+    public int reserveBytes() {
+        return SIMULATED_RESERVE;
     }
 
     @Override
@@ -423,7 +453,13 @@ public final class SimulatedHost implements HostDisks {
         @Override
         public void onEvent(Node.Event event) {
             if (!isStopping) {
+                if (event instanceof Node.ModeChanged changed && changed.mode() == Mode.NORMAL) {
+                    wrongDirectories.backUp(changed.node());
+                }
                 ring.onNodeEvent(event);
+            } else if (event instanceof Node.Streamed streamed
+                    && streamed.event() instanceof RangeStreamer.Prepared prepared) {
+                ring.streams().preparedWhileStopping(streamed.node(), prepared);
             }
         }
 

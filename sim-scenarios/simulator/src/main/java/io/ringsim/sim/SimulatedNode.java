@@ -470,6 +470,12 @@ public final class SimulatedNode {
         return hasLostDisk;
     }
 
+    /** Returns whether the node's disk holds a complete snapshot of that name. */
+    @API(status = API.Status.INTERNAL)
+    public boolean hasSnapshot(String name) {
+        return disk instanceof RowsNodeDisk rows && rows.snapshot(name).isPresent();
+    }
+
     /**
      * Starts the process again from the data on its disk. In a Cassandra profile, an unfinished join begins again.
      *

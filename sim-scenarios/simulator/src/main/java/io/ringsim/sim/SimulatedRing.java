@@ -802,7 +802,8 @@ public final class SimulatedRing implements AutoCloseable {
     }
 
     private void track(SimulatedNode node, RunningOperation operation) {
-        if (node.operation().filter(last -> !last.isDone()).isEmpty()) {
+        if (!operation.has(Effect.CONCURRENT)
+                && node.operation().filter(last -> !last.isDone()).isEmpty()) {
             node.operating(operation);
         }
         operations.add(operation);

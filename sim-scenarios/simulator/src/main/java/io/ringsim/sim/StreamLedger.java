@@ -49,6 +49,11 @@ public final class StreamLedger {
         open.remove(node);
     }
 
+    /** Notes a session of a host that is draining, whose events the run no longer receives. */
+    void preparedWhileStopping(NodeId node, RangeStreamer.Prepared prepared) {
+        interrupted.add(session(prepared.plan(), node, prepared.peer()));
+    }
+
     private SortedSet<String> openAt(NodeId node) {
         return open.computeIfAbsent(node, any -> new TreeSet<>());
     }

@@ -74,6 +74,11 @@ public final class CommitLog implements Closeable {
         return new CommitLog(segments, settings, writeBehind);
     }
 
+    /** Returns whether a file name is that of a segment. A log that has had a segment always has one, also after a crash. */
+    public static boolean isSegment(String name) {
+        return SegmentFormat.segment(name).isPresent();
+    }
+
     /**
      * Appends a mutation to the in-memory buffer.
      *
@@ -298,6 +303,25 @@ public final class CommitLog implements Closeable {
         } finally {
             writeLock.unlock();
         }
+    }
+
+    /**
+     * Frees the disk space that no unflushed mutation needs: the spare files, and the current segment if it is clean. A failed
+     * call can be retried.
+     */
+    public void shrink() throws IOException {
+        writeLock.lock();
+        try {
+            checkUsable();
+            segments.deleteSpares();
+            if (current.end() > 0
+                    && current.segment().orElseThrow().dirtyTables().isEmpty()) {
+                replaceCurrent(Sections.NEW_SEGMENT);
+            }
+        } finally {
+            writeLock.unlock();
+        }
+        sync();
     }
 
     /** Returns the disk space that the log uses. */

@@ -25,6 +25,10 @@ final class LogSegments {
     private final Deque<File> spares = new ArrayDeque<>();
     private final List<Segment> live = new ArrayList<>();
     private long next = 1;
+
+    /** The path of the segment that was created last. */
+    private String current = "";
+
     private volatile CommitLogObserver observer = CommitLogObserver.NONE;
 
     private LogSegments(Disk disk, String directory, CommitLogSettings settings) {
@@ -77,8 +81,14 @@ final class LogSegments {
         next = Math.max(next, number + 1);
     }
 
-    /** Creates a segment, from a spare file if possible, and fsyncs the directory so that the file survives a crash. */
+    /**
+     * Creates a segment, from a spare file if possible, and fsyncs the directory so that the file survives a crash. Fails
+     * if the current segment has vanished, because the directory is then not the one that a restart replays.
+     */
     Segment create() throws IOException {
+        if (!current.isEmpty() && !disk.exists(current)) {
+            throw new IOException(current + ": the current segment is missing; put it back, or restart the host");
+        }
         long number = next++;
         var path = path(directory, SegmentFormat.name(number));
         var spare = Optional.ofNullable(spares.poll());
@@ -94,6 +104,7 @@ final class LogSegments {
         }
         var segment = new Segment(number, file, spare.map(File::length).orElse(0L));
         live.add(segment);
+        current = path;
         observer.segmentCreated(number, SegmentFormat.name(number), spare.isPresent());
         return segment;
     }
@@ -138,6 +149,13 @@ final class LogSegments {
             var file = replayed.get(0);
             free(file, SegmentFormat.segment(file.name()).orElseThrow());
             replayed.remove(0);
+        }
+    }
+
+    void deleteSpares() throws IOException {
+        while (!spares.isEmpty()) {
+            disk.delete(path(directory, spares.element().name()));
+            spares.remove();
         }
     }
 

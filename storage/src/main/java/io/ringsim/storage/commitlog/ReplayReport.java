@@ -9,7 +9,7 @@ import java.util.List;
  * @param bytes the total size of the mutations read, whether replayed or skipped
  * @param replayed the number of mutations passed to the handler
  * @param alreadyFlushed the number of partition updates skipped because they are already in SSTables
- * @param unknownTableUpdates the number of partition updates skipped because their table does not exist
+ * @param unknownTableUpdates the number of partition updates skipped because their table does not exist or is quarantined
  * @param torn the segment tails that were never fsynced; these are normal after a crash
  * @param corrupt the fsynced but corrupt regions that were skipped under {@link ReplayPolicy#SKIP}
  */

@@ -12,6 +12,9 @@ final class Sections {
 
     private static final int MAX_POOLED = 2;
 
+    /** The size of an entry that fits in no used segment, and needs no room in a new one. */
+    static final int NEW_SEGMENT = -1;
+
     private final CommitLogSettings settings;
     private final LogSegments segments;
     private final List<ByteBuffer> idle = new ArrayList<>();
@@ -29,10 +32,12 @@ final class Sections {
      */
     Section after(Section full, int entry) throws IOException {
         int base = full.end();
-        if (full.segment().isPresent() && (entry == 0 || Section.overhead(base) + entry <= room(base))) {
+        if (full.segment().isPresent()
+                && entry != NEW_SEGMENT
+                && (entry == 0 || Section.overhead(base) + entry <= room(base))) {
             return section(full.segment().get(), base, entry);
         }
-        var next = section(segments.create(), 0, entry);
+        var next = section(segments.create(), 0, Math.max(0, entry));
         full.closesSegment();
         return next;
     }

@@ -4,6 +4,10 @@ import java.io.IOException;
 
 /** Thrown when a file is corrupt. The message gives the path, the offset, the problem and the remedy. */
 public final class CorruptFile extends IOException {
+    /** The remedy for any corrupt file of a table. The table's directory cannot be restored from a snapshot, which has no manifest. */
+    public static final String REBUILD_TABLE =
+            "move the table's directory out of each data directory of the stopped node, start the node, and run ringsim admin repair or load-snapshot";
+
     private static final long serialVersionUID = 1L;
 
     private final String path;

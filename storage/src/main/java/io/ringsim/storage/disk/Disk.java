@@ -38,6 +38,11 @@ public interface Disk {
     /** Renames a file atomically, replacing any file with the target name. The target directory must exist. */
     void rename(String from, String to) throws IOException;
 
+    /**
+     * Creates a hard link to an immutable, fsynced file, and any missing parent directories. Fails if the link exists.
+     */
+    void link(String existing, String link) throws IOException;
+
     /** Deletes a file or an empty directory, if it exists. Open handles of the file remain readable. */
     void delete(String path) throws IOException;
 
@@ -46,6 +51,11 @@ public interface Disk {
 
     /** Returns the free space, in bytes. */
     long freeBytes() throws IOException;
+
+    /** Returns the free space where the next SSTable would be written, in bytes. */
+    default long freeBytesForSSTable() throws IOException {
+        return freeBytes();
+    }
 
     /**
      * Locks the disk exclusively for one store, until the returned lock is closed.

@@ -47,6 +47,11 @@ final class FileContents {
         return size;
     }
 
+    /** Returns a file with the fsynced content of this one, whose pages it shares. */
+    FileContents linked() {
+        return new FileContents(durable.copy(), durableSize, recordsChanges);
+    }
+
     /** Returns the disk space allocated to the file, in bytes. */
     long allocated() {
         return (long) current.count() * Pages.PAGE;

@@ -85,12 +85,13 @@ final class FileNames {
         return list(directory).isEmpty();
     }
 
-    FileContents create(String path) {
+    FileContents create(String path, Optional<FileContents> content) {
         var above = DiskPath.parent(path);
         while (!above.equals(DiskPath.ROOT) && directories.add(above)) {
             above = DiskPath.parent(above);
         }
-        var file = new FileContents(!losesAllUnsynced);
+        var file = content.map(FileContents::linked).orElseGet(() -> new FileContents(!losesAllUnsynced));
+        allocated += file.allocated();
         change(Optional.empty(), Optional.of(path), file);
         return file;
     }

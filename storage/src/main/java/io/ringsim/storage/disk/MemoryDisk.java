@@ -76,6 +76,13 @@ public final class MemoryDisk implements Disk {
     }
 
     @Override
+    public void link(String existing, String link) throws IOException {
+        synchronized (disk) {
+            disk.link(existing, link);
+        }
+    }
+
+    @Override
     public void delete(String path) throws IOException {
         synchronized (disk) {
             disk.delete(path);

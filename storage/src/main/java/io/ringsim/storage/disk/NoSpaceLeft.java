@@ -7,6 +7,6 @@ public final class NoSpaceLeft extends IOException {
     private static final long serialVersionUID = 1L;
 
     public NoSpaceLeft(String path) {
-        super(path + ": no space left on the disk; free some space, or add a data directory");
+        super(path + ": no space left on the disk; free space (see admin clear-snapshot), or add a data directory");
     }
 }

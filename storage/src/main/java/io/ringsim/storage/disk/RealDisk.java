@@ -13,9 +13,11 @@ import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
+import java.nio.file.NotDirectoryException;
 import java.nio.file.OpenOption;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -23,6 +25,7 @@ import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
@@ -32,13 +35,18 @@ import java.util.concurrent.ConcurrentHashMap;
  * <p>When this class creates a directory, it fsyncs the parent at once. Where the file system has POSIX permissions,
  * only the owner can access the files and directories that this class creates.
  *
+ * <p>While an instance holds the {@link #lock}, its operations on paths fail if the root is no longer the directory that
+ * it locked. It therefore never writes to a bare mount point. Open files remain usable.
+ *
  * <p>Do not interrupt threads that use the disk. An interrupt closes the file that the thread is reading or writing,
  * for all threads that share it. The interrupted write may be partly applied, and every later operation on that open
  * file throws.
  */
 @RealWorld("accesses the real file system")
 public final class RealDisk implements Disk {
-    private static final String LOCK = "lock";
+    /** The name of the file that {@link #lock} leaves in the root directory. */
+    public static final String LOCK = "lock";
+
     private static final int PID_BYTES = 20;
     private static final String LOCKED_HERE =
             ": the data directory is already locked by this process; give each node its own directory";
@@ -51,6 +59,9 @@ public final class RealDisk implements Disk {
     private final Path root;
     private final SchemaNames schemaNames;
 
+    /** The {@link #fileKey} of the root while this instance holds its lock. */
+    private volatile Optional<String> lockedRoot = Optional.empty();
+
     private RealDisk(Path root) {
         this.root = root;
         this.schemaNames = new SchemaNames(root);
@@ -58,7 +69,7 @@ public final class RealDisk implements Disk {
 
     /** Returns a disk rooted at the directory, and creates the directory if it does not exist. */
     public static RealDisk at(Path root) throws IOException {
-        var disk = new RealDisk(root.toAbsolutePath());
+        var disk = of(root);
         try {
             makeDirectory(disk.root);
         } catch (IOException failed) {
@@ -67,11 +78,16 @@ public final class RealDisk implements Disk {
         return disk;
     }
 
+    /** Returns a disk rooted at the directory. A missing directory is empty, until a file or a lock creates it. */
+    public static RealDisk of(Path root) {
+        return new RealDisk(root.toAbsolutePath());
+    }
+
     @Override
     public DiskFile create(String path) throws IOException {
         try {
             if (SchemaNames.isBelowData(path)) {
-                makeDirectory(root.resolve(SchemaNames.DATA)); // resolve() probes this directory
+                makeDirectory(resolve(SchemaNames.DATA)); // resolve() probes this directory
             }
             return file(path, createChannel(resolve(path)));
         } catch (IOException failed) {
@@ -149,7 +165,7 @@ public final class RealDisk implements Disk {
     }
 
     @Override
-    public boolean exists(String path) {
+    public boolean exists(String path) throws IOException {
         return Files.exists(resolve(path));
     }
 
@@ -182,6 +198,18 @@ public final class RealDisk implements Disk {
     }
 
     @Override
+    public void link(String existing, String link) throws IOException {
+        try {
+            makeDirectory(parent(resolve(link)));
+            Files.createLink(resolve(link), resolve(existing));
+        } catch (UnsupportedOperationException unsupported) {
+            throw new IOException(link + ": the file system has no hard links", unsupported);
+        } catch (IOException failed) {
+            throw failure(link, failed);
+        }
+    }
+
+    @Override
     public void delete(String path) throws IOException {
         try {
             Files.deleteIfExists(resolve(path));
@@ -202,7 +230,9 @@ public final class RealDisk implements Disk {
     @Override
     public long freeBytes() throws IOException {
         try {
-            return Files.getFileStore(root).getUsableSpace();
+            long free = Files.getFileStore(root).getUsableSpace();
+            RealFile.unmapClosedFilesAbove(free);
+            return free;
         } catch (IOException failed) {
             throw failure(root.toString(), failed);
         }
@@ -210,15 +240,17 @@ public final class RealDisk implements Disk {
 
     @Override
     public Closeable lock() throws IOException {
-        var directory = root.toRealPath();
+        var directory = at(root).root.toRealPath();
         if (!LOCKED.add(directory)) {
             throw new IOException(root.resolve(LOCK) + LOCKED_HERE);
         }
         try {
             schemaNames.check();
             var channel = lockFile();
+            lockedRoot = fileKey();
             return () -> {
                 if (channel.isOpen()) {
+                    lockedRoot = Optional.empty();
                     channel.close();
                     LOCKED.remove(directory);
                 }
@@ -241,9 +273,7 @@ public final class RealDisk implements Disk {
             // The lock starts after the process id, because Windows forbids reading a locked region.
             boolean taken = channel.tryLock(PID_BYTES, 1, false) == null;
             if (!taken) {
-                channel.truncate(0);
-                channel.write(StandardCharsets.US_ASCII.encode(
-                        Long.toString(ProcessHandle.current().pid())));
+                writeOwner(channel);
                 return channel;
             }
         } catch (OverlappingFileLockException held) {
@@ -259,14 +289,40 @@ public final class RealDisk implements Disk {
         }
     }
 
+    private static void writeOwner(FileChannel channel) throws IOException {
+        try {
+            channel.truncate(channel.write(StandardCharsets.US_ASCII.encode(
+                    Long.toString(ProcessHandle.current().pid()))));
+        } catch (IOException failed) {
+            // The id only improves an error message, and a host must start on a full disk.
+            if (!(failure(LOCK, failed) instanceof NoSpaceLeft)) {
+                throw failed;
+            }
+        }
+    }
+
     private static String owner(FileChannel channel) throws IOException {
         var pid = ByteBuffer.allocate(PID_BYTES);
         channel.read(pid, 0);
         return StandardCharsets.US_ASCII.decode(pid.flip()).toString();
     }
 
-    private Path resolve(String path) {
+    private Path resolve(String path) throws IOException {
+        var locked = lockedRoot;
+        if (locked.isPresent() && !locked.equals(fileKey())) {
+            throw new IOException(root + " was unmounted, moved or replaced while it was in use; put it back");
+        }
         return schemaNames.resolve(DiskPath.checked(path));
+    }
+
+    /** Returns the device and inode of the root, or empty if it is missing. On Windows, all directories have one key. */
+    private Optional<String> fileKey() throws IOException {
+        try {
+            return Optional.of(String.valueOf(
+                    Files.readAttributes(root, BasicFileAttributes.class).fileKey()));
+        } catch (NoSuchFileException missing) {
+            return Optional.empty();
+        }
     }
 
     private static void makeDirectory(Path directory) throws IOException {
@@ -318,6 +374,12 @@ public final class RealDisk implements Disk {
         }
         if (cause instanceof FileAlreadyExistsException) {
             return caused(new FileAlreadyExistsException(path, null, "file already exists"), cause);
+        }
+        if (cause instanceof NotDirectoryException) {
+            return caused(
+                    new FileSystemException(
+                            cause.getMessage(), null, "this path, or one above it, is a file instead of a directory"),
+                    cause);
         }
         if (cause instanceof DirectoryNotEmptyException) {
             return caused(new FileSystemException(path, null, "the directory is not empty"), cause);

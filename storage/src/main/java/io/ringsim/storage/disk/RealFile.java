@@ -8,6 +8,7 @@ import java.nio.channels.FileChannel;
 import java.nio.channels.WritableByteChannel;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * An open file of a {@link RealDisk}. Views are slices of lazily created memory maps of up to 1 GiB each. They remain
@@ -16,6 +17,9 @@ import java.util.List;
  */
 final class RealFile implements DiskFile {
     private static final int WINDOW = 1 << 30;
+
+    /** The mapped bytes of the files that this process has closed since it last requested a garbage collection. */
+    private static final AtomicLong CLOSED_BYTES = new AtomicLong();
 
     private final String path;
     private final FileChannel channel;
@@ -125,11 +129,22 @@ final class RealFile implements DiskFile {
 
     @Override
     public void close() throws IOException {
+        windows.forEach(window -> CLOSED_BYTES.addAndGet(window.capacity()));
         windows = List.of();
         try {
             channel.close();
         } catch (IOException failed) {
             throw RealDisk.failure(path, failed);
+        }
+    }
+
+    /**
+     * Requests a garbage collection if the maps of closed files may hold more disk space than is free. Nothing else unmaps a
+     * file safely. Cassandra 0.6 does the same in {@code Table.getDataFileLocation}.
+     */
+    static void unmapClosedFilesAbove(long freeBytes) {
+        if (CLOSED_BYTES.getAndUpdate(bytes -> bytes > freeBytes ? 0 : bytes) > freeBytes) {
+            System.gc();
         }
     }
 }

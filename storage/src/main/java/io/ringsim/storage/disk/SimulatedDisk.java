@@ -143,6 +143,11 @@ public final class SimulatedDisk implements Disk {
                 .orElse(this);
     }
 
+    /** Returns an independent disk without faults, with the files that a power loss would leave now. */
+    public SimulatedDisk copy(Randomness random) {
+        return new SimulatedDisk(settings, new SimulatedFaults(), names.afterCrash(random));
+    }
+
     /**
      * Simulates a process crash, and returns a disk with all written data, whether fsynced or not. All further
      * operations on this instance fail.
@@ -165,6 +170,16 @@ public final class SimulatedDisk implements Disk {
 
     @Override
     public DiskFile create(String path) throws IOException {
+        return new SimulatedFile(path, this, add(path, Optional.empty()), true);
+    }
+
+    /** {@inheritDoc} The link shares the memory of its file, but counts as a copy towards the capacity. */
+    @Override
+    public void link(String existing, String link) throws IOException {
+        add(link, Optional.of(find(DiskPath.checked(existing))));
+    }
+
+    private FileContents add(String path, Optional<FileContents> content) throws IOException {
         beginChange(DiskPath.checked(path));
         if (names.find(path).isPresent() || names.isDirectory(path)) {
             throw new FileAlreadyExistsException(path, null, "file already exists");
@@ -172,10 +187,10 @@ public final class SimulatedDisk implements Disk {
         if (free() < Pages.PAGE) {
             throw new NoSpaceLeft(path);
         }
-        var file = names.create(path);
+        var file = names.create(path, content);
         faults.namesChanged();
         end(path);
-        return new SimulatedFile(path, this, file, true);
+        return file;
     }
 
     @Override
@@ -345,10 +360,12 @@ public final class SimulatedDisk implements Disk {
         cost = cost > Long.MAX_VALUE - added ? Long.MAX_VALUE : cost + added;
     }
 
-    /** Returns the free space in bytes, or 0 while a disk-full fault is active. */
+    /** Returns the free space in bytes that the disk-full faults leave. */
     long free() {
         return faults.isFullAt(operations)
                 ? 0
-                : Math.max(settings.capacity() - names.allocated() - occupied.getAsLong(), 0);
+                : Math.max(
+                        Math.min(settings.capacity() - occupied.getAsLong(), faults.usedBytesMax()) - names.allocated(),
+                        0);
     }
 }

@@ -15,6 +15,7 @@ public final class SimulatedFaults {
     private int changesLeft;
     private long powerLossAt = NEVER;
     private long noSpaceFrom = NEVER;
+    private long usedBytesMax = Long.MAX_VALUE;
     private boolean failingForces;
     private boolean readOnly;
     private double slowdown = 1;
@@ -48,8 +49,18 @@ public final class SimulatedFaults {
         noSpaceFrom = operation;
     }
 
-    /** Clears the disk-full fault. The capacity limit still applies. */
+    /** Makes the disk full whenever its files occupy this many bytes, as if another program had taken the rest. */
+    public void noSpaceAbove(long usedBytes) {
+        usedBytesMax = usedBytes;
+    }
+
+    long usedBytesMax() {
+        return usedBytesMax;
+    }
+
+    /** Clears the disk-full faults. The capacity limit still applies. */
     public void clearNoSpace() {
+        usedBytesMax = Long.MAX_VALUE;
         noSpaceFrom = NEVER;
     }
 
@@ -97,7 +108,7 @@ public final class SimulatedFaults {
         return failingForces;
     }
 
-    boolean isReadOnly() {
+    public boolean isReadOnly() {
         return readOnly;
     }
 

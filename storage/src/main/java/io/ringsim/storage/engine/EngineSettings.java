@@ -4,6 +4,7 @@ import io.ringsim.storage.commitlog.CommitLogSettings;
 import io.ringsim.storage.table.CompactionSettings;
 import io.ringsim.storage.table.MemtableLimits;
 import io.ringsim.storage.table.ResourceLimits;
+import java.time.Duration;
 import java.util.function.Consumer;
 import org.apiguardian.api.API;
 
@@ -22,6 +23,7 @@ import org.apiguardian.api.API;
  *     yet known to the receiver; otherwise the session fails, as in Cassandra (default true)
  * @param protectsPaxosState whether Paxos state is fsynced in every sync mode, and is streamed with its token ranges.
  *     Cassandra's Paxos v1 does neither (default true)
+ * @param autoSnapshot the rules for the snapshot before a table is dropped or truncated
  * @param limits the concurrency limits and buffer sizes
  */
 @API(status = API.Status.EXPERIMENTAL)
@@ -35,7 +37,18 @@ public record EngineSettings(
         boolean streamEntireSSTables,
         boolean streamsSurviveSchemaChanges,
         boolean protectsPaxosState,
+        AutoSnapshot autoSnapshot,
         ResourceLimits limits) {
+    /**
+     * The rules for automatic snapshots: Cassandra's {@code auto_snapshot} and {@code auto_snapshot_ttl}. Immutable.
+     *
+     * @param ttl how long a snapshot is kept; zero disables automatic snapshots (default 3 days)
+     * @param minFreeBytes the free space at or below which the snapshot is skipped (default 0)
+     */
+    public record AutoSnapshot(Duration ttl, long minFreeBytes) {
+        static final AutoSnapshot DEFAULT = new AutoSnapshot(Duration.ofDays(3), 0);
+    }
+
     /**
      * Validates the settings.
      *
@@ -64,6 +77,7 @@ public record EngineSettings(
                 true,
                 true,
                 true,
+                AutoSnapshot.DEFAULT,
                 ResourceLimits.defaults());
     }
 
@@ -82,6 +96,7 @@ public record EngineSettings(
                 true,
                 true,
                 true,
+                AutoSnapshot.DEFAULT,
                 ResourceLimits.defaults());
     }
 
@@ -144,6 +159,11 @@ public record EngineSettings(
         return edited(copy -> copy.limits = changed);
     }
 
+    /** {@return a copy with the given rules for automatic snapshots} */
+    public EngineSettings with(AutoSnapshot changed) {
+        return edited(copy -> copy.autoSnapshot = changed);
+    }
+
     private EngineSettings edited(Consumer<Copy> change) {
         var copy = new Copy();
         change.accept(copy);
@@ -157,6 +177,7 @@ public record EngineSettings(
                 copy.streamEntireSSTables,
                 copy.streamsSurviveSchemaChanges,
                 copy.protectsPaxosState,
+                copy.autoSnapshot,
                 copy.limits);
     }
 
@@ -171,6 +192,7 @@ public record EngineSettings(
         boolean streamEntireSSTables = streamEntireSSTables();
         boolean streamsSurviveSchemaChanges = streamsSurviveSchemaChanges();
         boolean protectsPaxosState = protectsPaxosState();
+        AutoSnapshot autoSnapshot = autoSnapshot();
         ResourceLimits limits = limits();
     }
 }

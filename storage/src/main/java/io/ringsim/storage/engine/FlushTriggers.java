@@ -2,6 +2,7 @@ package io.ringsim.storage.engine;
 
 import io.ringsim.data.Mutation;
 import io.ringsim.data.TableId;
+import io.ringsim.storage.disk.NoSpaceLeft;
 import io.ringsim.storage.table.FlushReason;
 import io.ringsim.storage.table.Io;
 import io.ringsim.storage.table.MemtablePool;
@@ -15,6 +16,9 @@ import java.util.Optional;
  * memtable memory is high. After a failed flush, the memtable remains and the next flush retries it.
  */
 record FlushTriggers(EngineSettings settings, MemtablePool memory, Tables tables) {
+
+    /** The disk space, in bytes, that the components of even the smallest SSTable may need. */
+    private static final long SSTABLE_BYTES_MIN = 64 << 10;
 
     /** Flushes the memtables that a write has pushed over a size limit. */
     void afterWrite(Mutation mutation) {
@@ -50,6 +54,23 @@ record FlushTriggers(EngineSettings settings, MemtablePool memory, Tables tables
             } else if (table.hasSealed()) {
                 table.flush(FlushReason.MEMTABLE_LIMIT, Io.Outcome.IGNORED);
             }
+        }
+    }
+
+    /**
+     * Flushes the smallest memtable of a full disk if it fits, because a small table can keep many commit log segments dirty.
+     *
+     * @throws NoSpaceLeft if it does not fit, and the log is larger than the memtables, as it is after a table was dropped
+     */
+    void flushSmallest(long freeBytes, long logBytes) throws NoSpaceLeft {
+        var smallest = tables.all().stream()
+                .filter(table -> table.memtableBytes() > 0)
+                .min(Comparator.comparingLong(TableStore::memtableBytes));
+        if (smallest.filter(table -> table.memtableBytes() + SSTABLE_BYTES_MIN < freeBytes)
+                .isPresent()) {
+            smallest.get().flush(FlushReason.COMMITLOG_DIRTY, Io.Outcome.IGNORED);
+        } else if (smallest.isPresent() && logBytes > memory.used()) {
+            throw new NoSpaceLeft(StorageEngine.LOG_DIRECTORY);
         }
     }
 

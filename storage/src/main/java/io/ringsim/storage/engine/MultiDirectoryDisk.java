@@ -120,6 +120,11 @@ public final class MultiDirectoryDisk implements Disk {
     }
 
     @Override
+    public void link(String existing, String link) throws IOException {
+        holding(existing).link(existing, link);
+    }
+
+    @Override
     public void delete(String path) throws IOException {
         for (var disk : all) {
             disk.delete(path);
@@ -142,6 +147,15 @@ public final class MultiDirectoryDisk implements Disk {
     @Override
     public long freeBytes() throws IOException {
         return Math.min(data.get(0).freeBytes(), commitLog.freeBytes());
+    }
+
+    @Override
+    public long freeBytesForSSTable() throws IOException {
+        long most = 0;
+        for (var disk : data) {
+            most = Math.max(most, disk.freeBytes());
+        }
+        return most;
     }
 
     @Override

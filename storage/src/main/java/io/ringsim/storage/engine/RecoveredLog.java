@@ -11,6 +11,8 @@ import io.ringsim.storage.commitlog.FlushedPositions;
 import io.ringsim.storage.commitlog.LogReplay;
 import io.ringsim.storage.commitlog.ReplayReport;
 import io.ringsim.storage.disk.Disk;
+import io.ringsim.storage.disk.NoSpaceLeft;
+import io.ringsim.storage.disk.Reserve;
 import io.ringsim.storage.disk.WriteBehind;
 import io.ringsim.storage.table.CommitLogAccess;
 import io.ringsim.storage.table.TableStore;
@@ -26,7 +28,13 @@ final class RecoveredLog implements CommitLogAccess {
     private volatile @Nullable CommitLog log;
     private CommitLogPosition replayed = CommitLogPosition.NONE;
 
-    /** Replays the log and opens it for writes. The old segments are kept if any table is quarantined. */
+    /** Whether the disk has been too full for a step of the recovery. */
+    private boolean isFull;
+
+    /** Whether the old segments wait for the flush of their mutations. */
+    private boolean isDiscardPending;
+
+    /** Replays the log and opens it for writes. The old segments are kept if any table is quarantined. On a full disk, they are kept until {@link #discardIfFlushed} succeeds. */
     ReplayReport recover(
             Disk disk,
             String directory,
@@ -41,13 +49,36 @@ final class RecoveredLog implements CommitLogAccess {
                 settings.commitLog(),
                 partitioner,
                 table -> tables.find(table).flatMap(RecoveredLog::flushed),
-                (mutation, position) -> apply(mutation, position, tables, settings));
+                (mutation, position) -> apply(mutation, position, disk, tables, settings));
         var opened = CommitLog.open(disk, directory, settings.commitLog(), known(tables), writeBehind);
         log = opened;
-        if (flushAll(tables)) {
-            opened.discardReplayed();
+        if (report.segments() == 0) {
+            // Creates the first segment. An open store always has one, so a host can detect that segments were deleted.
+            Reserve.use(disk, opened::discardReplayed);
         }
+        isDiscardPending = flushAll(disk, tables);
+        unlessFull(disk, () -> discardIfFlushed(disk, tables));
         return report;
+    }
+
+    /** Frees the replayed segments, unless a table has yet to flush their mutations. */
+    void discardIfFlushed(Disk disk, Tables tables) throws IOException {
+        if (isDiscardPending && tables.all().stream().noneMatch(TableStore::hasSealed)) {
+            Reserve.useHalf(disk, log()::discardReplayed);
+            isDiscardPending = false;
+        }
+    }
+
+    /** A store opens on a full disk only if it has a reserve, because its node must be able to save its record. */
+    private void unlessFull(Disk disk, Reserve.Write step) throws IOException {
+        try {
+            step.run();
+        } catch (NoSpaceLeft full) {
+            if (!Reserve.exists(disk)) {
+                throw full;
+            }
+            isFull = true;
+        }
     }
 
     private static Optional<FlushedPositions> flushed(TableStore store) {
@@ -56,7 +87,7 @@ final class RecoveredLog implements CommitLogAccess {
                 : Optional.of(FlushedPositions.NOTHING.and(CommitLogPosition.NONE, store.flushed()));
     }
 
-    private void apply(Mutation mutation, CommitLogPosition position, Tables tables, EngineSettings settings)
+    private void apply(Mutation mutation, CommitLogPosition position, Disk disk, Tables tables, EngineSettings settings)
             throws IOException {
         replayed = position;
         for (var update : mutation.updates()) {
@@ -64,8 +95,9 @@ final class RecoveredLog implements CommitLogAccess {
                     .filter(table -> table.quarantined().isEmpty());
             if (store.isPresent()) {
                 store.get().apply(update.partition(), position);
-                if (store.get().memtableBytes() >= settings.memtables().bytes()) {
-                    store.get().flushNow();
+                if (!isFull
+                        && store.get().memtableBytes() >= settings.memtables().bytes()) {
+                    unlessFull(disk, store.get()::flushNow);
                 }
             }
         }
@@ -81,13 +113,13 @@ final class RecoveredLog implements CommitLogAccess {
     }
 
     /** Flushes all tables. Returns false if a table is quarantined, in which case the old segments must be kept. */
-    private static boolean flushAll(Tables tables) throws IOException {
+    private boolean flushAll(Disk disk, Tables tables) throws IOException {
         boolean all = true;
         for (var store : tables.all()) {
             if (store.quarantined().isPresent()) {
                 all = false;
             } else if (store.memtableBytes() > 0) {
-                store.flushNow();
+                unlessFull(disk, store::flushNow);
             }
         }
         return all;

@@ -7,6 +7,7 @@ import io.ringsim.data.RangePage;
 import io.ringsim.data.RangeQuery;
 import io.ringsim.data.TableId;
 import io.ringsim.data.TableMetadata;
+import io.ringsim.network.MemoryBudget;
 import io.ringsim.ring.Partitioner;
 import io.ringsim.runtime.Clock;
 import io.ringsim.spi.LocalStore;
@@ -16,6 +17,8 @@ import io.ringsim.storage.commitlog.CommitLogPosition;
 import io.ringsim.storage.commitlog.MutationTooLarge;
 import io.ringsim.storage.commitlog.ReplayReport;
 import io.ringsim.storage.disk.Disk;
+import io.ringsim.storage.disk.NoSpaceLeft;
+import io.ringsim.storage.disk.Reserve;
 import io.ringsim.storage.memtable.OpOrder;
 import io.ringsim.storage.sstable.SSTableWriter;
 import io.ringsim.storage.table.CompactionSettings;
@@ -46,6 +49,11 @@ public final class StorageEngine implements Closeable {
     static final String LOG_DIRECTORY = "commitlog";
     private static final Duration CHECK_INTERVAL = Duration.ofSeconds(1);
 
+    /** The key and row caches of all tables share half as much as the memtables may use, and at least this many bytes. */
+    private static final long CACHE_BYTES_MIN = 8 << 20;
+
+    private final Disk disk;
+    private final RecoveredLog recovered;
     private final DiskWorkMetrics work;
     private final DiskSpaceSampler sampler;
     private final Io io;
@@ -66,10 +74,13 @@ public final class StorageEngine implements Closeable {
     private StorageEngine(
             EngineSettings settings,
             TableContext context,
-            CommitLog log,
+            RecoveredLog recovered,
             Tables tables,
             ReplayReport replayed,
             Closeable lock) {
+        this.disk = context.disk();
+        this.recovered = recovered;
+        this.log = recovered.log();
         this.work = context.work();
         this.compaction = context.compaction();
         this.sampler = new DiskSpaceSampler(context.disk(), log, work);
@@ -78,7 +89,6 @@ public final class StorageEngine implements Closeable {
         this.partitioner = context.partitioner();
         this.writes = context.writes();
         this.memory = context.memory();
-        this.log = log;
         this.sync = new LogSync(log, io, context.clock(), settings.sync(), work);
         this.tables = tables;
         this.flushTriggers = new FlushTriggers(settings, memory, tables);
@@ -146,6 +156,7 @@ public final class StorageEngine implements Closeable {
                 new OpOrder(),
                 marks,
                 new MemtablePool(settings.memory()),
+                new MemoryBudget(Math.max(settings.memory() / 2, CACHE_BYTES_MIN)),
                 new AtomicReference<>(settings.compaction()),
                 new DiskWorkMetrics(clock),
                 writing,
@@ -153,7 +164,7 @@ public final class StorageEngine implements Closeable {
         var tables = Tables.open(context, schema);
         beforeReplay.accept(tables);
         var report = marks.recover(disk, LOG_DIRECTORY, partitioner, tables, settings, writing.writeBehind());
-        return new StorageEngine(settings, context, marks.log(), tables, report, lock);
+        return new StorageEngine(settings, context, marks, tables, report, lock);
     }
 
     /** Returns the report of the commit log replay at startup. */
@@ -181,11 +192,15 @@ public final class StorageEngine implements Closeable {
 
     /**
      * Logs and applies a write. If memtable memory is exhausted, the write is queued until a flush frees memory, and
-     * the calling thread does not block.
+     * the calling thread does not block. A full disk rejects the write with {@link NoSpaceLeft}.
      */
     public void apply(Mutation mutation, PendingWrite outcome) {
         if (stopped) {
             outcome.refused(stopped());
+        } else if (sampler.isFull()) {
+            var full = new NoSpaceLeft(LOG_DIRECTORY);
+            work.failed(full);
+            refuse(mutation, outcome, full);
         } else if (memory.admit(() -> apply(mutation, outcome))) {
             applyNow(mutation, outcome);
         }
@@ -314,17 +329,32 @@ public final class StorageEngine implements Closeable {
 
     /**
      * Runs the periodic check. Flushes expired memtables, retries failed flushes, and flushes the tables in the oldest
-     * segments if the commit log is too large.
+     * segments if the commit log is too large. On a full disk, frees as much of the commit log as possible.
      */
     private boolean check() throws IOException {
         if (stopped) {
             return false;
         }
         sampler.measure();
-        flushTriggers.flushExpired();
-        log.overflow().ifPresent(upTo -> flushTriggers.dirty(log.dirtyTables(upTo)));
+        if (sampler.isFull()) {
+            memory.resumeAll(); // the flush that they wait for may never fit, and they hold up all later writes
+            Reserve.useHalf(disk, log::shrink);
+            Reserve.useHalf(
+                    disk,
+                    () -> flushTriggers.flushSmallest(
+                            disk.freeBytesForSSTable(), log.usage().bytes()));
+        } else {
+            flushTriggers.flushExpired();
+            log.overflow().ifPresent(upTo -> flushTriggers.dirty(log.dirtyTables(upTo)));
+        }
         memory.resume();
+        recovered.discardIfFlushed(disk, tables);
         return true;
+    }
+
+    /** Counts a failed write of a file beside the engine's, so that the metrics report the disk as failing. */
+    public void countFailure(IOException reason) {
+        work.failed(reason);
     }
 
     /** Returns the current metrics of the store. Never blocks on the disk. */

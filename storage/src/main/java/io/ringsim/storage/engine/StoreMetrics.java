@@ -23,6 +23,7 @@ public record StoreMetrics(
         long freeBytes,
         LogUsage log,
         long tableBytes,
+        int sstables,
         long memtableBytes,
         DiskWorkMetrics.Totals work,
         SortedMap<TableId, String> quarantined,

@@ -12,7 +12,10 @@ import org.slf4j.LoggerFactory;
 /** The directories of the tables. Each incarnation has its own, which is deleted after a drop or truncation. */
 public final class TableDirectories {
     private static final Logger LOG = LoggerFactory.getLogger(TableDirectories.class);
-    private static final String ROOT = "data";
+
+    /** The directory of the live tables, relative to the root of the disk. */
+    public static final String ROOT = "data";
+
     private static final Pattern UNIQUE_NAME =
             Pattern.compile("(\\S+)@([0-9]{1,9})\\.([0-9]{1,9})(?:-([0-7]?[0-9a-f]{1,7}))?");
 
@@ -77,7 +80,8 @@ public final class TableDirectories {
         return true;
     }
 
-    private static void delete(Disk disk, String directory) throws IOException {
+    /** Deletes a directory and all its content. */
+    public static void delete(Disk disk, String directory) throws IOException {
         for (var name : disk.list(directory)) {
             if (name.endsWith("/")) {
                 delete(disk, child(directory, name));
@@ -95,7 +99,8 @@ public final class TableDirectories {
         return directory + "/" + listed.substring(0, listed.length() - 1);
     }
 
-    private static List<String> subdirectories(Disk disk, String directory) throws IOException {
+    /** Returns the sorted names of the directories in a directory. */
+    public static List<String> subdirectories(Disk disk, String directory) throws IOException {
         return disk.list(directory).stream()
                 .filter(name -> name.endsWith("/"))
                 .map(name -> name.substring(0, name.length() - 1))

@@ -252,6 +252,14 @@ public final class Tables {
         SequentialTableRunner.run(of(keyspaces), (table, next) -> table.flush(reason, next), then);
     }
 
+    /** Flushes the listed tables that exist. A table that is dropped meanwhile does not fail the flush. */
+    public void flushForSnapshot(List<TableId> tables, Io.Outcome<? super Long> then) {
+        SequentialTableRunner.run(
+                tables.stream().flatMap(id -> find(id).stream()).toList(),
+                (table, next) -> table.flush(FlushReason.SNAPSHOT, ignoringDrop(table, next)),
+                then);
+    }
+
     /** Flushes all tables. Completes when all are flushed, or with the first failure. */
     public void flush(FlushReason reason, Io.Outcome<? super Long> then) {
         SequentialTableRunner.run(List.copyOf(stores.values()), (table, next) -> table.flush(reason, next), then);

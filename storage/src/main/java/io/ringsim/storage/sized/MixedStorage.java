@@ -69,7 +69,7 @@ public final class MixedStorage extends BehaviorInterceptor<Command, Command> {
 
     /** Gives the size-only store its part of a command, and returns the part for the store with rows. */
     private Command share(Command command) {
-        if (command instanceof StreamStore.Select select) {
+        if (command instanceof StreamStore.Select select && select.snapshot().isEmpty()) {
             return askBoth(
                     StreamStore.Selected.class,
                     select.replyTo(),

@@ -15,6 +15,7 @@ import io.ringsim.runtime.Clock;
 import io.ringsim.spi.LocalStore;
 import io.ringsim.spi.Maintenance;
 import io.ringsim.spi.RangeStreamer.FailureCause;
+import io.ringsim.spi.Snapshots;
 import io.ringsim.storage.Coverage;
 import io.ringsim.storage.DiscardedRanges;
 import io.ringsim.storage.StreamStore;
@@ -131,6 +132,13 @@ public final class SizedStorage extends AbstractBehavior<LocalStore.Command> {
                     return replyDone(note.replyTo());
                 })
                 .onMessage(Maintenance.Compact.class, compact -> replyDone(compact.replyTo()))
+                .onMessage(Snapshots.Command.class, command -> {
+                    command.replyTo()
+                            .tell(new Maintenance.Failed(
+                                    "snapshots need a table with rows; size-only tables have no files"));
+                    return this;
+                })
+                .onMessage(Maintenance.Reclaim.class, noRows -> this)
                 .onMessage(LocalStore.Apply.class, apply -> refuse(apply.replyTo()))
                 .onMessage(LocalStore.Read.class, read -> refuse(read.replyTo()))
                 .onMessage(LocalStore.ReadRange.class, read -> refuse(read.replyTo()))

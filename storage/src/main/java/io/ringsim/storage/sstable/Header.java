@@ -15,8 +15,7 @@ final class Header {
     static final int BYTES = 8;
 
     private static final int MAGIC = 0x52535354;
-    private static final String REMEDY =
-            "restore the SSTable from a snapshot, or remove the table's directory, and repair";
+    private static final String REMEDY = "restore this file from a snapshot, or " + CorruptFile.REBUILD_TABLE;
 
     private Header() {}
 

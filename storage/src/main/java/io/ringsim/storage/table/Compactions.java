@@ -67,6 +67,7 @@ final class Compactions {
             return false;
         }
         chosen.forEach(sstable -> compacting.add(sstable.id().generation()));
+        context.work().compacting(Flush.bytes(chosen));
         return true;
     }
 
@@ -74,6 +75,7 @@ final class Compactions {
         synchronized (this) {
             chosen.forEach(sstable -> compacting.remove(sstable.id().generation()));
         }
+        context.work().compacting(-Flush.bytes(chosen));
         chosen.forEach(SSTableReader::release);
     }
 

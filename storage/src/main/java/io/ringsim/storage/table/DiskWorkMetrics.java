@@ -17,6 +17,7 @@ public final class DiskWorkMetrics {
      *
      * @param flushes the number of memtables flushed; {@code flushedBytes} is the size of their SSTables
      * @param compactions the number of completed compactions; {@code compactedBytes} is the size of their inputs
+     * @param compactingBytes the size of the SSTables whose compaction or cleanup is running or queued
      * @param syncs the number of scheduled commit log fsyncs; {@code syncTime} is their total duration
      * @param slowestSync the longest fsync of the last minute, including a running fsync
      * @param failures the number of failed disk operations
@@ -27,6 +28,7 @@ public final class DiskWorkMetrics {
             long flushedBytes,
             long compactions,
             long compactedBytes,
+            long compactingBytes,
             long syncs,
             Duration syncTime,
             Duration slowestSync,
@@ -40,6 +42,7 @@ public final class DiskWorkMetrics {
     private final AtomicLong flushedBytes = new AtomicLong();
     private final AtomicLong compactions = new AtomicLong();
     private final AtomicLong compactedBytes = new AtomicLong();
+    private final AtomicLong compactingBytes = new AtomicLong();
     private final AtomicLong syncs = new AtomicLong();
     private final AtomicLong syncNanos = new AtomicLong();
     private final AtomicLong failures = new AtomicLong();
@@ -59,6 +62,11 @@ public final class DiskWorkMetrics {
     void compacted(long bytes) {
         compactions.incrementAndGet();
         compactedBytes.addAndGet(bytes);
+    }
+
+    /** Records that compactions have claimed SSTables of this size, or released them if it is negative. */
+    void compacting(long bytes) {
+        compactingBytes.addAndGet(bytes);
     }
 
     /** Records the start of a commit log fsync. At most one fsync is tracked at a time. */
@@ -101,6 +109,7 @@ public final class DiskWorkMetrics {
                 flushedBytes.get(),
                 compactions.get(),
                 compactedBytes.get(),
+                compactingBytes.get(),
                 syncs.get(),
                 Duration.ofNanos(syncNanos.get()),
                 Duration.ofNanos(Math.max(runningNanos, recent(slowest, now).orElse(0L))),

@@ -8,5 +8,6 @@ public enum FlushReason {
     USER_FORCED,
     STREAMING,
     VALIDATION,
+    SNAPSHOT,
     OWNED_RANGES_CHANGE
 }

@@ -1,18 +1,24 @@
 package io.ringsim.storage.table;
 
+import io.ringsim.network.MemoryBudget;
 import java.util.LinkedHashMap;
 import java.util.Optional;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 
-/** A thread-safe map that evicts the least recently used entries when an insertion exceeds its current capacity. */
+/** A thread-safe map that evicts the least recently used entries when an insertion exceeds its current capacity,
+ * or the memory budget that it shares with other caches. */
 final class LruCache<K, V> {
+    private record Entry<V>(V value, long bytes) {}
+
+    private final MemoryBudget budget;
     private volatile int capacity;
     private final LongSupplier relativeCapacity;
-    private final LinkedHashMap<K, V> entries = new LinkedHashMap<>(16, 0.75f, true);
+    private final LinkedHashMap<K, Entry<V>> entries = new LinkedHashMap<>(16, 0.75f, true);
 
     /** Creates a cache in which the larger of a fixed capacity and one that follows the size of the table applies. */
-    LruCache(int capacity, LongSupplier relativeCapacity) {
+    LruCache(int capacity, LongSupplier relativeCapacity, MemoryBudget budget) {
+        this.budget = budget;
         this.capacity = capacity;
         this.relativeCapacity = relativeCapacity;
     }
@@ -21,7 +27,7 @@ final class LruCache<K, V> {
     synchronized void resize(int changed) {
         if (changed != capacity) {
             capacity = changed;
-            entries.clear();
+            removeIf(any -> true);
         }
     }
 
@@ -30,24 +36,35 @@ final class LruCache<K, V> {
     }
 
     synchronized Optional<V> get(K key) {
-        return Optional.ofNullable(entries.get(key));
+        return Optional.ofNullable(entries.get(key)).map(Entry::value);
     }
 
-    synchronized void put(K key, V value) {
+    /** Adds an entry of the given size. While the budget of all caches is full, evicts this cache's entries, the new one last. */
+    synchronized void put(K key, V value, long bytes) {
         long limit = Math.max(capacity, relativeCapacity.getAsLong());
-        if (limit > 0) {
-            entries.put(key, value);
-            while (entries.size() > limit) {
-                entries.remove(entries.keySet().iterator().next());
-            }
+        remove(key);
+        entries.put(key, new Entry<>(value, bytes));
+        budget.add(bytes);
+        while (!entries.isEmpty() && (entries.size() > limit || budget.isFull())) {
+            remove(entries.keySet().iterator().next());
+        }
+    }
+
+    /** Changes the size of an entry, unless the entry has been removed or replaced. */
+    synchronized void reweigh(K key, V value, long bytes) {
+        if (get(key).filter(value::equals).isPresent()) {
+            put(key, value, bytes);
         }
     }
 
     synchronized void remove(K key) {
-        entries.remove(key);
+        var removed = entries.remove(key);
+        if (removed != null) {
+            budget.release(removed.bytes());
+        }
     }
 
     synchronized void removeIf(Predicate<K> outdated) {
-        entries.keySet().removeIf(outdated);
+        entries.keySet().stream().filter(outdated).toList().forEach(this::remove);
     }
 }

@@ -1,18 +1,19 @@
 package io.ringsim.storage.table;
 
+import io.ringsim.data.Bytes;
 import io.ringsim.storage.commitlog.CommitLogPosition;
 import io.ringsim.storage.disk.CorruptFile;
 import io.ringsim.storage.disk.Disk;
+import io.ringsim.storage.disk.Reserve;
+import io.ringsim.storage.disk.WholeFiles;
 import io.ringsim.storage.sstable.SSTableId;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
-import java.util.zip.CRC32C;
 
 /**
  * The list of a table's live SSTables, and the commit log position up to which they contain all writes. The manifest
@@ -28,6 +29,7 @@ record Manifest(List<SSTableId> sstables, CommitLogPosition flushed, long nextGe
     private static final String TEMPORARY = "manifest.tmp";
     private static final String HEAD = "ringsim-manifest 1";
     private static final int MAX_BYTES = 16 << 20;
+    private static final String REMEDY = CorruptFile.REBUILD_TABLE;
 
     Manifest {
         sstables = List.copyOf(sstables);
@@ -54,15 +56,8 @@ record Manifest(List<SSTableId> sstables, CommitLogPosition flushed, long nextGe
         if (!disk.exists(path)) {
             return Optional.empty();
         }
-        try (var file = disk.openRead(path)) {
-            long size = file.size();
-            if (size > MAX_BYTES) {
-                throw corrupt(path, "the file is too large: " + size + " bytes");
-            }
-            var buffer = ByteBuffer.allocate((int) size);
-            file.readFully(buffer, 0);
-            return Optional.of(parse(path, new String(buffer.array(), StandardCharsets.US_ASCII)));
-        }
+        return Optional.of(
+                parse(path, new String(WholeFiles.read(disk, path, 0, MAX_BYTES, REMEDY), StandardCharsets.US_ASCII)));
     }
 
     private static Manifest parse(String path, String text) throws CorruptFile {
@@ -90,14 +85,12 @@ record Manifest(List<SSTableId> sstables, CommitLogPosition flushed, long nextGe
     }
 
     private static CorruptFile corrupt(String path, String problem) {
-        return new CorruptFile(
-                path, 0, problem, "restore the table's directory from a snapshot, or remove it and repair this node");
+        return new CorruptFile(path, 0, problem, REMEDY);
     }
 
     private static String crcLine(String body) {
-        var crc = new CRC32C();
-        crc.update(body.getBytes(StandardCharsets.US_ASCII));
-        return "crc " + HexFormat.of().toHexDigits((int) crc.getValue()) + "\n";
+        int crc = Bytes.wrap(body.getBytes(StandardCharsets.US_ASCII)).crc32c();
+        return "crc " + HexFormat.of().toHexDigits(crc) + "\n";
     }
 
     /** Deletes the temporary file of an interrupted manifest write. */
@@ -119,12 +112,9 @@ record Manifest(List<SSTableId> sstables, CommitLogPosition flushed, long nextGe
         body.append("next ").append(nextGeneration).append('\n');
         sstables.forEach(id -> body.append(id.generation()).append('\n'));
         var text = body + crcLine(body.toString());
-        var temporary = directory + "/" + TEMPORARY;
-        disk.delete(temporary);
-        try (var file = disk.create(temporary)) {
-            file.write(ByteBuffer.wrap(text.getBytes(StandardCharsets.US_ASCII)), 0);
-            file.force(true);
-        }
+        Reserve.use(
+                disk,
+                () -> WholeFiles.write(disk, directory + "/" + TEMPORARY, text.getBytes(StandardCharsets.US_ASCII)));
     }
 
     /**

@@ -1,6 +1,7 @@
 package io.ringsim.storage.table;
 
 import java.util.ArrayDeque;
+import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.atomic.AtomicLong;
 
@@ -78,10 +79,13 @@ public final class MemtablePool {
         }
     }
 
-    /** Runs all queued writes regardless of the budget, so that a stopping store can reject them. */
-    public synchronized void resumeAll() {
-        for (var next = waiting.poll(); next != null; next = waiting.poll()) {
-            next.run();
+    /** Runs each queued write once, regardless of the budget, so that a store that stops or is full can reject them. */
+    public void resumeAll() {
+        List<Runnable> all;
+        synchronized (this) {
+            all = List.copyOf(waiting);
+            waiting.clear();
         }
+        all.forEach(Runnable::run);
     }
 }

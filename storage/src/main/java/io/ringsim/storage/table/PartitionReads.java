@@ -6,10 +6,13 @@ import io.ringsim.data.Key;
 import io.ringsim.data.LimitedPartition;
 import io.ringsim.data.Partition;
 import io.ringsim.data.PartitionQuery;
+import io.ringsim.data.Rejection;
 import io.ringsim.data.Slice;
 import io.ringsim.data.TableMetadata;
 import io.ringsim.data.TableOptions;
 import io.ringsim.data.UnfilteredRows;
+import io.ringsim.network.MemoryBudget;
+import io.ringsim.spi.LocalStore;
 import io.ringsim.spi.Tracing;
 import io.ringsim.storage.sstable.IndexEntry;
 import io.ringsim.storage.sstable.SSTableId;
@@ -29,18 +32,27 @@ final class PartitionReads {
     /** The key of the key cache: a partition key in one SSTable. */
     private record KeyCacheKey(SSTableId sstable, Key key) {}
 
+    /** The size after which a read fails if it finds more rows, like Cassandra's {@code local_read_size_fail_threshold}. */
+    private static final long MAX_READ_BYTES = 8 << 20;
+
+    /** The estimated heap of a cache entry, or of a block of its column index, in addition to the key. */
+    private static final int ENTRY_BYTES = 200;
+
     private final TableStore store;
     private final TableMetadata table;
     private final LruCache<KeyCacheKey, IndexEntry> keyCache;
     private final RowCache rowCache;
+    private final long maxReadBytes;
 
-    PartitionReads(TableStore store, TableMetadata table) {
+    PartitionReads(TableStore store, TableMetadata table, MemoryBudget caches) {
         this.store = store;
         this.table = table;
+        // The users of the local system tables keep their partitions small.
+        this.maxReadBytes = LocalStore.SYSTEM_TABLES.contains(table) ? Long.MAX_VALUE : MAX_READ_BYTES;
         var fractions =
                 store.limits().cacheFractions().getOrDefault(table.id().named(), ResourceLimits.CacheFractions.NONE);
-        this.keyCache = new LruCache<>(table.options().keysCached(), relativeCapacity(store, fractions.keys()));
-        this.rowCache = new RowCache(table.options().rowsCached(), relativeCapacity(store, fractions.rows()));
+        this.keyCache = new LruCache<>(table.options().keysCached(), relativeCapacity(store, fractions.keys()), caches);
+        this.rowCache = new RowCache(table.options().rowsCached(), relativeCapacity(store, fractions.rows()), caches);
     }
 
     /** A relative capacity is at least 1, as in {@code FBUtilities.absoluteFromFraction} of Cassandra 0.6. */
@@ -70,6 +82,11 @@ final class PartitionReads {
         keyCache.removeIf(cacheKey -> cacheKey.sstable().equals(gone));
     }
 
+    void clearCaches() {
+        keyCache.removeIf(any -> true);
+        rowCache.clear();
+    }
+
     /**
      * Returns the requested rows, up to the query's limit of live rows, including tombstones that are not yet
      * purgeable.
@@ -90,9 +107,13 @@ final class PartitionReads {
         }
     }
 
-    private Partition applyLimits(UnfilteredRows rows, PartitionQuery query, Tracing trace) {
+    private Partition applyLimits(UnfilteredRows rows, PartitionQuery query, Tracing trace) throws ReadTooLarge {
         long now = nowSeconds(query);
-        var limited = LimitedPartition.of(rows.purge(store.readPurge(now)), query.columns(), query.limit(), now);
+        var limited = LimitedPartition.of(
+                rows.purge(store.readPurge(now)), query.columns(), query.limit(), maxReadBytes, now);
+        if (limited.isCut()) {
+            throw new ReadTooLarge(new Rejection.ReadTooLarge(limited.liveRows(), maxReadBytes));
+        }
         if (trace.isEnabled()) {
             trace.step("Read " + limited.liveRows() + " live rows and " + limited.tombstones() + " tombstone cells");
         }
@@ -106,11 +127,11 @@ final class PartitionReads {
             return hit.get();
         }
         trace.step("Row cache miss");
-        var promise = rowCache.promise(key);
+        var promise = rowCache.promise(key, (long) ENTRY_BYTES + key.bytes().size());
         try (var snapshot = Snapshot.of(store)) {
             trace.step("Acquiring sstable references");
             var partition = Partition.of(all(snapshot, key, List.of(Slice.ALL), false, trace));
-            promise.complete(partition);
+            rowCache.complete(promise, partition, partition.dataSize() + ENTRY_BYTES * (1L + partition.rowCount()));
             return partition;
         }
     }
@@ -266,7 +287,8 @@ final class PartitionReads {
             return cached;
         }
         var found = lookUp(sstable, key, trace);
-        found.ifPresent(entry -> keyCache.put(cacheKey, entry));
+        found.ifPresent(
+                entry -> keyCache.put(cacheKey, entry, key.bytes().size() + ENTRY_BYTES * (1L + entry.blocks())));
         return found;
     }
 

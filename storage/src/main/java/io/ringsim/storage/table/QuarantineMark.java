@@ -2,6 +2,7 @@ package io.ringsim.storage.table;
 
 import io.ringsim.storage.disk.CorruptFile;
 import io.ringsim.storage.disk.Disk;
+import io.ringsim.storage.disk.WholeFiles;
 import io.ringsim.storage.sstable.SSTableFiles;
 import io.ringsim.storage.sstable.SSTableId;
 import io.ringsim.storage.sstable.SSTableVerifier;
@@ -29,12 +30,8 @@ record QuarantineMark(Disk disk, String directory) {
         if (disk.exists(path())) {
             return;
         }
-        try (var file = disk.create(path())) {
-            file.write(
-                    ByteBuffer.wrap((cause.path() + "\n" + cause.getMessage() + "\n").getBytes(StandardCharsets.UTF_8)),
-                    0);
-            file.force(true);
-        }
+        WholeFiles.write(
+                disk, path(), (cause.path() + "\n" + cause.getMessage() + "\n").getBytes(StandardCharsets.UTF_8));
         disk.syncDirectory(directory);
     }
 

@@ -63,7 +63,8 @@ final class RangeReads {
         if (!scan.slice().equals(Slice.ALL)) {
             wanted = Partition.of(rows).read(scan.slice(), false, store.table());
         }
-        var partition = LimitedPartition.of(wanted.purge(store.readPurge()), List.of(), scan.rows(), store.nowSeconds())
+        var partition = LimitedPartition.of(
+                        wanted.purge(store.readPurge()), List.of(), scan.rows(), Long.MAX_VALUE, store.nowSeconds())
                 .partition();
         if (!partition.isEmpty()) {
             page.add(partition);

@@ -2,6 +2,7 @@ package io.ringsim.storage.table;
 
 import io.ringsim.data.Key;
 import io.ringsim.data.Partition;
+import io.ringsim.network.MemoryBudget;
 import java.util.Optional;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -14,17 +15,12 @@ final class RowCache {
     /** A placeholder for a partition that is being read. It counts as a cache hit only after it is completed. */
     static final class Promise {
         private volatile @Nullable Partition partition;
-
-        /** Completes the placeholder with the partition that was read. */
-        void complete(Partition read) {
-            partition = read;
-        }
     }
 
     private final LruCache<Key, Promise> cache;
 
-    RowCache(int capacity, LongSupplier relativeCapacity) {
-        this.cache = new LruCache<>(capacity, relativeCapacity);
+    RowCache(int capacity, LongSupplier relativeCapacity, MemoryBudget budget) {
+        this.cache = new LruCache<>(capacity, relativeCapacity, budget);
     }
 
     void resize(int capacity) {
@@ -43,10 +39,16 @@ final class RowCache {
      * Inserts a placeholder before the partition is read. A concurrent write removes the placeholder, so that a stale
      * result is never cached.
      */
-    Promise promise(Key key) {
+    Promise promise(Key key, long bytes) {
         var promise = new Promise();
-        cache.put(key, promise);
+        cache.put(key, promise, bytes);
         return promise;
+    }
+
+    /** Fulfills a promise with a partition that takes the given number of bytes. */
+    void complete(Promise promise, Partition read, long bytes) {
+        promise.partition = read;
+        cache.reweigh(read.key(), promise, bytes);
     }
 
     void invalidate(Key key) {

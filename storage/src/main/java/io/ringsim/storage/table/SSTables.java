@@ -88,7 +88,7 @@ final class SSTables {
                 directory + "/" + name,
                 0,
                 "the file is missing, " + context,
-                "restore the table's directory from a snapshot, or remove it and repair this node");
+                "put it back and restart, or " + CorruptFile.REBUILD_TABLE);
     }
 
     List<SSTableReader> openAll(TableMetadata table, Partitioner partitioner) throws IOException {

@@ -6,6 +6,7 @@ import io.ringsim.storage.sstable.SSTableSection;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The SSTables that have data in some token ranges. The selection holds references to them, so compaction does not
@@ -22,6 +23,17 @@ public final class Selection implements AutoCloseable {
         public Part {
             sections = List.copyOf(sections);
         }
+
+        /** Returns the part of an SSTable in normalised ranges, or empty if it has no data in them. Takes no reference. */
+        public static Optional<Part> of(SSTableReader sstable, List<TokenRange> normalised) throws IOException {
+            var sections = sstable.sections(normalised);
+            long partitions =
+                    sections.stream().mapToLong(SSTableSection::partitions).sum();
+            return sections.isEmpty()
+                    ? Optional.empty()
+                    : Optional.of(new Part(
+                            sstable, sections, partitions == sstable.stats().partitions()));
+        }
     }
 
     private final List<Part> parts;
@@ -35,14 +47,7 @@ public final class Selection implements AutoCloseable {
         var chosen = new ArrayList<Part>();
         try (var snapshot = Snapshot.of(store)) {
             for (var sstable : snapshot.sstables()) {
-                var sections = sstable.sections(normalised);
-                if (!sections.isEmpty() && sstable.tryAcquire()) {
-                    long partitions = sections.stream()
-                            .mapToLong(SSTableSection::partitions)
-                            .sum();
-                    chosen.add(new Part(
-                            sstable, sections, partitions == sstable.stats().partitions()));
-                }
+                Part.of(sstable, normalised).filter(any -> sstable.tryAcquire()).ifPresent(chosen::add);
             }
         }
         return new Selection(chosen);

@@ -2,6 +2,7 @@ package io.ringsim.storage.table;
 
 import static java.util.Objects.requireNonNull;
 
+import io.ringsim.network.MemoryBudget;
 import io.ringsim.ring.Partitioner;
 import io.ringsim.runtime.Clock;
 import io.ringsim.storage.disk.Disk;
@@ -24,6 +25,7 @@ public record TableContext(
         OpOrder writes,
         CommitLogAccess log,
         MemtablePool memory,
+        MemoryBudget caches,
         AtomicReference<CompactionSettings> compaction,
         DiskWorkMetrics work,
         SSTableWriter.Options writing,

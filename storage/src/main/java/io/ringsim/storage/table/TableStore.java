@@ -17,6 +17,7 @@ import io.ringsim.ring.TokenRange;
 import io.ringsim.spi.Tracing;
 import io.ringsim.storage.commitlog.CommitLogPosition;
 import io.ringsim.storage.disk.CorruptFile;
+import io.ringsim.storage.disk.NoSpaceLeft;
 import io.ringsim.storage.memtable.Memtable;
 import io.ringsim.storage.sstable.ContentReceiver;
 import io.ringsim.storage.sstable.SSTableReader;
@@ -55,7 +56,7 @@ public final class TableStore {
         this.table = table;
         this.sstables = sstables;
         this.availability = new TableAvailability(table.id(), new QuarantineMark(context.disk(), sstables.directory()));
-        this.reads = new PartitionReads(this, table);
+        this.reads = new PartitionReads(this, table, context.caches());
         this.indexes = new SecondaryIndexes(this, context, sstables);
         this.flush = new Flush(this, context);
         this.compactions = new Compactions(this, context);
@@ -309,7 +310,11 @@ public final class TableStore {
     public long drop() throws IOException {
         long bytes = indexes.diskBytes();
         var upTo = context.log().appended();
-        context.log().sync(upTo);
+        try {
+            context.log().sync(upTo);
+        } catch (NoSpaceLeft full) {
+            // The manifest may be ahead of the log, because a restart continues in a later segment.
+        }
         var removed = tracker.empty(upTo);
         reads.rowCache().clear();
         availability.clearQuarantineMark();
@@ -465,6 +470,7 @@ public final class TableStore {
     /** Aborts running compactions and releases all SSTables. Later requests may fail. */
     public void close() {
         closed = true;
+        reads.clearCaches();
         compactions.close();
         indexes.close();
         view().sstables().forEach(SSTableReader::release);

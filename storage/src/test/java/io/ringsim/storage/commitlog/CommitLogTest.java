@@ -65,6 +65,17 @@ class CommitLogTest {
     }
 
     @Test
+    void createsNoSegmentInADirectoryThatLacksTheCurrentOne() throws IOException {
+        var log = open(SMALL);
+        append(log, 0, 1);
+        var directory = disk.list("").get(0);
+        disk.delete(directory + SegmentFormat.name(1));
+
+        assertThatThrownBy(() -> append(log, 1, 100)).hasMessageContaining("the current segment is missing");
+        assertThat(disk.list(directory.replace("/", ""))).isEmpty();
+    }
+
+    @Test
     void startsANewSegmentAfterReopening() throws IOException {
         var first = open(SMALL);
         var expected = append(first, 0, 3);

@@ -104,4 +104,25 @@ class RealDiskTest {
             assertThatThrownBy(RealDisk.at(linux.getPath("/n"))::lock).hasMessageEndingWith("rename it to aux");
         }
     }
+
+    @Test
+    @DisabledOnOs(OS.WINDOWS)
+    void aLockedDiskWritesNothingWhileItsDirectoryIsAwayOrReplaced() throws IOException {
+        var root = directory.resolve("node");
+        var disk = RealDisk.at(root);
+        try (var lock = disk.lock()) {
+            assertThat(lock).isNotNull();
+            Files.move(root, directory.resolve("away"));
+            assertThatThrownBy(() -> disk.create("data/shop/orders/a")).hasMessageContaining("unmounted");
+            assertThat(root).doesNotExist();
+
+            Files.createDirectory(root);
+            assertThatThrownBy(() -> disk.create("commitlog/a")).hasMessageContaining("unmounted");
+            assertThat(root).isEmptyDirectory();
+
+            Files.delete(root);
+            Files.move(directory.resolve("away"), root);
+            disk.create("commitlog/a").close();
+        }
+    }
 }

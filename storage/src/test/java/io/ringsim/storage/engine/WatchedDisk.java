@@ -70,6 +70,11 @@ final class WatchedDisk implements Disk {
     }
 
     @Override
+    public void link(String existing, String link) throws IOException {
+        disk.link(existing, link);
+    }
+
+    @Override
     public void delete(String path) throws IOException {
         disk.delete(path);
     }

@@ -10,6 +10,7 @@ import io.ringsim.data.PartitionQuery;
 import io.ringsim.data.Row;
 import io.ringsim.data.TableId;
 import io.ringsim.data.TableMetadata;
+import io.ringsim.network.MemoryBudget;
 import io.ringsim.ring.Partitioner;
 import io.ringsim.runtime.Clock;
 import io.ringsim.spi.Tracing;
@@ -125,6 +126,7 @@ class FlushTest {
                         writes,
                         log,
                         new MemtablePool(Long.MAX_VALUE),
+                        new MemoryBudget(Long.MAX_VALUE),
                         new AtomicReference<>(CompactionSettings.defaults()),
                         new DiskWorkMetrics(NOON),
                         SSTableWriter.Options.DEFAULT,

@@ -1,27 +1,36 @@
 package io.ringsim.streaming.channel;
 
 import io.ringsim.input.Source;
+import io.ringsim.runtime.RealWorld;
 import java.io.IOException;
+import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
+import java.security.KeyException;
 import java.security.KeyFactory;
 import java.security.KeyStore;
 import java.security.PrivateKey;
+import java.security.Signature;
 import java.security.cert.Certificate;
 import java.security.cert.CertificateFactory;
+import java.security.cert.X509Certificate;
 import java.security.spec.InvalidKeySpecException;
 import java.security.spec.PKCS8EncodedKeySpec;
+import java.time.Instant;
 import java.util.Base64;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
+import javax.net.ssl.TrustManager;
 import javax.net.ssl.TrustManagerFactory;
 
-/** Creates {@link SSLContext}s from PEM files or key stores. */
+/** Creates {@link SSLContext}s from PEM files, key stores or a shared secret. */
+@RealWorld("compares certificates with the real date")
 public final class Tls {
     private static final Pattern PRIVATE_KEY =
             Pattern.compile("-----BEGIN PRIVATE KEY-----([A-Za-z0-9+/=\\s]+)-----END PRIVATE KEY-----", Pattern.DOTALL);
@@ -88,10 +97,39 @@ public final class Tls {
     }
 
     private static KeyStore identity(Path certificates, Path key) throws IOException, GeneralSecurityException {
+        var chain = certificates(certificates).toArray(Certificate[]::new);
+        var own = key(key);
+        requirePair(own, chain[0]);
         var identity = empty();
-        identity.setKeyEntry(
-                "host", key(key), NO_PASSWORD, certificates(certificates).toArray(Certificate[]::new));
-        return identity;
+        identity.setKeyEntry("host", own, NO_PASSWORD, chain);
+        return usable(identity);
+    }
+
+    /** The two files are replaced one after the other, and the JDK would accept the new certificate with the old key. */
+    private static void requirePair(PrivateKey key, Certificate certificate) throws GeneralSecurityException {
+        var signature = Signature.getInstance(
+                switch (key.getAlgorithm()) {
+                    case "RSA" -> "SHA256withRSA";
+                    case "EC" -> "SHA256withECDSA";
+                    default -> key.getAlgorithm();
+                });
+        signature.initSign(key);
+        var signed = signature.sign();
+        signature.initVerify(certificate.getPublicKey());
+        if (!signature.verify(signed)) {
+            throw new KeyException("the key does not belong to the first certificate");
+        }
+    }
+
+    private static KeyStore usable(KeyStore identity) throws GeneralSecurityException {
+        for (var alias : Collections.list(identity.aliases())) {
+            if (identity.isKeyEntry(alias)
+                    && identity.getCertificate(alias) instanceof X509Certificate own
+                    && own.getNotAfter().toInstant().isAfter(Instant.now())) {
+                return identity;
+            }
+        }
+        throw new KeyException("the certificate has expired, or has no private key");
     }
 
     private static KeyStore empty() throws IOException, GeneralSecurityException {
@@ -107,7 +145,7 @@ public final class Tls {
      */
     public static SSLContext ofKeyStore(Path keys, char[] password) throws IOException {
         try {
-            return context(load(keys, password), password, empty());
+            return context(usable(load(keys, password)), password, empty());
         } catch (GeneralSecurityException e) {
             throw new IOException(keys + " cannot be used: " + e.getMessage(), e);
         }
@@ -121,9 +159,28 @@ public final class Tls {
     public static SSLContext ofKeyStores(Path keys, char[] password, Path trusted, char[] trustedPassword)
             throws IOException {
         try {
-            return context(load(keys, password), password, load(trusted, trustedPassword));
+            var trust = load(trusted, trustedPassword);
+            if (trust.size() == 0) {
+                throw new KeyException("the trust store has no trusted certificate");
+            }
+            return context(usable(load(keys, password)), password, trust);
         } catch (GeneralSecurityException e) {
             throw new IOException(keys + " and " + trusted + " cannot be used: " + e.getMessage(), e);
+        }
+    }
+
+    /**
+     * Creates a context for mutual TLS from a file with a {@link SharedSecret}.
+     *
+     * @throws IOException if the file is unreadable or invalid; the message names the file
+     */
+    public static SSLContext ofSecret(Path file) throws IOException {
+        try {
+            return new SharedSecret(Source.text(file, Source.MAX_SETTINGS_BYTES)).context();
+        } catch (CharacterCodingException binary) {
+            throw new IOException(file + " is not text; encode the secret with base64", binary);
+        } catch (IllegalArgumentException invalid) {
+            throw new IOException(file + ": " + invalid.getMessage(), invalid);
         }
     }
 
@@ -137,12 +194,17 @@ public final class Tls {
 
     private static SSLContext context(KeyStore identity, char[] password, KeyStore trust)
             throws GeneralSecurityException {
-        var keys = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
-        keys.init(identity, password);
         var trusts = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
         trusts.init(trust);
+        return context(identity, password, trusts.getTrustManagers());
+    }
+
+    static SSLContext context(KeyStore identity, char[] password, TrustManager... trust)
+            throws GeneralSecurityException {
+        var keys = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
+        keys.init(identity, password);
         var context = SSLContext.getInstance(PROTOCOL);
-        context.init(keys.getKeyManagers(), trusts.getTrustManagers(), null);
+        context.init(keys.getKeyManagers(), trust, null);
         return context;
     }
 

@@ -250,6 +250,46 @@ class DataChannelsTest {
         }
     }
 
+    private static DataChannels withSecret(String text) throws IOException {
+        return DataChannels.open(PLAIN.withTls(new SharedSecret(text).context()));
+    }
+
+    @Test
+    void onlyAHostWithTheSharedSecretCanStreamEvenWithTheOneTimeKey() throws Exception {
+        var secret = "the-secret-of-the-ring";
+        try (var there = withSecret(secret);
+                var member = withSecret(secret + "\n");
+                var other = withSecret("the-secret-of-another-ring");
+                var trustsTheRing = withSecret("the-secret-of-another-ring\n" + secret);
+                var plain = DataChannels.open(PLAIN)) {
+            assertThat(send(member, there, "rows")).isEqualTo("rows");
+            for (var stranger : List.of(other, trustsTheRing, plain)) {
+                var arrived = new CompletableFuture<InboundChannel>();
+                var landing = there.expect(arrived::complete);
+                try (var opening = stranger.newConnector()) {
+                    assertThatThrownBy(() -> opening.connect(landing.address(), landing.key()))
+                            .isInstanceOf(IOException.class);
+                }
+                assertThat(arrived).isNotDone();
+            }
+            assertThatThrownBy(() -> send(member, trustsTheRing, "rows")).hasMessageContaining("different secret");
+        }
+    }
+
+    @Test
+    void hostsThatAreOneStepApartInReplacingTheSecretCanStream() throws Exception {
+        var old = "the-old-secret-of-the-ring";
+        var next = "the-new-secret-of-the-ring";
+        var steps = List.of(old, old + "\n" + next, next + "\r\n" + old, next);
+        for (int step = 1; step < steps.size(); step++) {
+            try (var behind = withSecret(steps.get(step - 1));
+                    var ahead = withSecret(steps.get(step))) {
+                assertThat(send(behind, ahead, "rows")).isEqualTo("rows");
+                assertThat(send(ahead, behind, "rows")).isEqualTo("rows");
+            }
+        }
+    }
+
     @Test
     void theErrorNamesAnInvalidKeyFile() throws Exception {
         var store = keyStore("one");

@@ -2,6 +2,7 @@ package io.ringsim.cql.ddl;
 
 import io.ringsim.cql.schema.Column;
 import io.ringsim.cql.schema.TableProperties;
+import io.ringsim.schema.TableDefinition;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -13,7 +14,7 @@ import java.util.SortedMap;
  * @param type the column's type in CQL syntax
  */
 public record DroppedColumn(String name, long micros, Column.Kind kind, String type) {
-    private static final String MAP = "dropped";
+    private static final String MAP = TableDefinition.DROPPED_COLUMNS;
 
     /** Returns the dropped columns recorded in a table's properties, sorted by name. */
     public static List<DroppedColumn> of(SortedMap<String, String> properties) {

@@ -13,6 +13,7 @@ import io.ringsim.cql.statement.Login;
 import io.ringsim.cql.statement.Prepared;
 import io.ringsim.cql.statement.StatementStep;
 import io.ringsim.cql.syntax.Statement;
+import io.ringsim.network.wire.WireCodec;
 import io.ringsim.node.Node;
 import io.ringsim.probe.Probe;
 import io.ringsim.schema.Schema;
@@ -31,6 +32,11 @@ import java.util.function.Supplier;
 public record PreparedSchemaStatement(
         Statement statement, Optional<String> currentKeyspace, Supplier<Schema> schema, Supplier<TopologySummary> ring)
         implements Prepared {
+    /** The limit on the serialized schema, which every node holds, stores and sends as a whole. */
+    private static final int MAX_SCHEMA_BYTES = 2 << 20;
+
+    private static final WireCodec CODEC = new WireCodec(MAX_SCHEMA_BYTES);
+
     @Override
     public StatementStep execute(ExecutionOptions request) {
         return change(schema.get(), request.moment().micros(), request.login());
@@ -53,6 +59,7 @@ public record PreparedSchemaStatement(
         var to = change.to()
                 .map(new AutomaticGrants(statement, currentKeyspace, login)::appliedTo)
                 .orElse(from);
+        checkSize(from, to);
         return ask(
                 from,
                 to,
@@ -61,6 +68,15 @@ public record PreparedSchemaStatement(
                 outcome -> change.to().isEmpty() && isCreation()
                         ? new StatementStep.Done(change.response())
                         : onOutcome(outcome, change));
+    }
+
+    /** Rejects a change that makes the schema grow beyond its limit. A DROP or REVOKE shrinks it. */
+    private static void checkSize(Schema from, Schema to) {
+        int bytes = CODEC.write(to).length;
+        check(
+                bytes <= MAX_SCHEMA_BYTES || bytes <= CODEC.write(from).length,
+                "The schema, with its roles and permissions, would have " + bytes + " bytes, but the limit is "
+                        + MAX_SCHEMA_BYTES + "; drop unused tables, types or roles");
     }
 
     /** Applications repeat {@code IF NOT EXISTS} at each start. As in Cassandra 5.0, that needs no majority. */

@@ -18,7 +18,7 @@ import java.util.regex.Pattern;
  * in CQL syntax.
  */
 final class UserTypeDefinitions {
-    static final String KIND = "type";
+    static final String KIND = Described.TYPE;
 
     /** Matches a stored field: the quoted field name, followed by the type. */
     private static final Pattern FIELD = Pattern.compile("(?s)(\"(?:[^\"]|\"\")*+\") (.*)");

@@ -13,6 +13,7 @@ import akka.stream.stage.TimerGraphStageLogic;
 import akka.util.ByteString;
 import com.datastax.oss.protocol.internal.ProtocolConstants.ErrorCode;
 import io.ringsim.cql.response.CqlError;
+import io.ringsim.network.MemoryBudget;
 import java.util.ArrayDeque;
 import java.util.Optional;
 import java.util.Queue;
@@ -26,6 +27,9 @@ import java.util.function.Consumer;
  * <p>Until the client has logged in, it gets one small request at a time, for a limited time.
  */
 final class CqlConnectionStage extends GraphStage<FlowShape<ByteString, ByteString>> {
+    /** The size above which a response is replaced with an error if the node has no memory for it. Only rows are so large. */
+    private static final int LARGE_RESPONSE_BYTES = 16 << 10;
+
     private final Inlet<ByteString> in = Inlet.create("Conversation.requests");
     private final Outlet<ByteString> out = Outlet.create("Conversation.answers");
     private final FlowShape<ByteString, ByteString> shape = FlowShape.of(in, out);
@@ -78,7 +82,8 @@ final class CqlConnectionStage extends GraphStage<FlowShape<ByteString, ByteStri
         }
     }
 
-    private record CompletedRequest(long request, ByteString answer) {}
+    /** A request with the bytes that it counts for, and its response. */
+    private record CompletedRequest(ByteString frame, long bytes, ByteString answer) {}
 
     private final class Logic extends TimerGraphStageLogic implements InHandler, OutHandler, InFlightBytes.Holder {
         private static final String TIMEOUT_CHECK = "look";
@@ -148,8 +153,16 @@ final class CqlConnectionStage extends GraphStage<FlowShape<ByteString, ByteStri
 
         private void onResponse(CompletedRequest completed) {
             inFlight--;
-            adjustHeldBytes(-completed.request());
-            add(completed.answer());
+            adjustHeldBytes(-completed.bytes());
+            // A small request can have a large response, and many may have been admitted before the first one ended.
+            boolean isShed = completed.answer().size() > LARGE_RESPONSE_BYTES && inFlightBytes.isFull();
+            add(
+                    isShed
+                            ? connection.reject(
+                                    completed.frame(),
+                                    ErrorCode.OVERLOADED,
+                                    "Server is in overloaded state. Too many unread responses")
+                            : completed.answer());
             advance();
         }
 
@@ -272,7 +285,7 @@ final class CqlConnectionStage extends GraphStage<FlowShape<ByteString, ByteStri
         }
 
         private void begin(ByteString frame) {
-            long bytes = framing.uncompressedSize(frame);
+            long bytes = MemoryBudget.REQUEST_BYTES + framing.uncompressedSize(frame);
             boolean isOverloaded = inFlightBytes.isFull();
             inFlight++;
             adjustHeldBytes(bytes);
@@ -286,7 +299,7 @@ final class CqlConnectionStage extends GraphStage<FlowShape<ByteString, ByteStri
             }
             pending.whenComplete((frames, failure) -> {
                 if (failure == null) {
-                    responseCallback.invoke(new CompletedRequest(bytes, frames));
+                    responseCallback.invoke(new CompletedRequest(frame, bytes, frames));
                 } else {
                     failed.invoke(failure);
                 }

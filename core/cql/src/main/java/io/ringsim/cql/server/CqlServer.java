@@ -32,6 +32,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
+import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
@@ -66,7 +67,12 @@ public final class CqlServer extends AbstractBehavior<CqlServer.Command> {
     /** A notification about the server's listening socket: either the bind succeeded, or the server failed. */
     public sealed interface BindStatus {}
 
-    public record Listening(InetSocketAddress address) implements BindStatus {}
+    /**
+     * The server has bound its address.
+     *
+     * @param connections returns the current number of client connections; thread-safe
+     */
+    public record Listening(InetSocketAddress address, IntSupplier connections) implements BindStatus {}
 
     /**
      * The server has stopped because it could not bind (for example, the port is in use or the address is not local),
@@ -249,7 +255,7 @@ public final class CqlServer extends AbstractBehavior<CqlServer.Command> {
     }
 
     private Behavior<Command> onBound(Bound bound) {
-        statusSubscriber.tell(new Listening(bound.binding().localAddress()));
+        statusSubscriber.tell(new Listening(bound.binding().localAddress(), clients::size));
         getContext()
                 .pipeToSelf(bound.listening(), (done, failure) -> new ListenerTerminated(Optional.ofNullable(failure)));
         return this;

@@ -11,8 +11,14 @@ import java.util.concurrent.ConcurrentSkipListMap;
  * receive UNPREPARED and prepare their statements again.
  */
 final class PreparedCache {
-    private static final int MAX = 10_000;
-    private static final long MAX_CHARACTERS = 10_000_000;
+
+    private static final long MAX_BYTES = 32 << 20;
+
+    /** The estimated heap of an entry. Its syntax tree and its plan grow with the text, up to the limit on tokens. */
+    private static final int ENTRY_BYTES = 2 << 10;
+
+    private static final int BYTES_PER_CHARACTER = 32;
+    private static final int MAX_TREE_BYTES = 16 << 20;
 
     /**
      * A cached prepared statement.
@@ -29,15 +35,17 @@ final class PreparedCache {
             Bytes resultId) {}
 
     private final ConcurrentSkipListMap<Bytes, Entry> byId = new ConcurrentSkipListMap<>();
-    private long characters;
+    private long bytes;
 
     synchronized void put(Bytes id, Entry entry) {
-        if (byId.size() >= MAX || characters >= MAX_CHARACTERS) {
+        if (bytes >= MAX_BYTES) {
             byId.clear();
-            characters = 0;
+            bytes = 0;
         }
-        var before = byId.put(id, entry);
-        characters += before == null ? entry.text().length() : 0;
+        if (byId.put(id, entry) == null) {
+            long length = entry.text().length();
+            bytes += ENTRY_BYTES + length + Math.min(length * BYTES_PER_CHARACTER, MAX_TREE_BYTES);
+        }
     }
 
     Optional<Entry> get(Bytes id) {

@@ -128,6 +128,9 @@ public final class ConsistencyCodes {
         }
         if (outcome instanceof NotCoordinated rejected) {
             var reason = rejected.reason().toString();
+            if (rejected.reason() instanceof Rejection.Overloaded) {
+                return new CqlError(new Error(ErrorCode.OVERLOADED, reason));
+            }
             // Drivers answer IS_BOOTSTRAPPING by trying the next node.
             return rejected.reason() instanceof Rejection.NotAMember
                     ? new CqlError(new Error(ErrorCode.IS_BOOTSTRAPPING, reason))

@@ -20,6 +20,7 @@ import io.ringsim.data.Partition;
 import io.ringsim.data.PartitionQuery;
 import io.ringsim.data.RangeTombstone;
 import io.ringsim.data.Row;
+import io.ringsim.data.Slice;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -79,11 +80,15 @@ record Modification(
 
     /** Returns the reads that must complete before the write can be computed. */
     List<PartitionQuery> reads(ExecutionOptions request) {
-        if (!requiresRead()) {
+        var slices = requiresRead() ? restrictions.slices(request.scope()) : List.<Slice>of();
+        if (slices.isEmpty()) {
             return List.of();
         }
+        // Any read returns the static row. The whole partition may be too large for one read.
+        int limit = operations.stream().allMatch(operation -> isStatic(operation)) ? 1 : Integer.MAX_VALUE;
         return keys(request).stream()
-                .map(key -> PartitionQuery.all(table.id(), key).at(request.nowSeconds()))
+                .map(key ->
+                        new PartitionQuery(table.id(), key, slices, List.of(), false, limit).at(request.nowSeconds()))
                 .toList();
     }
 

@@ -2,7 +2,9 @@ package io.ringsim.cql.statement;
 
 import static io.ringsim.cql.response.CqlError.check;
 
+import com.datastax.oss.protocol.internal.response.error.ReadFailure;
 import io.ringsim.client.ReadOutcome;
+import io.ringsim.cql.response.CqlError;
 import io.ringsim.cql.term.EvaluationScope;
 import io.ringsim.cql.term.Expression;
 import io.ringsim.cql.term.Value;
@@ -11,11 +13,13 @@ import io.ringsim.data.Bytes;
 import io.ringsim.data.Partition;
 import io.ringsim.data.PartitionQuery;
 import io.ringsim.data.RangeQuery;
+import io.ringsim.data.Rejection;
 import io.ringsim.data.Row;
 import io.ringsim.node.ClientCommand;
 import io.ringsim.ring.NodeId;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
@@ -30,6 +34,12 @@ final class QueryPager {
      * The number of rows to fetch per read when filtering or grouping means that not every row becomes a result row.
      */
     private static final int CHUNK = 5_000;
+
+    /** The size at which a page ends, even if it has fewer rows than the page size. The protocol allows short pages. */
+    private static final long PAGE_BYTES = 8 << 20;
+
+    /** The size at which a result fails, like Cassandra's {@code coordinator_read_size_fail_threshold}. */
+    private static final long MAX_RESULT_BYTES = 32 << 20;
 
     private final SelectPlan plan;
     private final ExecutionOptions request;
@@ -46,6 +56,9 @@ final class QueryPager {
     private int inPartition;
     /** The row limit of the last indexed read, or 0 before the first. */
     private int indexedChunk;
+
+    /** The row limit that keeps a read within the replicas' limit in bytes, as far as it is known. */
+    private int maxChunk = Integer.MAX_VALUE;
 
     /** The clustering of the last row that was added to the result from the partition being consumed. */
     private Optional<Bytes> lastTaken = Optional.empty();
@@ -211,7 +224,11 @@ final class QueryPager {
         if (partitions.isEmpty() || isFull()) {
             return done(!partitions.isEmpty() || mayHaveMore());
         }
-        int limit = chunk();
+        return readPartition();
+    }
+
+    private StatementStep readPartition() {
+        int limit = Math.min(chunk(), maxChunk);
         var query = partitions.element().withLimit(limit).at(request.nowSeconds());
         return new StatementStep.Ask<>(
                 ReadOutcome.class,
@@ -221,7 +238,8 @@ final class QueryPager {
 
     private StatementStep onRead(ReadOutcome outcome, int limit) {
         if (!(outcome instanceof ReadOutcome.Found found)) {
-            throw ConsistencyCodes.error(outcome, request::addressOf);
+            shrinkChunk(outcome, limit);
+            return readPartition();
         }
         var partition = found.partition();
         if (!consumeStored(partition, found.replicas())) {
@@ -232,32 +250,48 @@ final class QueryPager {
                 .count();
         if (live < limit || perPartition <= inPartition) {
             partitions.remove();
-        } else if (isFull()) {
-            return done(true);
-        } else {
-            cursor.ifPresent(this::continueAfter);
+            return readNext();
         }
-        return readNext();
+        if (isFinished()) {
+            return done(true);
+        }
+        cursor.ifPresent(this::continueAfter);
+        return partitions.isEmpty() ? readNext() : readPartition();
     }
 
-    private StatementStep read(RangeQuery query) {
+    /** Lowers the row limit after a read that was too large for the replicas. Throws the error of any other failed read. */
+    private void shrinkChunk(ReadOutcome outcome, int limit) {
+        if (outcome instanceof ReadOutcome.ReadFailed failed && limit > 1) {
+            for (var reason : failed.reasons().values()) {
+                if (reason instanceof Rejection.ReadTooLarge large && large.rows() > 0) {
+                    maxChunk = Math.max(1, Math.min(limit, large.rows()) / 2);
+                    return;
+                }
+            }
+        }
+        throw ConsistencyCodes.error(outcome, request::addressOf);
+    }
+
+    private StatementStep read(RangeQuery wanted) {
+        var query = wanted.withLimit(Math.min(wanted.limit(), maxChunk));
         return new StatementStep.Ask<>(
                 ReadOutcome.class,
                 replyTo -> new ClientCommand.ReadRange(
                         query.at(request.nowSeconds()), ConsistencyCodes.of(level), replyTo),
-                this::onPage);
+                outcome -> onPage(outcome, query));
     }
 
-    private StatementStep onPage(ReadOutcome outcome) {
+    private StatementStep onPage(ReadOutcome outcome, RangeQuery query) {
         if (!(outcome instanceof ReadOutcome.Page page)) {
-            throw ConsistencyCodes.error(outcome, request::addressOf);
+            shrinkChunk(outcome, query.limit());
+            return read(query);
         }
         for (var partition : page.partitions()) {
             if (!consumeStored(partition, page.replicas())) {
                 return done(true);
             }
         }
-        return page.next().isEmpty() || isFull()
+        return page.next().isEmpty() || isFinished()
                 ? done(true)
                 : read(page.next().get().withLimit(indexedChunk > 0 ? nextIndexedChunk() : chunk()));
     }
@@ -273,7 +307,13 @@ final class QueryPager {
 
     private boolean isFull() {
         boolean isWhole = plan.selection().isAggregate() && plan.groupBy().isEmpty();
-        return !isWhole && (groups.size() >= request.pageSize() || remaining <= 0);
+        boolean isLarge = groups.bytes() >= PAGE_BYTES && request.pageSize() != Integer.MAX_VALUE;
+        return !isWhole && (groups.size() >= request.pageSize() || remaining <= 0 || isLarge);
+    }
+
+    /** Returns whether the page needs no further read. The last group may continue in the next read. */
+    private boolean isFinished() {
+        return isFull() && plan.groupBy().isEmpty();
     }
 
     /** Consumes a partition, and counts its tombstones as far as Cassandra would have scanned it. */
@@ -345,6 +385,7 @@ final class QueryPager {
             boolean isTaken = plan.isDistinct() ? inPartition == 0 : !begins || inPartition < perPartition;
             if (isTaken) {
                 groups.add(read);
+                checkResultSize();
                 lastTaken = Optional.of(row.clustering());
                 inPartition += begins || plan.isDistinct() ? 1 : 0;
                 remaining -= begins ? 1 : 0;
@@ -354,6 +395,14 @@ final class QueryPager {
                 partition.key().bytes(),
                 row.clustering().isEmpty() ? Optional.empty() : Optional.of(row.clustering())));
         return true;
+    }
+
+    private void checkResultSize() {
+        if (groups.bytes() > MAX_RESULT_BYTES) {
+            var message = "Operation failed - received 0 responses and 0 failures: READ_SIZE: the result exceeds "
+                    + MAX_RESULT_BYTES + " bytes; enable paging, or select fewer columns";
+            throw new CqlError(new ReadFailure(message, level, 0, 1, 0, Collections.emptyMap(), false));
+        }
     }
 
     private StatementStep done(boolean hasMore) {

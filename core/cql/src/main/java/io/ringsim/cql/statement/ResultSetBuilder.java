@@ -12,11 +12,15 @@ import java.util.Optional;
 
 /** Builds the result rows of a SELECT: one per input row, or one per group if the query has aggregates or GROUP BY. */
 final class ResultSetBuilder {
+    /** The estimated heap of a value in a result, in addition to its bytes. */
+    private static final int VALUE_OVERHEAD = 32;
+
     private final SelectClause selection;
     private final List<Expression> groupBy;
     private final boolean isGrouped;
     private final List<List<Value>> finished = new ArrayList<>();
     private Optional<Group> open = Optional.empty();
+    private long bytes;
 
     private record Group(Bytes key, EvaluationScope first, List<Aggregate.Accumulator> running) {}
 
@@ -43,7 +47,7 @@ final class ResultSetBuilder {
 
     void add(EvaluationScope row) {
         if (!isGrouped) {
-            finished.add(selection.of(row));
+            addResult(selection.of(row));
             return;
         }
         if (startsNewRow(row)) {
@@ -60,8 +64,20 @@ final class ResultSetBuilder {
     }
 
     private void finish() {
-        open.ifPresent(group -> finished.add(selection.of(new GroupScope(group.first(), group.running()))));
+        open.ifPresent(group -> addResult(selection.of(new GroupScope(group.first(), group.running()))));
         open = Optional.empty();
+    }
+
+    private void addResult(List<Value> row) {
+        finished.add(row);
+        for (var value : row) {
+            bytes += VALUE_OVERHEAD + (value.isPresent() ? value.bytes().size() : 0);
+        }
+    }
+
+    /** Returns the estimated heap of the finished rows, in bytes. */
+    long bytes() {
+        return bytes;
     }
 
     int size() {

@@ -75,7 +75,11 @@ final class WriteExecution {
                         throw ConsistencyCodes.error(outcome, request::addressOf);
                     }
                     current.computeIfAbsent(query.table(), any -> new TreeMap<>())
-                            .put(query.key(), found.partition());
+                            .merge(
+                                    query.key(),
+                                    found.partition(),
+                                    (one, other) -> one.merge(
+                                            other, table(query.table()).metadata()));
                     return readNext();
                 });
     }

@@ -47,10 +47,7 @@ final class WriteLimits {
     }
 
     private static void checkSize(Mutation mutation, Function<TableId, CqlTable> tables, int limit) {
-        long size = 0;
-        for (var update : mutation.updates()) {
-            size += update.partition().dataSize();
-        }
+        long size = mutation.dataSize();
         if (size > limit) {
             var keys = mutation.updates().stream()
                     .map(update -> keyText(mutation, tables.apply(update.table())))

@@ -8,6 +8,7 @@ import io.ringsim.cql.schema.CqlTable;
 import io.ringsim.cql.statement.ExecutionOptions;
 import io.ringsim.cql.statement.ResultColumn;
 import io.ringsim.cql.statement.RowsResponse;
+import io.ringsim.cql.syntax.CqlStatementParser;
 import io.ringsim.cql.syntax.Statement;
 import io.ringsim.cql.term.Value;
 import io.ringsim.cql.type.CqlName;
@@ -19,6 +20,7 @@ import io.ringsim.cql.type.SimpleType;
 import io.ringsim.cql.type.UserType;
 import io.ringsim.data.Bytes;
 import io.ringsim.data.TableId;
+import io.ringsim.ring.Partitioner;
 import io.ringsim.schema.Schema;
 import io.ringsim.schema.TableDefinition;
 import java.nio.ByteBuffer;
@@ -28,6 +30,7 @@ import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /** Executes a DESCRIBE statement, which returns either CREATE statements or a list of schema object names. */
 public final class DescribeExecution {
@@ -43,6 +46,16 @@ public final class DescribeExecution {
         this.describe = describe;
         this.catalog = catalog;
         this.currentKeyspace = currentKeyspace;
+    }
+
+    /** Returns the statements that create a schema, as {@code DESCRIBE SCHEMA WITH INTERNALS} lists them. */
+    public static String script(Schema schema, Partitioner partitioner) {
+        var statement = (Statement.Describe) CqlStatementParser.parse("DESCRIBE SCHEMA WITH INTERNALS");
+        var execution = new DescribeExecution(statement, new SchemaCatalog(schema, partitioner), Optional.empty());
+        execution.describe();
+        return execution.rows.stream()
+                .map(row -> row.get(row.size() - 1).bytes().toUtf8() + "\n\n")
+                .collect(Collectors.joining());
     }
 
     /**

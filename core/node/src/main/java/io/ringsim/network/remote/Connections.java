@@ -67,11 +67,11 @@ final class Connections {
         if (connection.isNew(message.connection())) {
             switchTo(connection, message.connection());
         } else if (!connection.isIn(message.connection())) {
-            hostConnection.received(0);
+            hostConnection.received(message, 0);
             return;
         }
         long missing = connection.missingBefore(message.sequence());
-        hostConnection.received(missing);
+        hostConnection.received(message, missing);
         if (missing != 0) {
             lose(connection, missing + " messages from " + message.from() + " to " + message.to() + " were lost");
         } else {

@@ -29,8 +29,10 @@ sealed interface Frame extends MessagingService.Command {
 
     /**
      * A heartbeat with the number of reliable messages that the sender has sent and received on this host connection.
+     *
+     * @param clockMillis the sender's wall-clock time, in milliseconds since the epoch
      */
-    record Heartbeat(long connectionId, long sent, long received) implements Frame {}
+    record Heartbeat(long connectionId, long sent, long received, long clockMillis) implements Frame {}
 
     /** Closes the host connection. */
     record Goodbye(long connectionId, String reason) implements Frame {}

@@ -88,6 +88,7 @@ final class FrameSerializer extends SerializerWithStringManifest implements Byte
         } else if (frame instanceof Frame.Heartbeat pulse) {
             Varint.put(out, pulse.sent());
             Varint.put(out, pulse.received());
+            out.putLong(pulse.clockMillis());
         } else if (frame instanceof Frame.Reset reset) {
             Varint.put(out, reset.connection());
             putText(out, reset.from().value());
@@ -161,7 +162,7 @@ final class FrameSerializer extends SerializerWithStringManifest implements Byte
         return switch (manifest) {
             case "E" -> envelope(connectionId, in);
             case "T" -> new Frame.Fragment(Varint.get(in), Varint.get(in), Varint.get(in), envelope(connectionId, in));
-            case "P" -> new Frame.Heartbeat(connectionId, Varint.get(in), Varint.get(in));
+            case "P" -> new Frame.Heartbeat(connectionId, Varint.get(in), Varint.get(in), in.getLong());
             case "R" ->
                 new Frame.Reset(
                         connectionId,

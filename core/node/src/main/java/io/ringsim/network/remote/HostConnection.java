@@ -2,6 +2,8 @@ package io.ringsim.network.remote;
 
 import akka.actor.Address;
 import akka.actor.typed.ActorRef;
+import io.ringsim.runtime.Clock;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Queue;
 import org.jspecify.annotations.Nullable;
@@ -15,6 +17,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class HostConnection {
     private static final long FRAME_BYTES = 100;
+    private static final int CLOCK_SAMPLES = 8;
+
+    /** The size of the unacknowledged reliable messages at which sending pauses, because Artery's queue counts only frames. */
+    private static final long WINDOW_BYTES = 8 << 20;
 
     final Address host;
 
@@ -24,17 +30,28 @@ final class HostConnection {
     final MessageFragmenter fragmenter;
 
     private final HostNetworkSettings settings;
+    private final Clock clock;
+
+    /** By how many milliseconds the time in each of the latest heartbeats was ahead of the local clock at its arrival. */
+    private final Queue<Long> clockSamples = new ArrayDeque<>();
+
     private final Queue<Frame> waiting = new ArrayDeque<>();
     private long waitingBytes;
     private @Nullable ActorRef<Frame> remoteService;
     private long remoteNumber;
     private long sent;
-    private long acknowledged;
+    /** The sizes of the reliable messages that are sent and not acknowledged, oldest first. */
+    private final Queue<Long> unacknowledged = new ArrayDeque<>();
+
+    private long unacknowledgedBytes;
+    private long unreportedBytes;
     private long received;
     private long reported;
     private int missed;
+    private boolean isOverloaded;
 
-    HostConnection(Address host, long number, HostNetworkSettings settings, MessageFragmenter fragmenter) {
+    HostConnection(Address host, long number, HostNetworkSettings settings, MessageFragmenter fragmenter, Clock clock) {
+        this.clock = clock;
         this.fragmenter = fragmenter;
         this.host = host;
         this.number = number;
@@ -79,30 +96,52 @@ final class HostConnection {
         return waitingBytes;
     }
 
+    /** Notes that a message was dropped. Returns true for the first one since the queue was last empty. */
+    boolean markOverloaded() {
+        boolean isFirst = !isOverloaded;
+        isOverloaded = true;
+        return isFirst;
+    }
+
     /** Resets the count of missed heartbeats when any frame arrives. */
     void onFrameReceived() {
         missed = 0;
     }
 
     /** Counts a received reliable message, plus the missing messages before it. */
-    void received(long missing) {
+    void received(Frame.Envelope message, long missing) {
+        unreportedBytes += bytes(message);
         received += 1 + Math.max(0, missing);
-        if (received - reported >= Math.max(1, settings.window() / 4)) {
+        if (received - reported >= Math.max(1, settings.window() / 4) || unreportedBytes >= WINDOW_BYTES / 4) {
             heartbeat();
         }
     }
 
     /** Processes a heartbeat. Returns false if its counts show that a message was lost. */
     boolean accept(Frame.Heartbeat heartbeat) {
-        acknowledged = Math.max(acknowledged, heartbeat.received());
+        clockSamples.add(heartbeat.clockMillis() - clock.instant().toEpochMilli());
+        if (clockSamples.size() > CLOCK_SAMPLES) {
+            clockSamples.remove();
+        }
+        while (!unacknowledged.isEmpty() && sent - unacknowledged.size() < heartbeat.received()) {
+            unacknowledgedBytes -= unacknowledged.remove();
+        }
         drain();
         return heartbeat.sent() == received;
+    }
+
+    /** Describes the remote host. A delay only lowers a clock sample, so the largest sample is the most accurate. */
+    HostNetwork.Peer peer() {
+        return new HostNetwork.Peer(
+                host, clockSamples.stream().max(Long::compare).map(Duration::ofMillis));
     }
 
     void heartbeat() {
         if (remoteService != null) {
             reported = received;
-            remoteService.tell(new Frame.Heartbeat(remoteNumber, sent, received));
+            unreportedBytes = 0;
+            remoteService.tell(new Frame.Heartbeat(
+                    remoteNumber, sent, received, clock.instant().toEpochMilli()));
         }
     }
 
@@ -121,17 +160,20 @@ final class HostConnection {
         for (var next = waiting.peek(); remoteService != null && next != null && canSend(next); next = waiting.peek()) {
             waiting.remove();
             waitingBytes -= bytes(next);
+            isOverloaded &= !waiting.isEmpty();
             transmit(remoteService, next);
         }
     }
 
     private boolean canSend(Frame frame) {
-        return !isReliable(frame) || sent - acknowledged < settings.window();
+        return !isReliable(frame) || (unacknowledged.size() < settings.window() && unacknowledgedBytes < WINDOW_BYTES);
     }
 
     private void transmit(ActorRef<Frame> to, Frame frame) {
         if (isReliable(frame)) {
             sent++;
+            unacknowledged.add(bytes(frame));
+            unacknowledgedBytes += bytes(frame);
         }
         if (frame instanceof Frame.Envelope envelope) {
             fragmenter.split(envelope.on(remoteNumber)).forEach(to::tell);

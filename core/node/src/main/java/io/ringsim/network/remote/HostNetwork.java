@@ -1,5 +1,7 @@
 package io.ringsim.network.remote;
 
+import static java.util.Objects.requireNonNull;
+
 import akka.actor.Address;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
@@ -15,6 +17,10 @@ import io.ringsim.network.WireMessage;
 import io.ringsim.network.wire.Kinds;
 import io.ringsim.network.wire.WireCodec;
 import io.ringsim.ring.NodeId;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 
 /**
  * The real-time network of one host in a multi-host cluster. Messages between local nodes are delivered immediately, as
@@ -35,6 +41,13 @@ public final class HostNetwork implements Network, AutoCloseable {
 
     private static final String FRAME_MAX = "akka.remote.artery.advanced.maximum-frame-size";
 
+    /**
+     * A host to which this host has an open connection.
+     *
+     * @param clockSkew how far the peer's clock is ahead of the local one, less the network delay; empty until the first heartbeat
+     */
+    public record Peer(Address host, Optional<Duration> clockSkew) {}
+
     private final DirectNetwork direct = new DirectNetwork();
     private final Address localAddress;
     private final Hosts hosts;
@@ -42,19 +55,22 @@ public final class HostNetwork implements Network, AutoCloseable {
     private final WireCodec codec;
     private final ActorRef<MessagingService.Command> service;
     private final ServiceNames names;
+    private final AtomicReference<List<Peer>> peers;
 
     private HostNetwork(
             Address localAddress,
             Hosts hosts,
             int messageBytesMax,
             ActorRef<MessagingService.Command> service,
-            ServiceNames names) {
+            ServiceNames names,
+            AtomicReference<List<Peer>> peers) {
         this.localAddress = localAddress;
         this.hosts = hosts;
 
         this.codec = new WireCodec(messageBytesMax);
         this.service = service;
         this.names = names;
+        this.peers = peers;
     }
 
     /** Creates this host's end of the network named {@code ring}. */
@@ -80,9 +96,12 @@ public final class HostNetwork implements Network, AutoCloseable {
                 || config.getBoolean("akka.remote.use-unsafe-remote-features-outside-cluster");
         int bodyBytesMax = (int) Math.min(Integer.MAX_VALUE, config.getBytes(FRAME_MAX)) - FRAME_HEADER_BYTES;
         var names = ServiceNames.ID.apply(system);
+        var peers = new AtomicReference<>(List.<Peer>of());
         var service = system.systemActorOf(
-                MessagingService.create(name, settings, watches, bodyBytesMax), names.acquire(name), Props.empty());
-        return new HostNetwork(localAddress, hosts, settings.messageBytesMax(), service, names);
+                MessagingService.create(name, settings, watches, bodyBytesMax, peers::set),
+                names.acquire(name),
+                Props.empty());
+        return new HostNetwork(localAddress, hosts, settings.messageBytesMax(), service, names, peers);
     }
 
     /**
@@ -109,6 +128,18 @@ public final class HostNetwork implements Network, AutoCloseable {
     public void detach(NodeId node) {
         direct.detach(node);
         service.tell(new MessagingService.Detach(node));
+    }
+
+    /** Opens the connection to a node's host before the first message does. Has no effect for a local or unknown node. */
+    public void connect(NodeId node) {
+        hosts.hostOf(node)
+                .filter(host -> !host.equals(localAddress))
+                .ifPresent(host -> service.tell(new MessagingService.Connect(host)));
+    }
+
+    /** Returns the hosts that were connected at the last heartbeat. Does not block. */
+    public List<Peer> peers() {
+        return requireNonNull(peers.get());
     }
 
     /**

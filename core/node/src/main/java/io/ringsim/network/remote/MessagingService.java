@@ -11,19 +11,22 @@ import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.Receive;
 import io.ringsim.data.Amounts;
 import io.ringsim.data.Bytes;
+import io.ringsim.network.MemoryBudget;
 import io.ringsim.ring.NodeId;
+import io.ringsim.runtime.Clock;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The actor that exchanges messages with other hosts on behalf of all nodes on this host. Its counterpart on another
  * host is found by actor path: see {@link ServiceNames}.
  *
- * <p>Each pair of hosts shares one {@link HostConnection}. The first message to a host opens it: {@link Frame.Hello} is sent to
+ * <p>Each pair of hosts shares one {@link HostConnection}. {@link Connect} or the first message to a host opens it: {@link Frame.Hello} is sent to
  * the path and {@link Frame.Welcome} comes back. From then on each side addresses the other's exact actor incarnation,
  * so a restarted host never receives frames meant for its predecessor.
  *
@@ -32,11 +35,13 @@ import org.jspecify.annotations.Nullable;
  * {@link Connections} manages the node connections within a host connection.
  */
 final class MessagingService extends AbstractBehavior<MessagingService.Command> {
-    sealed interface Command permits Attach, Detach, Dispatch, RemoteTerminated, Tick, Close, Frame {}
+    sealed interface Command permits Attach, Detach, Connect, Dispatch, RemoteTerminated, Tick, Close, Frame {}
 
     record Attach(NodeId node, Port<?> port) implements Command {}
 
     record Detach(NodeId node) implements Command {}
+
+    record Connect(Address host) implements Command {}
 
     /**
      * A message from a local node to a remote node.
@@ -62,11 +67,18 @@ final class MessagingService extends AbstractBehavior<MessagingService.Command> 
         INSTANCE
     }
 
+    /** The bytes that may always be queued for a host, like Cassandra's {@code internode_application_send_queue_capacity}. */
+    private static final long GUARANTEED_QUEUE_BYTES = 4 << 20;
+
+    /** The size of the queues of all hosts together, above which they take no more than their guaranteed bytes. */
+    private final long sharedQueueBytes;
+
     private final String network;
     private final HostNetworkSettings settings;
     private final boolean canWatchRemote;
     private final int bodyBytesMax;
     private final Connections connections;
+    private final Consumer<List<HostNetwork.Peer>> peers;
     private final Map<Address, HostConnection> byHost = new LinkedHashMap<>();
     private final Map<Long, HostConnection> byNumber = new LinkedHashMap<>();
     /**
@@ -83,12 +95,17 @@ final class MessagingService extends AbstractBehavior<MessagingService.Command> 
      * @param network the name of the network, which is the same on all hosts
      * @param canWatchRemote whether the Akka configuration allows remote death watch
      * @param bodyBytesMax the maximum number of message bytes in one frame
+     * @param peers receives the connected hosts, once per heartbeat interval
      */
     static Behavior<Command> create(
-            String network, HostNetworkSettings settings, boolean canWatchRemote, int bodyBytesMax) {
+            String network,
+            HostNetworkSettings settings,
+            boolean canWatchRemote,
+            int bodyBytesMax,
+            Consumer<List<HostNetwork.Peer>> peers) {
         return Behaviors.setup(context -> Behaviors.withTimers(timers -> {
             timers.startTimerWithFixedDelay(Tick.INSTANCE, settings.keepAlive());
-            return new MessagingService(context, network, settings, canWatchRemote, bodyBytesMax);
+            return new MessagingService(context, network, settings, canWatchRemote, bodyBytesMax, peers);
         }));
     }
 
@@ -97,9 +114,12 @@ final class MessagingService extends AbstractBehavior<MessagingService.Command> 
             String network,
             HostNetworkSettings settings,
             boolean canWatchRemote,
-            int bodyBytesMax) {
+            int bodyBytesMax,
+            Consumer<List<HostNetwork.Peer>> peers) {
         super(context);
         this.network = network;
+        this.peers = peers;
+        this.sharedQueueBytes = MemoryBudget.share(context.getSystem());
         this.bodyBytesMax = bodyBytesMax;
         this.settings = settings;
         this.canWatchRemote = canWatchRemote;
@@ -120,6 +140,7 @@ final class MessagingService extends AbstractBehavior<MessagingService.Command> 
                 .onMessage(Frame.Unreadable.class, this::onUnreadable)
                 .onMessage(Attach.class, this::onAttach)
                 .onMessage(Detach.class, this::onDetach)
+                .onMessage(Connect.class, this::onConnect)
                 .onMessage(RemoteTerminated.class, this::onRemoteTerminated)
                 .onMessageEquals(Tick.INSTANCE, this::onTick)
                 .onMessageEquals(Close.INSTANCE, Behaviors::stopped)
@@ -137,6 +158,11 @@ final class MessagingService extends AbstractBehavior<MessagingService.Command> 
         return this;
     }
 
+    private Behavior<Command> onConnect(Connect connect) {
+        connectionTo(connect.host());
+        return this;
+    }
+
     private Behavior<Command> onDispatch(Dispatch message) {
         if (message.body().size() > settings.messageBytesMax()) {
             var reason = message.kind() + " is " + message.body().size()
@@ -149,6 +175,18 @@ final class MessagingService extends AbstractBehavior<MessagingService.Command> 
         var line = message.host() == null ? lastSeenOn.get(message.to()) : connectionTo(message.host());
         if (line == null) {
             connections.reject(message, "no host is known to run " + message.to());
+            return this;
+        }
+        if (line.waitingBytes() > GUARANTEED_QUEUE_BYTES
+                && byHost.values().stream()
+                                .mapToLong(HostConnection::waitingBytes)
+                                .sum()
+                        > sharedQueueBytes) {
+            var reason = line.waitingBytes() + " bytes are queued for " + line + ", which is not keeping up";
+            if (line.markOverloaded()) {
+                getContext().getLog().warn("dropping messages: {}", reason);
+            }
+            connections.reject(message, reason);
             return this;
         }
         if (message.isReliable()) {
@@ -284,6 +322,10 @@ final class MessagingService extends AbstractBehavior<MessagingService.Command> 
                 hello(line);
             }
         }
+        peers.accept(byHost.values().stream()
+                .filter(HostConnection::isOpen)
+                .map(HostConnection::peer)
+                .toList());
         return this;
     }
 
@@ -313,7 +355,12 @@ final class MessagingService extends AbstractBehavior<MessagingService.Command> 
     }
 
     private HostConnection begin(Address host) {
-        var line = new HostConnection(host, ++lastConnectionId, settings, new MessageFragmenter(bodyBytesMax));
+        var line = new HostConnection(
+                host,
+                ++lastConnectionId,
+                settings,
+                new MessageFragmenter(bodyBytesMax),
+                Clock.of(getContext().getSystem()));
         byHost.put(host, line);
         byNumber.put(line.number, line);
         return line;

@@ -62,6 +62,19 @@ record RecordShape(Constructor<?> constructor, List<Field> parts) {
         return Optional.of(new RecordShape(constructor, List.copyOf(parts)));
     }
 
+    /** Returns the shape that the type had with this number of fields, or empty if it has no such constructor. */
+    Optional<RecordShape> earlier(int count) {
+        var first = parts.subList(0, count);
+        var types = first.stream().map(Field::getGenericType).toArray();
+        for (var other : constructor.getDeclaringClass().getDeclaredConstructors()) {
+            if (Arrays.equals(other.getGenericParameterTypes(), types)) {
+                other.setAccessible(true);
+                return Optional.of(new RecordShape(other, first));
+            }
+        }
+        return Optional.empty();
+    }
+
     /** Returns the field types, with the type arguments of {@code owner} substituted for its type variables. */
     @SuppressWarnings("deprecation") // the replacement, resolveMemberType, is missing in Jackson 2.11
     List<JavaType> partTypes(JavaType owner, TypeFactory types) {

@@ -9,9 +9,13 @@ import com.fasterxml.jackson.databind.JsonMappingException;
 import com.fasterxml.jackson.databind.deser.ResolvableDeserializer;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 
-/** Deserializes a record or value class from an array that contains exactly its fields, in order. */
+/**
+ * Deserializes a record or value class from an array of its fields, in order. Skips the fields that a later release has
+ * appended, and leaves those that an earlier release lacks to an earlier constructor.
+ */
 final class ShapeDeserializer extends JsonDeserializer<Object> implements ResolvableDeserializer {
     private static final int NESTING_MAX = 64;
 
@@ -39,23 +43,38 @@ final class ShapeDeserializer extends JsonDeserializer<Object> implements Resolv
     @Override
     public Object deserialize(JsonParser in, DeserializationContext context) throws IOException {
         checkNesting(in);
-        int count = shape.parts().size();
-        var values = new Object[count];
-        if (count == 1) {
-            values[0] = read(0, in, context);
-            return newInstance(values, in);
-        }
         if (!in.isExpectedStartArrayToken()) {
             throw JsonMappingException.from(in, name() + " is not an array of fields");
         }
-        for (int i = 0; i < count; i++) {
-            in.nextToken();
+        var values = new Object[shape.parts().size()];
+        for (int i = 0; i < values.length; i++) {
+            if (in.nextToken() == JsonToken.END_ARRAY) {
+                var earlier = shape.earlier(i);
+                if (earlier.isEmpty()) {
+                    throw missing(i, in);
+                }
+                return newInstance(earlier.get(), Arrays.copyOf(values, i), in);
+            }
             values[i] = read(i, in, context);
         }
-        if (in.nextToken() != JsonToken.END_ARRAY) {
-            throw JsonMappingException.from(in, name() + " has too many fields, expected " + count);
+        skipAddedFields(in);
+        return newInstance(shape, values, in);
+    }
+
+    /** Skips to the end of the current array. Unlike {@code skipChildren}, limits the memory that nested input takes. */
+    static void skipAddedFields(JsonParser in) throws IOException {
+        int depth = 1;
+        while (depth > 0) {
+            var token = in.nextToken();
+            if (token == null) {
+                throw JsonMappingException.from(in, "the input ends within a record");
+            } else if (token.isStructEnd()) {
+                depth--;
+            } else if (token.isStructStart() && ++depth > NESTING_MAX) {
+                throw JsonMappingException.from(
+                        in, "an unknown field is nested more than " + NESTING_MAX + " levels deep");
+            }
         }
-        return newInstance(values, in);
     }
 
     /** Every recursive type contains a record, so this check protects the stack from deeply nested input. */
@@ -71,19 +90,22 @@ final class ShapeDeserializer extends JsonDeserializer<Object> implements Resolv
 
     private Object read(int index, JsonParser in, DeserializationContext context) throws IOException {
         var token = in.currentToken();
-        boolean isMissing = token == null || token == JsonToken.END_ARRAY || token == JsonToken.VALUE_NULL;
+        boolean isMissing = token == null || token == JsonToken.VALUE_NULL;
         var value = isMissing ? null : deserializers.get(index).deserialize(in, context);
         if (value == null) {
-            throw JsonMappingException.from(
-                    in,
-                    name() + " is missing the field " + shape.parts().get(index).getName());
+            throw missing(index, in);
         }
         return value;
     }
 
-    private Object newInstance(Object[] values, JsonParser in) throws IOException {
+    private JsonMappingException missing(int index, JsonParser in) {
+        return JsonMappingException.from(
+                in, name() + " is missing the field " + shape.parts().get(index).getName());
+    }
+
+    private Object newInstance(RecordShape written, Object[] values, JsonParser in) throws IOException {
         try {
-            return shape.newInstance(values);
+            return written.newInstance(values);
         } catch (UnreadableException e) {
             throw JsonMappingException.from(in, name() + ": " + e.getMessage());
         }

@@ -10,7 +10,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Serializes a record or value class as its fields, in order. */
+/** Serializes a record or value class as an array of its fields, in order. */
 final class ShapeSerializer extends JsonSerializer<Object> implements ResolvableSerializer {
     private final JavaType type;
     private final RecordShape shape;
@@ -31,10 +31,7 @@ final class ShapeSerializer extends JsonSerializer<Object> implements Resolvable
     @Override
     public void serialize(Object value, JsonGenerator out, SerializerProvider provider) throws IOException {
         int count = shape.parts().size();
-        if (count == 1) {
-            write(value, 0, out, provider);
-            return;
-        }
+
         out.writeStartArray(value, count);
         for (int i = 0; i < count; i++) {
             write(value, i, out, provider);

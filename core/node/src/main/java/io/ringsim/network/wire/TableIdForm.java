@@ -48,7 +48,7 @@ final class TableIdForm {
             int truncations = number(in);
             in.nextToken();
             int tag = number(in);
-            check(in, in.nextToken() == JsonToken.END_ARRAY);
+            ShapeDeserializer.skipAddedFields(in);
             return name.with(new TableId.Incarnation(created, truncations, tag));
         }
 

@@ -14,12 +14,13 @@ import java.util.concurrent.ConcurrentHashMap;
 /**
  * Serializes values to CBOR and back. Thread-safe.
  *
- * <p>Class and field names are not written, so both sides must have the same class definitions:
+ * <p>Class and field names are not written:
  * <ul>
- *   <li>A <em>record</em> is written as an array of its components. A record with one component is written as that
- *       component.
+ *   <li>A <em>record</em> is written as an array of its components. A reader skips the components after those that it
+ *       knows. If the array is shorter, the reader calls the constructor that takes only those components, which supplies the
+ *       defaults. A record can therefore gain components at its end, if it keeps its previous constructor.
  *   <li>A <em>value class</em> is a final class with one constructor whose parameter names match its fields. It is
- *       written like a record.
+ *       written like a record. To gain a field, it must become a record.
  *   <li>A value whose declared type is <em>sealed</em> is written as an array of its subtype's simple name and its
  *       content.
  *   <li>Tokens, table ids and bytes have compact custom formats, a partition is written as its content, and an {@code Optional} is

@@ -39,7 +39,7 @@ class FrameSerializerTest {
                 new Frame.Envelope(3, 1, 1L << 40, A, B, "post", "Letter", body),
                 new Frame.Envelope(3, 0, 0, A, B, "radio", "Letter", Bytes.EMPTY),
                 new Frame.Reset(3, 12, B, A, "post", "connection reset by b"),
-                new Frame.Heartbeat(Long.MAX_VALUE, 128, 127),
+                new Frame.Heartbeat(Long.MAX_VALUE, 128, 127, 1_800_000_000_000L),
                 new Frame.Hello(1, 9, office),
                 new Frame.Welcome(9, 1, 10, office),
                 new Frame.Goodbye(9, "\u00fcber"));

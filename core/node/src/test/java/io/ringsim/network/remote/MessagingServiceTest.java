@@ -103,7 +103,7 @@ class MessagingServiceTest {
         long line = greet();
         tell(line, 1, 0, "zero");
 
-        office.tell(new Frame.Heartbeat(line, 2, 0));
+        office.tell(new Frame.Heartbeat(line, 2, 0, 0));
 
         reported.expectMessage("zero");
         assertThat(reported.receiveMessage())
@@ -248,12 +248,18 @@ class MessagingServiceTest {
         for (int i = 0; i < 8; i++) {
             assertThat(next(Frame.Envelope.class).sequence()).isEqualTo(i);
         }
-        assertThat(next(Frame.Heartbeat.class)).isEqualTo(new Frame.Heartbeat(THEIRS, 8, 0));
-        office.tell(new Frame.Heartbeat(line, 0, 3));
+        assertThat(next(Frame.Heartbeat.class))
+                .usingRecursiveComparison()
+                .ignoringFields("clockMillis")
+                .isEqualTo(new Frame.Heartbeat(THEIRS, 8, 0, 0));
+        office.tell(new Frame.Heartbeat(line, 0, 3, 0));
         for (int i = 8; i < 11; i++) {
             assertThat(next(Frame.Envelope.class).sequence()).isEqualTo(i);
         }
-        assertThat(next(Frame.Heartbeat.class)).isEqualTo(new Frame.Heartbeat(THEIRS, 11, 0));
+        assertThat(next(Frame.Heartbeat.class))
+                .usingRecursiveComparison()
+                .ignoringFields("clockMillis")
+                .isEqualTo(new Frame.Heartbeat(THEIRS, 11, 0, 0));
     }
 
     @Test

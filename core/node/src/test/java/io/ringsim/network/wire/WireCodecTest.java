@@ -56,6 +56,18 @@ class WireCodecTest {
 
     record Vague(Object anything) {}
 
+    record First(long id) {}
+
+    record Second(long id, List<Animal> pets) {
+        Second(long id) {
+            this(id, List.of(new Mouse()));
+        }
+    }
+
+    record FirstOwner(List<First> items, String last) {}
+
+    record SecondOwner(List<Second> items, String last) {}
+
     private final WireCodec codec = new WireCodec(1 << 20);
 
     @Test
@@ -93,12 +105,41 @@ class WireCodecTest {
     }
 
     @Test
-    void rejectsMissingFieldsExtraFieldsNullsAndWrongTypes() {
+    void anEarlierReleaseSkipsAddedFieldsAtAnyLevel() throws UnreadableException {
+        var written = new SecondOwner(List.of(new Second(1, List.of(nested(3))), new Second(2, List.of())), "end");
+
+        assertThat(codec.read(FirstOwner.class, codec.write(written)))
+                .isEqualTo(new FirstOwner(List.of(new First(1), new First(2)), "end"));
+    }
+
+    @Test
+    void aLaterReleaseTakesMissingFieldsFromThePreviousConstructor() throws UnreadableException {
+        var written = new FirstOwner(List.of(new First(1), new First(2)), "end");
+
+        assertThat(codec.read(SecondOwner.class, codec.write(written)))
+                .isEqualTo(new SecondOwner(List.of(new Second(1), new Second(2)), "end"));
+    }
+
+    @Test
+    void rejectsUnboundedNestingInAnUnknownField() {
+        var nested = new byte[10_000];
+        Arrays.fill(nested, (byte) 0x81);
+        nested[0] = (byte) 0x82;
+        nested[1] = 1;
+        nested[nested.length - 1] = 1;
+
+        assertThatThrownBy(() -> codec.read(First.class, nested))
+                .isInstanceOf(UnreadableException.class)
+                .hasMessageContaining("nested more than 64 levels");
+    }
+
+    @Test
+    void rejectsMissingFieldsTrailingBytesNullsAndWrongTypes() {
         var array = (byte) 0x80;
         var bad = new ArrayList<byte[]>();
         bad.add(new byte[] {});
         bad.add(new byte[] {(byte) (array | 1), 1});
-        bad.add(new byte[] {(byte) (array | 3), 1, 2, 3});
+        bad.add(new byte[] {(byte) (array | 3), 1, 2});
         bad.add(new byte[] {(byte) (array | 2), 1, (byte) 0xf6});
         bad.add(new byte[] {(byte) (array | 2), 1, (byte) 0xf5});
         bad.add(new byte[] {(byte) (array | 2), 1, 2, 3});
@@ -114,7 +155,7 @@ class WireCodecTest {
 
     @Test
     void reportsWhyAConstructorRejectsItsFields() {
-        var blank = new byte[] {0x61, ' '};
+        var blank = new byte[] {(byte) 0x81, 0x61, ' '};
 
         assertThatThrownBy(() -> codec.read(NodeId.class, blank))
                 .isInstanceOf(UnreadableException.class)
@@ -157,7 +198,7 @@ class WireCodecTest {
 
         assertThatThrownBy(() -> new WireCodec(20).read(NodeId.class, bytes))
                 .isInstanceOf(UnreadableException.class)
-                .hasMessageContaining("21 bytes, and the limit is 20");
+                .hasMessageContaining("22 bytes, and the limit is 20");
     }
 
     @Test

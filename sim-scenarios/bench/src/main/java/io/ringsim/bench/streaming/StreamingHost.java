@@ -229,6 +229,7 @@ public final class StreamingHost implements AutoCloseable {
                 settings.schema(),
                 settings.engine(),
                 new SSTableWriter.Options(blocking::execute, false),
+                any -> "",
                 engine::complete);
     }
 

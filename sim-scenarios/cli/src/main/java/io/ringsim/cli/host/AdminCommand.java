@@ -12,6 +12,7 @@ import io.ringsim.input.Source;
 import io.ringsim.input.Suggestion;
 import io.ringsim.operation.RequestForm;
 import io.ringsim.operation.RequestForms;
+import io.ringsim.server.AdminParameters;
 import io.ringsim.server.LoopbackAdmin;
 import io.ringsim.server.TestOperation;
 import java.io.IOException;
@@ -21,13 +22,14 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Iterator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.StringJoiner;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.concurrent.Callable;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -50,9 +52,11 @@ import picocli.CommandLine.Spec;
                     + " assassinate. Operations on the whole host: init, leave, drain and"
                     + " stop. init founds a new ring with the hosts that have met. leave decommissions all nodes of the host one at a time, and"
                     + " then the process exits. Progress is printed to standard error, and the outcome as JSON to"
-                    + " standard output. The exit code is 1 if the operation failed or was rejected.",
+                    + " standard output. The exit code is 1 if the operation failed, was rejected or is incomplete.",
             "",
             "cancel stops the bootstrap or replacement of --node, or of all joining nodes of the host. resume starts the join of --node again.",
+            "",
+            "snapshot, snapshots, clear-snapshot and load-snapshot take, list, delete and restore the snapshots of all nodes of the host, or of --node.",
             "",
             "unsafe-recover lets a ring change its schema and remove nodes again, after it has lost a majority of its hosts for good. It needs --node and --force.",
             "",
@@ -68,44 +72,45 @@ import picocli.CommandLine.Spec;
             "  ringsim admin decommission --live 127.0.0.1:7180 --node host1-1 --token-file token",
             "  ringsim admin move --token 42 --live 127.0.0.1:7180 --node host1-1 --token-file token",
             "  ringsim admin remove host2-1 --live 127.0.0.1:7180 --token-file token",
+            "  ringsim admin snapshot --tag monday --ttl 7d --live 127.0.0.1:7180 --token-file token",
+            "  ringsim admin load-snapshot --tag monday --directory backup --live 127.0.0.1:7180 --token-file token",
             "  ringsim admin leave --live 127.0.0.1:7180 --token-file token",
             "  ringsim admin drain --live 127.0.0.1:7180 --token-file token"
         })
 public final class AdminCommand implements Callable<Integer> {
     private static final Pattern LOOPBACK = Pattern.compile("(?:127\\.0\\.0\\.1|localhost):(\\d{1,5})");
 
-    /** A query parameter of some {@link TestOperation}, and the help for its option. */
-    private record TestParameter(String name, String label, String description) {}
+    /** A query parameter that is no field of a {@link RequestForm}, and the help for its option. */
+    private record Parameter(String name, String label, String description) {}
 
-    private static final List<TestParameter> TEST_PARAMETERS = List.of(
-            new TestParameter("advance", "TIME", "For clock: moves the clock forward, for example by 30d."),
-            new TestParameter("delay", "TIME", "For slow and add-rule: the delay, such as 200ms."),
-            new TestParameter(
+    private static final List<Parameter> PARAMETERS = List.of(
+            new Parameter("advance", "TIME", "For clock: moves the clock forward, for example by 30d."),
+            new Parameter(
+                    "directory",
+                    "DIR",
+                    "For load-snapshot: a directory on the host with copies of snapshots (default: the nodes' own snapshots). A relative path starts from the working directory of the host."),
+            new Parameter("delay", "TIME", "For slow and add-rule: the delay, such as 200ms."),
+            new Parameter(
                     "effect",
                     "EFFECT",
                     "For add-rule: timeout, timeout-after-applying, unavailable, overloaded or delay."),
-            new TestParameter(
+            new Parameter(
                     "statements",
                     "SELECTOR",
                     "For add-rule and requests: an operation, a table or both, such as 'INSERT INTO shop.orders'."),
-            new TestParameter("times", "N", "For add-rule: the number of requests to affect (default: all)."));
+            new Parameter("times", "N", "For add-rule: the number of requests to affect (default: all)."));
 
-    private static final List<String> HOST_OPERATIONS = List.of("init", "leave", "drain", "stop", "cancel");
-    private static final String FORCE = "force";
+    private static final List<String> HOST_OPERATIONS = List.of(
+            "init", "leave", "drain", "stop", "cancel", "snapshot", "snapshots", "clear-snapshot", "load-snapshot");
+
     private static final int FIRST_ERROR_STATUS = 400;
 
     /** The names of all operations, for the help and for shell completion. */
     static final class Operations implements Iterable<String> {
-        static List<String> names() {
-            var names = new TreeSet<>(HOST_OPERATIONS);
-            names.addAll(RequestForms.names());
-            Arrays.stream(TestOperation.values()).forEach(each -> names.add(each.toString()));
-            return List.copyOf(names);
-        }
 
         @Override
         public Iterator<String> iterator() {
-            return names().iterator();
+            return AdminParameters.byOperation().keySet().iterator();
         }
     }
 
@@ -184,9 +189,9 @@ public final class AdminCommand implements Callable<Integer> {
         return ExitCode.OK;
     }
 
-    /** Adds an option for each distinct field of the {@link RequestForms}, and for each parameter of the test operations. */
+    /** Adds an option for each distinct field of the {@link RequestForms}, and for each other parameter. */
     public static void addFields(CommandSpec spec) {
-        for (var parameter : TEST_PARAMETERS) {
+        for (var parameter : PARAMETERS) {
             spec.addOption(OptionSpec.builder("--" + parameter.name())
                     .type(String.class)
                     .paramLabel(parameter.label())
@@ -197,27 +202,41 @@ public final class AdminCommand implements Callable<Integer> {
             for (var field : form.fields()) {
                 if (spec.findOption(field.option()) == null) {
                     spec.addOption(PlanFormCommand.option(field)
-                            .description("For " + form.name() + ": " + field.description() + ".")
+                            .description(describe(field.name()))
                             .build());
                 }
             }
         }
     }
 
+    /** Returns the help for a field, with each of its meanings and the operations that share it. */
+    private static String describe(String name) {
+        var operations = new LinkedHashMap<String, String>();
+        RequestForms.ALL.forEach(form -> form.fields().stream()
+                .filter(field -> field.name().equals(name))
+                .forEach(field -> operations.merge(field.description(), form.name(), (a, b) -> a + ", " + b)));
+        var help = new StringJoiner(" ");
+        operations.forEach((description, names) -> help.add("For " + names + ": " + description + "."));
+        return help.toString();
+    }
+
     private String query() {
         var form = RequestForms.named(operation);
+
         var test = TestOperation.named(operation);
-        if (form.isEmpty() && test.isEmpty() && !HOST_OPERATIONS.contains(operation)) {
+        var parameters = AdminParameters.byOperation();
+        var accepted = parameters.get(operation);
+        if (accepted == null) {
             throw BadInput.in(
-                    "OPERATION", "unknown operation " + operation, Suggestion.remedy(operation, Operations.names()));
+                    "OPERATION", "unknown operation " + operation, Suggestion.remedy(operation, parameters.keySet()));
         }
         if (!dead.isEmpty() && !node.isEmpty()) {
             throw BadInput.in("--node", "the node " + dead + " is already given", "specify only one of them");
         }
-        var subject = dead.isEmpty() ? node : dead;
+
         boolean isHostWide = HOST_OPERATIONS.contains(operation) || (operation.equals("remove") && force);
         // Whether a test operation needs a node depends on the kind of host, so the host checks it.
-        if (subject.isEmpty() && !isHostWide && test.isEmpty()) {
+        if (dead.isEmpty() && node.isEmpty() && !isHostWide && test.isEmpty()) {
             throw form.filter(RequestForm::isRunByAnotherNode).isPresent()
                     ? BadInput.in(
                             "NODE",
@@ -225,47 +244,24 @@ public final class AdminCommand implements Callable<Integer> {
                             "specify the dead node to " + operation + ", for example host2-1")
                     : BadInput.in("--node", "no node was given", "specify the node to " + operation);
         }
-        rejectUnusedOptions(form.map(RequestForm::fields).orElse(List.of()), subject);
-        var query = new StringBuilder(force ? "?" + FORCE + "=true" : "?");
-        for (var parameter : TEST_PARAMETERS) {
-            String value = spec.findOption(parameter.name()).getValue();
-            if (value == null) {
-                continue;
-            }
-            if (test.filter(own -> own.parameters().contains(parameter.name())).isEmpty()) {
-                throw BadInput.in("--" + parameter.name(), operation + " does not have this option", "omit it");
-            }
-            query.append('&').append(parameter.name()).append('=').append(HostAdminClient.encoded(value));
-        }
-        if (!subject.isEmpty()) {
-            query.append("&node=").append(HostAdminClient.encoded(subject));
-        }
-        for (var field : form.map(RequestForm::fields).orElse(List.of())) {
-            Object value = field.name().equals(FORCE)
-                    ? null
-                    : spec.findOption(field.option()).getValue();
-            if (value != null) {
-                query.append('&').append(field.name()).append('=').append(HostAdminClient.encoded(value.toString()));
+        var query = new StringJoiner("&", "?", "");
+        for (var name :
+                parameters.values().stream().flatMap(Set::stream).distinct().toList()) {
+            Object given = spec.commandLine().getParseResult().matchedOptionValue(option(name), null);
+            var value = name.equals("node") && !dead.isEmpty() ? dead : given;
+            if (value != null && !accepted.contains(name)) {
+                var options = accepted.stream().map(AdminCommand::option).toList();
+                throw BadInput.in(
+                        option(name), operation + " does not have this option", AdminParameters.remedy(options));
+            } else if (value != null) {
+                query.add(name + "=" + HostAdminClient.encoded(value.toString()));
             }
         }
         return query.toString();
     }
 
-    /** An option that is ignored would widen the operation: to all keyspaces, or to the whole host. */
-    private void rejectUnusedOptions(List<RequestForm.Field> own, String subject) {
-        if (!subject.isEmpty() && List.of("init", "leave").contains(operation)) {
-            throw BadInput.in("--node", operation + " applies to the whole host", "omit the node");
-        }
-        for (var form : RequestForms.ALL) {
-            for (var field : form.fields()) {
-                boolean isOwn = (field.name().equals(FORCE)
-                                && List.of("leave", "remove").contains(operation))
-                        || own.stream().anyMatch(known -> known.name().equals(field.name()));
-                if (!isOwn && spec.commandLine().getParseResult().hasMatchedOption(field.option())) {
-                    throw BadInput.in(field.option(), operation + " does not have this option", "omit it");
-                }
-            }
-        }
+    private static String option(String parameter) {
+        return "--" + parameter.replace('_', '-');
     }
 
     private Path generatedTokenFile() {

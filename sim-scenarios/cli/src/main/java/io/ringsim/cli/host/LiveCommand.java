@@ -127,7 +127,7 @@ public abstract class LiveCommand implements Callable<Integer> {
     /** The {@code info} command, which only a running host answers. */
     @Command(
             name = "info",
-            description = "Shows information about each node of a running host.",
+            description = "Shows the nodes of a running host, and the cluster metadata with its voters.",
             footer = {"", "Example:", "  ringsim info --live 127.0.0.1:7180 --format json"})
     public static final class Info implements Callable<Integer> {
         private final Shell shell;

@@ -7,7 +7,6 @@ import io.ringsim.cli.terminal.Ports;
 import io.ringsim.cli.terminal.Shell;
 import io.ringsim.data.Amounts;
 import io.ringsim.host.DataFormat;
-import io.ringsim.host.HostDirectory;
 import io.ringsim.host.config.HostConfig;
 import io.ringsim.input.BadInput;
 import io.ringsim.runtime.RealWorld;
@@ -137,6 +136,9 @@ public final class NodeCommand implements Callable<Integer> {
             System.setProperty(LOG + ".own", "INFO");
             System.setProperty(LOG + ".time", "%date{yyyy-MM-dd'T'HH:mm:ss.SSSXXX} ");
         }
+        // Netty only names its channels after this id. It would search for a MAC address, and warn if the machine has
+        // none.
+        System.getProperties().putIfAbsent("io.netty.machineId", "02:00:00:00:00:01");
         if (Security.getProperty(DNS_TTL) == null && System.getProperty("sun.net.inetaddr.ttl") == null) {
             Security.setProperty(DNS_TTL, "5"); // the default of 30s would delay the contact with a seed that has moved
         }
@@ -149,8 +151,7 @@ public final class NodeCommand implements Callable<Integer> {
         shell.warn(read.warnings());
         if (check) {
             try {
-                HostDirectory.check(read.settings());
-                read.directories().check();
+                read.directories().check(read.settings());
             } catch (IOException refused) {
                 throw new UncheckedIOException(refused.getMessage(), refused);
             }

@@ -88,7 +88,9 @@ public final class PlanCommand implements Callable<Integer> {
         all.put(PlanSequenceCommands.RemoveDatacenter.NAME, () -> new PlanSequenceCommands.RemoveDatacenter(shell));
         all.put("bootstrap", () -> new PlanBootstrapCommand(shell));
         all.put("replace", () -> new ReplaceCommand(shell));
-        RequestForms.ALL.forEach(form -> all.put(form.name(), () -> PlanFormCommand.of(form, shell)));
+        RequestForms.ALL.stream()
+                .filter(form -> !RequestForms.SNAPSHOTS.contains(form))
+                .forEach(form -> all.put(form.name(), () -> PlanFormCommand.of(form, shell)));
         if (args.length > 1 && args[0].equals(plan.getCommandName()) && all.containsKey(args[1])) {
             all.keySet().retainAll(List.of(args[1]));
         }

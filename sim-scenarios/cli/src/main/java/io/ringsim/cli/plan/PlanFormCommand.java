@@ -2,7 +2,7 @@ package io.ringsim.cli.plan;
 
 import io.ringsim.cli.terminal.Arguments;
 import io.ringsim.cli.terminal.Shell;
-import io.ringsim.input.FormValues;
+import io.ringsim.operation.FormValues;
 import io.ringsim.operation.OperationKind;
 import io.ringsim.operation.Rebuild;
 import io.ringsim.operation.Request;

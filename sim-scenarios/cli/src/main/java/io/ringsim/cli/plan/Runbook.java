@@ -373,6 +373,8 @@ final class Runbook {
             case REPAIR -> repair((OperatorAction.Requested) action);
             case UNSAFE_RECOVER -> "ringsim admin unsafe-recover --force --live HOST:PORT --node " + request.node();
             case FLUSH -> forAllKeyspaces("flush");
+            case SNAPSHOT, CLEAR_SNAPSHOT, LOAD_SNAPSHOT ->
+                throw new IllegalArgumentException("a snapshot of size-only tables fails, so no plan has one");
             case CLEANUP, DRAIN -> nodetool + request.nodetoolName();
             case BOOTSTRAP, JOIN, REPLACE, DECOMMISSION, REMOVE, ASSASSINATE, ALTER ->
                 throw new IllegalArgumentException(request.name() + " has its own instructions");

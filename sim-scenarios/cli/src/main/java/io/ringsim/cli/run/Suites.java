@@ -53,6 +53,8 @@ final class Suites {
             "host-regressions/concurrent-alters",
             "host-regressions/removal-is-forgotten",
             "host-regressions/hints-of-a-dropped-table",
+            "host-regressions/drop-on-full-disks",
+            "host-regressions/wrong-directories",
             "host-regressions/removal-after-a-full-restart",
             "host-regressions/undeliverable-hint",
             "host-regressions/ready-before-formed",

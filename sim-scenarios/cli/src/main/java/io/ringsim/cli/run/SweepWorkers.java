@@ -10,8 +10,8 @@ import io.ringsim.input.BadInput;
 import io.ringsim.input.MalformedText;
 import io.ringsim.input.Source;
 import io.ringsim.scenario.file.PluginJars;
+import io.ringsim.streaming.channel.SharedSecret;
 import io.ringsim.sweep.cluster.SweepHost;
-import io.ringsim.sweep.cluster.SweepSecret;
 import io.ringsim.sweep.cluster.SweepWorker;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -31,7 +31,7 @@ public final class SweepWorkers {
 
     /** The description of the {@code --secret-file} option. */
     public static final String SECRET_FILE = "The file with the secret that the sweep and its workers share, at least "
-            + SweepSecret.MIN_LENGTH + " characters (default: the environment variable " + SECRET + ").";
+            + SharedSecret.MIN_LENGTH + " characters (default: the environment variable " + SECRET + ").";
 
     private SweepWorkers() {}
 
@@ -75,18 +75,19 @@ public final class SweepWorkers {
     }
 
     /** Reads the shared secret. No option takes the secret itself, because other users can see a process's arguments. */
-    private static SweepSecret secret(String file) {
+    private static SharedSecret secret(String file) {
         var secret = file.isEmpty()
                 ? System.getenv().getOrDefault(SECRET, "")
                 : Source.read(Path.of(file)).text();
-        if (secret.strip().length() < SweepSecret.MIN_LENGTH) {
+        try {
+            return new SharedSecret(secret);
+        } catch (IllegalArgumentException invalid) {
             throw BadInput.in(
                     "--secret-file",
-                    "a sweep and its workers need a shared secret of at least " + SweepSecret.MIN_LENGTH
-                            + " characters",
+                    "a sweep and its workers need a shared secret of at least " + SharedSecret.MIN_LENGTH
+                            + " random characters, on one line",
                     "create one with head -c 24 /dev/urandom | base64, and pass it in this file or in " + SECRET);
         }
-        return new SweepSecret(secret.strip());
     }
 
     private static InetSocketAddress free(InetSocketAddress address) {

@@ -40,6 +40,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Queries and operates a running host through the commands and over HTTP. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
@@ -174,6 +176,26 @@ class HostAdminClientTest {
 
         assertThat(send(flush, HttpResponse.BodyHandlers.ofString()).statusCode())
                 .isEqualTo(400);
+    }
+
+    @ParameterizedTest
+    @Order(1)
+    @CsvSource(delimiter = '|', textBlock = """
+            clear-snapshot?tag=a&keyspace=shop | clear-snapshot has no parameter 'keyspace'; use only node, tag
+            snapshot?tag=a&keyspce=shop        | snapshot has no parameter 'keyspce'; use only keyspace, node, table, tag, ttl
+            leave?node=h1-1                    | leave has no parameter 'node'; use only force
+            remove?force=true&node=h2-1        | omit the node
+            init?force=true                    | init has no parameter 'force'; omit it
+            """)
+    void aParameterThatTheOperationWouldIgnoreIsABadRequest(String operation, String error) throws IOException {
+        var post = request("/admin/" + operation)
+                .header("Authorization", "Bearer 0123456789abcdef")
+                .POST(HttpRequest.BodyPublishers.noBody());
+
+        var response = send(post, HttpResponse.BodyHandlers.ofString());
+
+        assertThat(response.statusCode()).isEqualTo(400);
+        assertThat(response.body()).contains(error);
     }
 
     @Test

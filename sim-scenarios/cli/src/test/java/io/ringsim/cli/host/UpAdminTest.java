@@ -133,7 +133,7 @@ class UpAdminTest {
     @CsvSource({
         "stop, is missing",
         "crash n9, no node n9",
-        "heal n1, no parameter",
+        "heal n1, does not have this option",
         "clock --advance 3, 30s",
         "pause n1 --delay 1s, --delay"
     })

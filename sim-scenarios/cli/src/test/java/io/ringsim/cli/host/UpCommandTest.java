@@ -168,7 +168,8 @@ class UpCommandTest {
 
         assertThat(ran.exitCode()).isEqualTo(ExitCode.ENVIRONMENT);
         assertThat(ran.err())
-                .contains("n1: file already exists", "choose another --directory")
+                .containsPattern("n1: file already exists|n1.data: .* is a file instead of a directory")
+                .contains("choose another --directory")
                 .doesNotContain("--port");
     }
 

@@ -23,11 +23,11 @@ import akka.cluster.typed.Join;
 import akka.cluster.typed.JoinSeedNodes;
 import akka.cluster.typed.SelfUp;
 import akka.cluster.typed.Subscribe;
-import io.ringsim.host.cluster.GreetingSerializer.OtherVersion;
 import io.ringsim.host.cluster.HandshakeSerializer.Contacted;
 import io.ringsim.host.cluster.HandshakeSerializer.Misaddressed;
 import io.ringsim.host.cluster.HandshakeSerializer.QuarantinedBy;
 import io.ringsim.host.cluster.HostGreeting.Standing;
+import io.ringsim.metadata.RingFormat;
 import io.ringsim.network.remote.Hosts;
 import io.ringsim.node.Mode;
 import io.ringsim.node.Node;
@@ -64,7 +64,8 @@ import java.util.stream.Stream;
  *
  * <p>A partition downs no host: see {@link UnreachableHosts}. Hosts that start during one can form a second cluster. That is
  * no worse than the partition, because nodes persist the ring's members. When the clusters meet, the hosts of the smaller one terminate their actor systems, to restart and
- * join the larger one. Hosts of different rings, or of different format versions, never join each other.
+ * join the larger one. Hosts of different rings never join each other, and no host joins a ring whose format it does not
+ * support.
  *
  * <p>A {@linkplain FormationSettings#isGuest guest} only greets the members of its application's cluster that have the
  * role, and reports an {@link Exit} to its host instead of terminating the actor system.
@@ -75,7 +76,6 @@ public final class ClusterFormation extends AbstractBehavior<ClusterFormation.Co
             permits Init,
                     Stop,
                     HostGreeting,
-                    OtherVersion,
                     Contacted,
                     Misaddressed,
                     QuarantinedBy,
@@ -94,8 +94,13 @@ public final class ClusterFormation extends AbstractBehavior<ClusterFormation.Co
         INSTANCE
     }
 
-    /** The view of a node of this host that is a member of the ring, or empty if no such node runs. */
-    public record RingSeen(Optional<RingView> view) implements Command {}
+    /**
+     * What the running nodes of this host know about the ring.
+     *
+     * @param view the view of a node that is a member of the ring, or empty if no such node runs
+     * @param format the {@linkplain RingFormat agreed format}
+     */
+    public record RingSeen(Optional<RingView> view, int format) implements Command {}
 
     private enum Tick implements Command {
         INSTANCE
@@ -197,6 +202,7 @@ public final class ClusterFormation extends AbstractBehavior<ClusterFormation.Co
     private final SortedSet<String> otherRings = new TreeSet<>();
     private List<String> clients = List.of();
     private Optional<RingView> view = Optional.empty();
+    private int agreedFormat = RingFormat.FIRST;
     private String lastReason = "";
     private boolean hasStartedCluster;
     private boolean hasJoined;
@@ -315,7 +321,6 @@ public final class ClusterFormation extends AbstractBehavior<ClusterFormation.Co
                 .onMessageEquals(Tick.INSTANCE, this::onTick)
                 .onMessageEquals(Stop.INSTANCE, Behaviors::stopped)
                 .onMessage(HostGreeting.class, this::onGreeting)
-                .onMessage(OtherVersion.class, this::onOtherVersion)
                 .onMessage(Contacted.class, this::onContacted)
                 .onMessage(Misaddressed.class, this::onMisaddressed)
                 .onMessage(QuarantinedBy.class, this::onQuarantined)
@@ -832,14 +837,7 @@ public final class ClusterFormation extends AbstractBehavior<ClusterFormation.Co
 
     private Behavior<Command> onRingSeen(RingSeen seen) {
         view = seen.view();
-        return this;
-    }
-
-    private Behavior<Command> onOtherVersion(OtherVersion theirs) {
-        refuseHost(theirs.from(), theirs.description());
-        if (!theirs.isAnswer()) {
-            greet(theirs.from(), true, "");
-        }
+        agreedFormat = seen.format();
         return this;
     }
 
@@ -855,7 +853,10 @@ public final class ClusterFormation extends AbstractBehavior<ClusterFormation.Co
         }
         seeds.alias(theirs.alias(), theirs.from());
         boolean isSameRing = !theirs.ring().isEmpty() && theirs.ring().equals(founder.ring());
-        if (isSameRing || theirs.cluster().equals(settings.cluster())) {
+        var conflict = theirs.formatConflictWith(greeting(theirs.from(), true, ""));
+        if (conflict.isPresent()) {
+            refuseHost(theirs.from(), conflict.get());
+        } else if (isSameRing || theirs.cluster().equals(settings.cluster())) {
             heard.add(theirs, clock.now());
             compareWith(theirs);
             advance();
@@ -976,6 +977,8 @@ public final class ClusterFormation extends AbstractBehavior<ClusterFormation.Co
                 founder.ring(),
                 isServing ? Standing.SERVING : founder.hasMembers() ? Standing.MEMBER : Standing.NEW,
                 known.addresses().contains(recipient),
-                founder.offer());
+                founder.offer(),
+                RingFormat.supported(),
+                agreedFormat);
     }
 }

@@ -17,6 +17,7 @@ import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.function.Consumer;
+import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -130,13 +131,33 @@ final class FrameGuard extends GraphStage<FlowShape<ByteString, ByteString>> {
             setHandler(in, new AbstractInHandler() {
                 @Override
                 public void onPush() {
-                    check(grab(in));
+                    if (isClosed(out)) {
+                        completeStage();
+                    } else {
+                        check(grab(in));
+                    }
+                }
+
+                @Override
+                public void onUpstreamFailure(Throwable failure) {
+                    if (failure instanceof SSLException && !hasPassedFrame) {
+                        refused.accept("failed the TLS handshake (" + failure.getMessage() + ")");
+                    }
+                    failStage(failure);
                 }
             });
             setHandler(out, new AbstractOutHandler() {
                 @Override
                 public void onPull() {
                     pull(in);
+                }
+
+                /** Akka's TLS stage cancels before it reports why a handshake failed. The header timeout limits the wait. */
+                @Override
+                public void onDownstreamFinish(Throwable cause) {
+                    if (hasPassedFrame) {
+                        cancelStage(cause);
+                    }
                 }
             });
         }

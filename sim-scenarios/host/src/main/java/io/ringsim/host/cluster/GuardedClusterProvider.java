@@ -1,16 +1,21 @@
 package io.ringsim.host.cluster;
 
 import akka.actor.ActorSystem;
+import akka.actor.BootstrapSetup;
 import akka.actor.DynamicAccess;
 import akka.actor.ProviderSelection;
+import akka.actor.setup.ActorSystemSetup;
 import akka.cluster.ClusterActorRefProvider;
 import akka.event.EventStream;
 import akka.remote.RemoteActorRefProvider;
 import akka.remote.RemoteTransport;
 import akka.remote.artery.ArterySettings;
 import akka.remote.artery.tcp.ArteryTcpTransport;
+import akka.remote.artery.tcp.SSLEngineProviderSetup;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigValueFactory;
+import java.util.Optional;
+import javax.net.ssl.SSLContext;
 
 /**
  * Akka's cluster provider, with a {@link GuardedTransport} in place of Artery's transport. Akka has no setting for the
@@ -29,6 +34,17 @@ public final class GuardedClusterProvider extends ClusterActorRefProvider {
     public static Config in(Config config) {
         return config.withValue(
                 "akka.actor.provider", ConfigValueFactory.fromAnyRef(GuardedClusterProvider.class.getName()));
+    }
+
+    /**
+     * Returns the setup of a cluster member that uses this provider.
+     *
+     * @param tls the keys for Artery, if its transport is {@code tls-tcp}
+     */
+    public static ActorSystemSetup setup(Config config, Optional<SSLContext> tls) {
+        var setup = ActorSystemSetup.create(BootstrapSetup.create(in(config)));
+        return tls.map(keys -> setup.and(SSLEngineProviderSetup.create(system -> new ArteryTls(keys))))
+                .orElse(setup);
     }
 
     /** Marks the settings as clustered, because Akka assumes that a custom provider has no cluster. */

@@ -21,7 +21,6 @@ import scala.concurrent.Future;
 final class GuardedTransport extends ArteryTcpTransport {
     private static final AkkaField CONNECTION = AkkaField.of(ArteryTcpTransport.class, "inboundConnectionFlow");
     private static final Duration HEADER_TIMEOUT = Duration.ofSeconds(10);
-    private static final String MUTUAL_TLS = "akka.remote.artery.ssl.config-ssl-engine.require-mutual-authentication";
 
     private final ThrottledLog rejections = new ThrottledLog(line -> log().warning(line));
     private final Optional<UnknownPeers> unknownPeers;
@@ -33,8 +32,8 @@ final class GuardedTransport extends ArteryTcpTransport {
         int longest = largeMessageChannelEnabled()
                 ? Math.max(frames.MaximumFrameSize(), frames.MaximumLargeFrameSize())
                 : frames.MaximumFrameSize();
-        boolean isAuthenticated = hasTls && system.settings().config().getBoolean(MUTUAL_TLS);
-        this.unknownPeers = isAuthenticated ? Optional.empty() : Optional.of(new UnknownPeers(this, this::onRefused));
+        // ArteryTls authenticates every peer.
+        this.unknownPeers = hasTls ? Optional.empty() : Optional.of(new UnknownPeers(this, this::onRefused));
         var screen = unknownPeers.<FrameGuard.Screen>map(peers -> peers).orElse(FrameGuard.TRUST_ALL);
         this.guard =
                 new FrameGuard(largeMessageChannelEnabled() ? 3 : 2, longest, HEADER_TIMEOUT, screen, this::onRefused);

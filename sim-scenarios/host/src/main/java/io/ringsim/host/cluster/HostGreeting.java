@@ -1,12 +1,15 @@
 package io.ringsim.host.cluster;
 
 import akka.cluster.UniqueAddress;
+import io.ringsim.metadata.RingFormat;
 import java.util.List;
 import java.util.Optional;
 
 /**
  * The message by which hosts find each other, found a ring, and compare their clusters and rings. It needs no Akka
  * cluster. Addresses have the form {@code HOST:PORT}.
+ *
+ * <p>Hosts of any two releases must be able to read it, so its types may gain fields, but no subtypes or constants.
  *
  * @param from the address of the sender
  * @param isAnswer whether this message replies to another greeting
@@ -17,6 +20,8 @@ import java.util.Optional;
  * @param ring the identity of the sender's ring, or an empty string if it has none
  * @param remembersRecipient whether a host at the recipient's address has been in the sender's cluster
  * @param offer present if the sender may found a ring
+ * @param supportedFormat the newest format that the sender understands
+ * @param agreedFormat the format of the sender's ring, or the first format if none of its nodes runs
  */
 record HostGreeting(
         String from,
@@ -28,7 +33,9 @@ record HostGreeting(
         String ring,
         Standing standing,
         boolean remembersRecipient,
-        Optional<FoundingOffer> offer)
+        Optional<FoundingOffer> offer,
+        int supportedFormat,
+        int agreedFormat)
         implements ClusterFormation.Command {
     /** Separates a member's address from its UID. */
     private static final String UID_MARK = "#";
@@ -54,6 +61,22 @@ record HostGreeting(
     /** Returns whether the sender and a host of the given ring are known to belong to different rings. */
     boolean excludes(String other) {
         return !ring.isEmpty() && !other.isEmpty() && !ring.equals(other);
+    }
+
+    /** Returns why the formats of the sender and of the host with the given greeting keep them apart, or empty. */
+    Optional<String> formatConflictWith(HostGreeting own) {
+        if (agreedFormat > own.supportedFormat) {
+            return Optional.of(
+                    "this host cannot join " + from + ": " + RingFormat.refusal(agreedFormat, own.supportedFormat));
+        } else if (own.agreedFormat > supportedFormat) {
+            return Optional.of(
+                    from + " cannot join this host: " + RingFormat.refusal(own.agreedFormat, supportedFormat));
+        } else if (offer.isPresent() && own.offer.isPresent() && supportedFormat != own.supportedFormat) {
+            // Each founder derives the first metadata entry, which contains the format.
+            return Optional.of(from + " supports format " + supportedFormat + ", and this host format "
+                    + own.supportedFormat + "; found a ring with one release of RingSim on all hosts");
+        }
+        return Optional.empty();
     }
 
     /**

@@ -1,6 +1,7 @@
 package io.ringsim.host.cluster;
 
 import io.ringsim.storage.disk.Disk;
+import io.ringsim.storage.disk.WholeFiles;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -15,7 +16,8 @@ public record LinesFile(Disk disk, String name) {
         if (!disk.exists(name)) {
             return List.of();
         }
-        disk.syncDirectory(""); // the previous process may have ended between the rename and its fsync
+        // The previous process may have ended between the rename and its fsync.
+        disk.syncDirectory(name.substring(0, Math.max(0, name.lastIndexOf('/'))));
         try (var file = disk.openRead(name)) {
             var bytes = ByteBuffer.allocate((int) Math.min(LONGEST, file.size()));
             file.readFully(bytes, 0);
@@ -24,13 +26,6 @@ public record LinesFile(Disk disk, String name) {
     }
 
     public void write(List<String> lines) throws IOException {
-        var temporary = name + ".tmp";
-        disk.delete(temporary);
-        try (var file = disk.create(temporary)) {
-            file.write(ByteBuffer.wrap(String.join("\n", lines).getBytes(StandardCharsets.UTF_8)), 0);
-            file.force(true);
-        }
-        disk.rename(temporary, name);
-        disk.syncDirectory("");
+        WholeFiles.replace(disk, name, String.join("\n", lines).getBytes(StandardCharsets.UTF_8));
     }
 }

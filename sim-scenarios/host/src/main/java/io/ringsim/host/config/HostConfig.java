@@ -17,6 +17,7 @@ import io.ringsim.input.Problem;
 import io.ringsim.input.Problems;
 import io.ringsim.input.Source;
 import io.ringsim.network.remote.HostNetwork;
+import io.ringsim.streaming.channel.DataChannelSettings;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -27,6 +28,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import javax.net.ssl.SSLContext;
 
 /**
  * The configuration of a host, read from a HOCON file with {@code ringsim.host} and any Akka settings. This module's
@@ -42,6 +44,7 @@ public record HostConfig(String name, HostSettings settings, Admin admin, Config
     public static final String STORAGE_CONF = "ringsim.storage-conf";
 
     private static final String ROOT = HostKeys.ROOT;
+    private static final String ARTERY_TLS = "akka.remote.artery.ssl";
     private static final String DOWNING_PROVIDER = "akka.cluster.downing-provider-class";
 
     private static final Config RECOMMENDED = ConfigFactory.parseResources(HostConfig.class, "standalone.conf")
@@ -103,11 +106,24 @@ public record HostConfig(String name, HostSettings settings, Admin admin, Config
         var keys = new HostKeys(file, whole.getConfig(ROOT), problems);
         var settings = keys.settings();
         keys.checkGcThresholds();
-        var akka = akka(keys, whole);
+        keys.checkInternodeTls(whole.hasPath(STORAGE_CONF) ? "RINGSIM_JAVA_OPTS=-D" + ROOT + "." : "");
+        if (!whole.getString(HostKeys.TRANSPORT).equals("tcp")
+                || !whole.getValue(ARTERY_TLS).equals(defaults.get().getValue(ARTERY_TLS))) {
+            problems.add(new Problem(
+                    file.toString(),
+                    0,
+                    1,
+                    0,
+                    false,
+                    "a host sets " + HostKeys.TRANSPORT + " and " + ARTERY_TLS + " itself",
+                    "remove them, and set " + ROOT + ".internode-tls, which covers messages and streamed files",
+                    ""));
+        }
+        var akka = akka(keys, whole, tls(settings).isPresent());
         var admin = new Admin(
                 keys.text("admin.address"), keys.port("admin.port"), keys.file("admin.token-file"), keys.adminTls());
         keys.directories();
-        OpenPorts.warning(file, settings, akka).ifPresent(problems::add);
+        OpenPorts.warning(file, settings).ifPresent(problems::add);
         Stream.of(DOWNING_PROVIDER, "akka.cluster.split-brain-resolver")
                 .filter(key -> !whole.getValue(key).equals(defaults.get().getValue(key)))
                 .forEach(key -> problems.add(new Problem(
@@ -123,9 +139,19 @@ public record HostConfig(String name, HostSettings settings, Admin admin, Config
         return new HostConfig(keys.text("name"), settings, admin, akka, problems.warnings());
     }
 
-    private static Config akka(HostKeys keys, Config whole) {
+    /** Returns the context for mutual TLS between hosts, which Artery shares with the stream port. */
+    public Optional<SSLContext> internodeTls() {
+        return tls(settings);
+    }
+
+    static Optional<SSLContext> tls(HostSettings settings) {
+        return settings.channels().flatMap(DataChannelSettings::tls);
+    }
+
+    private static Config akka(HostKeys keys, Config whole, boolean hasTls) {
         Map<String, Object> own = new LinkedHashMap<>();
         own.put("akka.actor.provider", "cluster");
+        own.put(HostKeys.TRANSPORT, hasTls ? "tls-tcp" : "tcp");
         own.put("akka.remote.artery.canonical.hostname", keys.text("listen-address"));
         own.put("akka.remote.artery.canonical.port", keys.port("port"));
         own.put("akka.remote.artery.bind.hostname", keys.bindAddress());

@@ -31,6 +31,7 @@ import io.ringsim.data.TableId;
 import io.ringsim.data.TableMetadata;
 import io.ringsim.host.CqlHooks;
 import io.ringsim.host.DataFormat;
+import io.ringsim.host.DirectoryIdentities;
 import io.ringsim.host.HostDirectory;
 import io.ringsim.host.HostDisks;
 import io.ringsim.host.HostSettings;
@@ -153,6 +154,7 @@ public final class EmbeddedRing implements AutoCloseable {
                 InetAddress.getLoopbackAddress().getHostAddress(), 0, CqlAccessSettings.of(passwords));
         this.settings = settings(layout, directory.orElse(Path.of("memory")), ports);
         HostDirectory.checkFiles(settings, disks);
+        DirectoryIdentities.check(settings, disks);
         this.lastNumber = disks.nodes().stream()
                 .filter(node -> node.value().matches("n\\d{1,4}"))
                 .mapToInt(EmbeddedRing::numberOf)
@@ -215,8 +217,10 @@ public final class EmbeddedRing implements AutoCloseable {
         var requests = CoordinatorSettings.defaults()
                 .withTimeout(Duration.ofSeconds(10))
                 .withRangeTimeout(Duration.ofSeconds(20));
+        // Tests truncate their tables all the time, and the disks are usually in memory.
+        var noSnapshots = new EngineSettings.AutoSnapshot(Duration.ZERO, 0);
         return new HostSettings.Tuning(
-                EngineSettings.simulated().with(commitLog).withMemory(memory),
+                EngineSettings.simulated().with(commitLog).withMemory(memory).with(noSnapshots),
                 Profile.RINGSIM.streaming(),
                 new OperationSettings(RING_DELAY, RING_DELAY, RING_DELAY, true, false, true),
                 requests);

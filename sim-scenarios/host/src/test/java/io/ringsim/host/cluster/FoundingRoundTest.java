@@ -79,7 +79,7 @@ class FoundingRoundTest {
         HostGreeting greeting() {
             var standing = founder.hasMembers() ? Standing.MEMBER : Standing.NEW;
             return new HostGreeting(
-                    name, false, "", List.of(), 0, "", founder.ring(), standing, false, founder.offer());
+                    name, false, "", List.of(), 0, "", founder.ring(), standing, false, founder.offer(), 1, 1);
         }
 
         void receive(HostGreeting greeting, Duration now) throws IOException {

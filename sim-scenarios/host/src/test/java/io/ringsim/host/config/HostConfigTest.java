@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ringsim.host.HostDirectory;
+import io.ringsim.host.HostKeys;
 import io.ringsim.host.HostSettings;
 import io.ringsim.input.BadInput;
 import io.ringsim.input.Problem;
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Valid and invalid host configurations. */
 class HostConfigTest {
@@ -133,6 +135,7 @@ class HostConfigTest {
         read("""
             include "ring.conf"
             ringsim.host { name = h1, listen-address = "10.0.0.1", bind-address = "0.0.0.0" }
+            ringsim.host.internode-tls.required = off
             """);
         var config = HostConfig.read(relative.resolve("host.conf"));
 
@@ -236,7 +239,7 @@ class HostConfigTest {
             ringsim.host {
               name = h1
               seeds = ["127.0.0.1:25520"]
-              stream-tls.key-store-password = "s3cret"
+              internode-tls.key-store-password = "s3cret"
               admin.token = s3cret
               cql-tls.key-store-pasword = s3cret
               ldap { bind-password = s3cret, hosts = [ldap] }
@@ -265,28 +268,79 @@ class HostConfigTest {
     @Test
     void authenticationWithoutMutualTlsBetweenHostsIsWarnedOf() throws IOException {
         var users = Files.writeString(folder.resolve("users"), "alice=tea\n");
-        var host = "ringsim.host { name = h1, seeds = [\"127.0.0.1:1\"], cql-port = 9042, cql-users = \"" + users
-                + "\" }\n";
-        var tls = host + "akka.remote.artery.transport = tls-tcp\n";
-        var oneWay = tls + "akka.remote.artery.ssl.config-ssl-engine.require-mutual-authentication = off";
+        var keys = "cql-port = 9042, cql-users = " + HostConfig.quoted(users.toString());
 
-        assertThat(read(host).warnings().toString()).contains("(port 25520 has no TLS, stream-port has no TLS)");
-        assertThat(read(tls).warnings().toString()).contains("(stream-port has no TLS)");
-        assertThat(read(oneWay).warnings().toString()).contains("port 25520 requires no certificate");
+        assertThat(withKeys(keys).warnings().toString()).contains("the ports between hosts are open and unencrypted");
+        assertThat(withKeys(keys + ", " + secret("only-for-this-test")).warnings())
+                .isEmpty();
+    }
+
+    private String secret(String text) throws IOException {
+        return "internode-tls.secret-file = "
+                + HostConfig.quoted(
+                        Files.writeString(folder.resolve("secret"), text).toString());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"listen-address = \"10.0.0.1\"", "bind-address = \"0.0.0.0\"", "bind-address = \"::\""})
+    void beyondLoopbackAHostNeedsTlsOrAnOptOut(String address) throws IOException {
+        assertThatExceptionOfType(BadInput.class)
+                .isThrownBy(() -> withKeys(address))
+                .withMessageContaining("host.conf:3:1: " + address.substring(0, address.indexOf(' ')))
+                .withMessageContaining("is not a loopback address")
+                .withMessageContaining("internode-tls.secret-file=")
+                .withMessageContaining("internode-tls.required=off");
+
+        var secured = withKeys(address + ", " + secret("only-for-this-test\n"));
+        var waived = withKeys(address + ", internode-tls.required = off");
+
+        assertThat(secured.akka().getString(HostKeys.TRANSPORT)).isEqualTo("tls-tcp");
+        assertThat(secured.internodeTls()).isPresent();
+        assertThat(secured.rendered()).doesNotContain("only-for-this-test");
+        assertThat(waived.internodeTls()).isEmpty();
+        assertThat(waived.warnings()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"", "s3cret", "# a comment about the secret\ns3cret-of-this-test", "s3cret-of-this-test\nshort"})
+    void aWeakSecretIsOneErrorThatDoesNotQuoteIt(String text) {
+        assertThatExceptionOfType(BadInput.class)
+                .isThrownBy(() -> withKeys("bind-address = \"0.0.0.0\", " + secret(text)))
+                .withMessageContaining("expected a secret of at least 16 characters")
+                .withMessageNotContaining("loopback")
+                .withMessageNotContaining("s3cret");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"#################", "-=-=-=-=-=-=-=-=-=\nonly-for-this-test"})
+    void aSeparatorLineIsNoSecret(String text) {
+        assertThatExceptionOfType(BadInput.class)
+                .isThrownBy(() -> withKeys(secret(text)))
+                .withMessageContaining("fewer than 5 different characters");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"transport = tls-tcp", "ssl.config-ssl-engine.require-mutual-authentication = off"})
+    void akkasOwnTlsSettingsAreRejected(String key) {
+        assertThatExceptionOfType(BadInput.class)
+                .isThrownBy(
+                        () -> read("ringsim.host { name = h1, seeds = [\"127.0.0.1:1\"] }\nakka.remote.artery." + key))
+                .withMessageContaining("set ringsim.host.internode-tls");
     }
 
     @Test
     void incompleteTlsSettingsAreRejected() {
         assertThatExceptionOfType(BadInput.class)
                 .isThrownBy(() -> read("""
-                    ringsim.host { name = h1, seeds = ["127.0.0.1:25520"], stream-tls.key-store = "h1.p12" }
+                    ringsim.host { name = h1, seeds = ["127.0.0.1:25520"], internode-tls.key-store = "h1.p12" }
                     """))
-                .withMessageContaining("stream-tls: has a key-store, but no trust-store");
+                .withMessageContaining("internode-tls: has a key-store, but no trust-store");
         assertThatExceptionOfType(BadInput.class)
                 .isThrownBy(() -> read("""
                     ringsim.host {
                       name = h1, seeds = ["127.0.0.1:25520"]
-                      stream-tls { key-store = "h1.p12", certificates = "h1.pem" }
+                      internode-tls { key-store = "h1.p12", certificates = "h1.pem" }
                     }
                     """))
                 .withMessageContaining("specify PEM files or key stores, not both");

@@ -3,6 +3,8 @@ package io.ringsim.scenario.check;
 import io.ringsim.check.Check;
 import io.ringsim.check.CheckResult;
 import io.ringsim.data.Amounts;
+import io.ringsim.metadata.MetadataStep;
+import io.ringsim.metadata.SavedMetadata;
 import io.ringsim.node.Mode;
 import io.ringsim.node.Node;
 import io.ringsim.ring.NodeId;
@@ -25,7 +27,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** Checks what only whole hosts can get wrong: a second ring, a restart without a cause, and their readiness. */
+/** Checks what only whole hosts can get wrong: a second ring, a restart without a cause, their directories, and their readiness. */
 public final class HostChecks implements RingListener {
     /** How long after a disturbance a host may restart to rejoin. TCP can take two minutes to recover from a partition. */
     private static final Duration AFTERMATH = Duration.ofMinutes(4);
@@ -84,6 +86,24 @@ public final class HostChecks implements RingListener {
                                 0, List.of(node + " belongs to a second ring; the identities are " + identities)));
             }
         });
+    }
+
+    /** A DROP or TRUNCATE fails on a full disk if a node cannot store its vote, the chosen entry, or its tables. */
+    @Override
+    public void onMetadata(Duration now, NodeId id, MetadataStep step, SavedMetadata state) {
+        var node = ring.node(id);
+        if ((step == MetadataStep.SAVED || step == MetadataStep.FAILED)
+                && node.isRunning()
+                && node.host().filter(host -> host.hasFullDisk(id)).isPresent()) {
+            invariants.report(
+                    Check.FULL_DISKS_STORE_METADATA,
+                    CheckResult.of(
+                            1,
+                            step == MetadataStep.SAVED
+                                    ? List.of()
+                                    : List.of(id + " could not store the metadata of epoch " + state.epoch()
+                                            + " on its full disk")));
+        }
     }
 
     @Override
@@ -147,6 +167,13 @@ public final class HostChecks implements RingListener {
      * @param isFaultFree whether no fault is active
      */
     public void finish(boolean isFaultFree) {
+        ring.nodes().stream()
+                .flatMap(node -> node.host().stream())
+                .distinct()
+                .flatMap(host -> host.wrongDirectoryStarts().stream())
+                .forEach(start -> invariants.reportAlways(
+                        Check.DIRECTORIES_ARE_CHECKED,
+                        CheckResult.of(1, start.stream().toList())));
         var hosts = ring.nodes().stream()
                 .filter(node -> ring.hasHosts()
                         && node.isPresent()

@@ -75,6 +75,9 @@ public final class MetadataChecks implements RingListener, NetworkObserver {
 
     @Override
     public void onMetadata(Duration now, NodeId node, MetadataStep step, SavedMetadata state) {
+        if (step == MetadataStep.FAILED) {
+            return;
+        }
         if (step != MetadataStep.LEARNED) {
             onDisk.put(node, state);
         }

@@ -31,7 +31,9 @@ public record Crash(Kind kind, List<NodeId> nodes, Optional<Duration> restartAft
         KILL(Shutdown.KILL),
         STOP(Shutdown.ORDERLY),
         /** The process is killed if it runs, and its disk is emptied. */
-        LOSE_DISK(Shutdown.KILL);
+        LOSE_DISK(Shutdown.KILL),
+        /** The host is killed, and must reject an empty, old or foreign directory. It restarts on its own. */
+        WRONG_DIRECTORY(Shutdown.KILL);
 
         private final Shutdown shutdown;
 
@@ -70,16 +72,20 @@ public record Crash(Kind kind, List<NodeId> nodes, Optional<Duration> restartAft
     /** A kill keeps the writes that a power loss discards. Only a whole host can be stopped in order. */
     private static Optional<Crash> generate(FaultDraw faultDraw) {
         var nodes = faultDraw.nodesToCrash();
-        var kind = faultDraw.pick(List.of(
-                Kind.CRASH, Kind.KILL, faultDraw.membership() == MembershipKind.AKKA_CLUSTER ? Kind.STOP : Kind.CRASH));
+        var kind = faultDraw.pick(
+                faultDraw.membership() == MembershipKind.AKKA_CLUSTER
+                        ? List.of(Kind.CRASH, Kind.KILL, Kind.STOP, Kind.WRONG_DIRECTORY)
+                        : List.of(Kind.CRASH, Kind.KILL, Kind.CRASH));
         return nodes.isEmpty() ? Optional.empty() : Optional.of(new Crash(kind, nodes, faultDraw.duration()));
     }
 
     @Override
     public Optional<Need> need() {
-        return kind == Kind.STOP
-                ? Optional.of(Need.wholeHosts("only a whole host drains its nodes when it is stopped"))
-                : Optional.empty();
+        return switch (kind) {
+            case STOP -> Optional.of(Need.wholeHosts("only a whole host drains its nodes when it is stopped"));
+            case WRONG_DIRECTORY -> Optional.of(Need.wholeHosts("only a whole host checks its directories"));
+            default -> Optional.empty();
+        };
     }
 
     @Override
@@ -130,6 +136,9 @@ public record Crash(Kind kind, List<NodeId> nodes, Optional<Duration> restartAft
                 if (!node.isRunning() && kind != Kind.LOSE_DISK) {
                     context.recordInstant(this, id + " was not running", Injection.NO_TARGET);
                     return;
+                }
+                if (kind == Kind.WRONG_DIRECTORY) {
+                    node.host().orElseThrow().tryWrongDirectory();
                 }
                 if (node.isRunning()) {
                     node.stop(kind.shutdown);

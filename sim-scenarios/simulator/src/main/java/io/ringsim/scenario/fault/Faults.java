@@ -29,6 +29,7 @@ public final class Faults {
                         Crash.Kind.KILL.definition(),
                         Crash.Kind.STOP.definition(),
                         Crash.Kind.LOSE_DISK.definition(),
+                        Crash.Kind.WRONG_DIRECTORY.definition(),
                         Start.KIND,
                         Pause.KIND,
                         LinkOutage.Kind.PARTITION.definition(),

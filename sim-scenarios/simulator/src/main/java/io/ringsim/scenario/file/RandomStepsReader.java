@@ -32,7 +32,7 @@ final class RandomStepsReader {
         if (!known.rowTables().isEmpty() || known.hasHosts()) {
             all.add(StatementGenerator.KIND);
         }
-        return read(keys, all, List.of(StatementGenerator.KIND), Optional.empty(), known);
+        return read(keys, all, List.of(StatementGenerator.KIND, OperationGenerator.SNAPSHOTS), Optional.empty(), known);
     }
 
     static Optional<RandomSteps> faults(Keys keys, ScenarioSymbols known) {
@@ -81,10 +81,10 @@ final class RandomStepsReader {
         Optional<Duration> until =
                 keys.require("until", "use until: 2m") ? keys.read("until", Units::time) : Optional.empty();
         keys.finish();
-        if (mix.contains(StatementGenerator.KIND) && known.rowTables().isEmpty() && !known.hasHosts()) {
+        if (extras.stream().anyMatch(mix::contains) && known.rowTables().isEmpty() && !known.hasHosts()) {
             keys.error(
                     "mix",
-                    "schema changes need nodes that store rows",
+                    "schema changes and snapshots need nodes that store rows",
                     "add a table such as users: { rows: 100, row: 1KiB }");
         }
         if (until.filter(end -> end.compareTo(from) <= 0).isPresent()) {

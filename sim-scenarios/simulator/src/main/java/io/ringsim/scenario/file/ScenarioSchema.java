@@ -188,7 +188,7 @@ public final class ScenarioSchema {
             case FLAG -> "flag";
             case TOKEN -> "{ \"type\": [ \"string\", \"number\" ] }";
             case COUNT -> "{ \"type\": \"integer\", \"minimum\": 1, \"maximum\": 999 }";
-            case DATACENTER, KEYSPACE, NODES -> "word";
+            case DATACENTER, KEYSPACE, NODES, NAME, TIME -> "word";
         };
     }
 }

@@ -1,11 +1,11 @@
 package io.ringsim.scenario.file;
 
-import io.ringsim.input.FormValues;
 import io.ringsim.input.MalformedText;
 import io.ringsim.input.SourceSpan;
 import io.ringsim.input.Suggestion;
 import io.ringsim.input.Units;
 import io.ringsim.operation.Alter;
+import io.ringsim.operation.FormValues;
 import io.ringsim.operation.RequestForm;
 import io.ringsim.operation.RequestForms;
 import io.ringsim.ring.Location;

@@ -18,6 +18,7 @@ import io.ringsim.scenario.Step;
 import io.ringsim.scenario.fault.Crash;
 import io.ringsim.scenario.fault.Start;
 import io.ringsim.sim.RingDesign;
+import io.ringsim.workload.Workload;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -47,6 +48,9 @@ public final class OperationGenerator {
             "cleanup",
             "flush",
             "restart");
+
+    /** The name in {@code operations.mix} for taking, loading and clearing snapshots. */
+    public static final String SNAPSHOTS = "snapshot";
 
     /** The operations that do not change the topology. */
     private static final List<String> MAINTENANCE = List.of("rebuild", "repair", "cleanup", "flush", "restart");
@@ -127,6 +131,38 @@ public final class OperationGenerator {
                 });
             }
         }
+    }
+
+    /** Generates a snapshot of some of the nodes that stay, which may later be loaded. */
+    List<Step> generateSnapshots(RandomSteps settings) {
+        var table = scenario.workloads().stream().map(Workload::table).findFirst();
+        for (var node : scenario.ring().members()) {
+            boolean isGone = scenario.timeline().stream()
+                    .anyMatch(step -> OperatorAction.matches(step, "decommission", node.node())
+                            || (step.action() instanceof Crash crash
+                                    && crash.nodes().contains(node.node())));
+            if (table.isEmpty() || isGone || !random.withProbability(MAINTAINED_SHARE)) {
+                continue;
+            }
+            var at = RandomChoices.between(settings.from(), settings.until(), random);
+            var name = "random-" + node.node();
+            steps.add(new Step(new Step.At(at), request(SNAPSHOTS, node.node(), "tag", name), Optional.of(RETRY)));
+            if (random.nextBoolean()) {
+                // Loading a table that steps truncate would bring its rows back.
+                var load = request(
+                        "load-snapshot",
+                        node.node(),
+                        "tag",
+                        name,
+                        "keyspace",
+                        table.get().keyspace(),
+                        "table",
+                        table.get().table());
+                steps.add(new Step(
+                        new Step.At(RandomChoices.between(at, settings.until(), random)), load, Optional.of(RETRY)));
+            }
+        }
+        return steps;
     }
 
     /** Returns whether every row has a second replica, from which a node can restore it. */

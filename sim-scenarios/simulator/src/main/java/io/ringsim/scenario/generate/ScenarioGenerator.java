@@ -39,6 +39,11 @@ public final class ScenarioGenerator {
                 .ifPresent(settings ->
                         generated.addAll(new StatementGenerator(with(scenario, generated), random.fork("statements"))
                                 .generate(settings)));
+        scenario.operations()
+                .filter(settings -> settings.kinds().contains(OperationGenerator.SNAPSHOTS))
+                .ifPresent(settings ->
+                        generated.addAll(new OperationGenerator(with(scenario, generated), random.fork("snapshots"))
+                                .generateSnapshots(settings)));
         var operated = with(scenario, generated);
         var faults = scenario.faults()
                 .map(new FaultGenerator(operated, random.fork("drawn faults"))::generate)

@@ -5,6 +5,7 @@ import io.ringsim.node.Mode;
 import io.ringsim.operation.Move;
 import io.ringsim.operation.Operation;
 import io.ringsim.operation.RemoveNode;
+import io.ringsim.operation.TakeSnapshot;
 import io.ringsim.ring.CassandraTokenAllocator;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Token;
@@ -96,6 +97,13 @@ final class Operator {
         if (operation instanceof OperatorAction.Requested requested
                 && requested.request().isRunByAnotherNode()) {
             return members.filter(ring -> !ring.isMember(operation.node())).isPresent();
+        }
+        if (operation instanceof OperatorAction.Requested requested
+                && requested.request() instanceof TakeSnapshot snapshot) {
+            // The node may have stopped between taking the snapshot and replying.
+            return find(operation.node())
+                    .filter(node -> node.hasSnapshot(snapshot.scope().name()))
+                    .isPresent();
         }
         if (operation instanceof OperatorAction.DrainAndRestart) {
             return find(operation.node()).filter(node -> !node.isPresent()).isPresent();

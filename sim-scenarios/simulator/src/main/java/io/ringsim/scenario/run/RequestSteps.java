@@ -2,10 +2,13 @@ package io.ringsim.scenario.run;
 
 import static java.util.Map.entry;
 
+import io.ringsim.input.Units;
 import io.ringsim.operation.Alter;
 import io.ringsim.operation.Bootstrap;
+import io.ringsim.operation.ClearSnapshot;
 import io.ringsim.operation.Decommission;
 import io.ringsim.operation.Join;
+import io.ringsim.operation.LoadSnapshot;
 import io.ringsim.operation.Move;
 import io.ringsim.operation.OperationKind.Effect;
 import io.ringsim.operation.Rebuild;
@@ -13,10 +16,13 @@ import io.ringsim.operation.Repair;
 import io.ringsim.operation.RepairOptions;
 import io.ringsim.operation.Replace;
 import io.ringsim.operation.Request;
+import io.ringsim.operation.SnapshotScope;
+import io.ringsim.operation.TakeSnapshot;
 import io.ringsim.operation.UnsafeRecover;
 import io.ringsim.ring.NodeId;
 import io.ringsim.scenario.OperatorAction;
 import io.ringsim.scenario.Scenario;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map.Entry;
 import java.util.Optional;
@@ -60,6 +66,9 @@ final class RequestSteps {
             case REBUILD -> values((Rebuild) request);
             case ALTER -> values((Alter) request);
             case REPAIR -> values(((Repair) request).options());
+            case SNAPSHOT -> values(((TakeSnapshot) request).scope(), ((TakeSnapshot) request).ttl());
+            case CLEAR_SNAPSHOT -> values(((ClearSnapshot) request).scope(), Duration.ZERO);
+            case LOAD_SNAPSHOT -> values(((LoadSnapshot) request).scope(), Duration.ZERO);
             case REMOVE, ASSASSINATE, CLEANUP, FLUSH, DRAIN -> List.of();
             case BOOTSTRAP, JOIN, REPLACE -> throw new IllegalArgumentException(request.name() + " has no form");
         };
@@ -80,6 +89,14 @@ final class RequestSteps {
                 entry("replication_factor", Integer.toString(alter.replicas())),
                 entry("dc", alter.datacenter().orElse("")),
                 entry("keyspace", alter.keyspace().orElse("")));
+    }
+
+    private static List<Entry<String, String>> values(SnapshotScope scope, Duration ttl) {
+        return List.of(
+                entry("tag", scope.name()),
+                entry("keyspace", scope.keyspace().orElse("")),
+                entry("table", scope.table().orElse("")),
+                entry("ttl", ttl.isZero() ? "" : Units.formatDuration(ttl)));
     }
 
     private static List<Entry<String, String>> values(RepairOptions options) {

@@ -689,6 +689,7 @@ final class RingRun implements AutoCloseable {
         }
         invariants.check(Invariant.acknowledgedWritesAreDurable(workloadClients));
         invariants.check(Invariant.repairsReachReplicas(workloadClients));
+        invariants.check(Invariant.snapshotsAreComplete(workloadClients));
         if (!hasCoordinator()) {
             ring.runUntil(() -> hasCoordinator() || isInterrupted(), MIN_GOSSIP_LAG);
         }

@@ -1,6 +1,7 @@
 package io.ringsim.sweep.cluster;
 
 import akka.actor.typed.ActorSystem;
+import io.ringsim.streaming.channel.SharedSecret;
 import io.ringsim.sweep.TrialQueue;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -23,7 +24,7 @@ public final class SweepHost implements AutoCloseable {
      * @param log receives a message when a worker joins or leaves; may be called on any thread
      * @throws IOException if the address cannot be bound
      */
-    public SweepHost(InetSocketAddress address, SweepSecret secret, String build, Consumer<String> log)
+    public SweepHost(InetSocketAddress address, SharedSecret secret, String build, Consumer<String> log)
             throws IOException {
         this.system =
                 SweepSystem.start(TrialProducer.create(build, log, results::incrementAndGet), address, address, secret);

@@ -1,22 +1,21 @@
 package io.ringsim.sweep.cluster;
 
 import akka.actor.Address;
-import akka.actor.BootstrapSetup;
-import akka.actor.setup.ActorSystemSetup;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.delivery.ConsumerController;
 import akka.actor.typed.receptionist.ServiceKey;
 import akka.remote.RemoteTransportException;
-import akka.remote.artery.tcp.SSLEngineProviderSetup;
 import com.typesafe.config.ConfigFactory;
 import io.ringsim.host.cluster.GuardedClusterProvider;
 import io.ringsim.network.remote.HostNetwork;
 import io.ringsim.runtime.RealWorld;
+import io.ringsim.streaming.channel.SharedSecret;
 import io.ringsim.sweep.cluster.SweepMessage.Assignment;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.LoggerFactory;
@@ -57,7 +56,7 @@ final class SweepSystem {
      * @throws IOException if the address cannot be bound
      */
     static <T> ActorSystem<T> start(
-            Behavior<T> guardian, InetSocketAddress self, InetSocketAddress sweep, SweepSecret secret)
+            Behavior<T> guardian, InetSocketAddress self, InetSocketAddress sweep, SharedSecret secret)
             throws IOException {
         LoggerFactory.getILoggerFactory(); // SLF4J warns when a thread logs while another one initializes it
         var own = new TreeMap<String, Object>();
@@ -70,9 +69,7 @@ final class SweepSystem {
                 .withFallback(HostNetwork.recommended())
                 .withFallback(ConfigFactory.load());
         try {
-            var setup = ActorSystemSetup.create(
-                    BootstrapSetup.create(GuardedClusterProvider.in(config)),
-                    SSLEngineProviderSetup.create(system -> secret.engines()));
+            var setup = GuardedClusterProvider.setup(config, Optional.of(secret.context()));
             return ActorSystem.create(guardian, NAME, setup);
         } catch (RemoteTransportException refused) {
             throw new IOException(

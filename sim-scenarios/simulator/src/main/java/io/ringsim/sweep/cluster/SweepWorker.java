@@ -13,10 +13,12 @@ import io.ringsim.scenario.file.ScenarioReader;
 import io.ringsim.scenario.log.RunListener;
 import io.ringsim.scenario.log.RunResult;
 import io.ringsim.scenario.run.ScenarioRunner;
+import io.ringsim.streaming.channel.SharedSecret;
 import io.ringsim.sweep.cluster.SweepMessage.Assignment;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
+import java.security.GeneralSecurityException;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -26,6 +28,8 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import javax.net.ssl.SSLHandshakeException;
+import javax.net.ssl.SSLSocket;
 
 /**
  * A process that runs trials for one {@link SweepHost}. It waits for the host to appear, and exits when the host
@@ -34,6 +38,7 @@ import java.util.function.Consumer;
 @RealWorld("simulations run in parallel, each on its own real thread")
 public final class SweepWorker {
     private static final long PROBE_INTERVAL_MILLIS = 250;
+    private static final int PROBE_TIMEOUT_MILLIS = 10_000;
 
     private final ScenarioRunner runner;
     private final String build;
@@ -64,7 +69,8 @@ public final class SweepWorker {
      * @throws IOException if the address cannot be bound, or the host has a different secret or RingSim build
      */
     @SuppressWarnings("FutureReturnValueIgnored") // the callback's result is not needed
-    public long work(InetSocketAddress self, InetSocketAddress sweep, SweepSecret secret, int jobs) throws IOException {
+    public long work(InetSocketAddress self, InetSocketAddress sweep, SharedSecret secret, int jobs)
+            throws IOException {
         var system = SweepSystem.start(guardian(SweepSystem.address(sweep), jobs), self, sweep, secret);
         system.getWhenTerminated().thenRun(this::stop);
         awaitSweep(sweep, secret);
@@ -78,15 +84,38 @@ public final class SweepWorker {
     }
 
     /** Blocks until the sweep host listens or the worker stops. Stops the worker if the host has another secret. */
-    private void awaitSweep(InetSocketAddress sweep, SweepSecret secret) {
+    private void awaitSweep(InetSocketAddress sweep, SharedSecret secret) {
         try {
-            while (!end.isDone() && !secret.isKnownAt(sweep)) {
+            while (!end.isDone() && !isListening(sweep, secret)) {
                 new CompletableFuture<Boolean>()
                         .completeOnTimeout(true, PROBE_INTERVAL_MILLIS, TimeUnit.MILLISECONDS)
                         .join();
             }
         } catch (IOException otherSecret) {
             end.complete(Optional.of(String.valueOf(otherSecret.getMessage())));
+        }
+    }
+
+    /**
+     * Returns true if a sweep with this secret listens at the address, and false if nothing responds. Akka would retry
+     * a failed handshake forever without reporting it.
+     *
+     * @throws IOException if the process at the address does not know this secret
+     */
+    private static boolean isListening(InetSocketAddress sweep, SharedSecret secret) throws IOException {
+        try (var socket = (SSLSocket) secret.context().getSocketFactory().createSocket()) {
+            socket.connect(sweep, PROBE_TIMEOUT_MILLIS);
+            socket.setSoTimeout(PROBE_TIMEOUT_MILLIS);
+            socket.startHandshake();
+            return true;
+        } catch (IOException failed) {
+            if (failed instanceof SSLHandshakeException && failed.getCause() instanceof GeneralSecurityException) {
+                throw new IOException(
+                        "the sweep at " + SweepSystem.text(SweepSystem.address(sweep))
+                                + " has a different secret; give the sweep and its workers the same secret",
+                        failed);
+            }
+            return false;
         }
     }
 

@@ -399,6 +399,8 @@ final class AnyScenario {
                             case KEYSPACE -> "1e3";
                             case COUNT -> Integer.toString(1 + random.nextInt(9));
                             case NODES -> node.value();
+                            case NAME -> "1e3";
+                            case TIME -> "1h";
                         });
             }
         }

@@ -17,11 +17,14 @@ import io.ringsim.scenario.fault.Faults;
 import io.ringsim.scenario.file.ScenarioLock;
 import io.ringsim.scenario.file.ScenarioReader;
 import io.ringsim.scenario.file.ScenarioWriter;
+import io.ringsim.scenario.log.RunEvent;
 import io.ringsim.scenario.log.RunListener;
 import io.ringsim.scenario.log.RunResult;
+import io.ringsim.sim.SimulatedRing;
 import io.ringsim.sweep.Shrinker;
 import io.ringsim.sweep.TrialExecutor;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
@@ -66,6 +69,8 @@ class HostsSuiteTest {
             removal-after-a-full-restart | MEMBERSHIP_MATCHES_OPERATIONS
             departure-is-not-recorded    | MEMBERSHIP_MATCHES_OPERATIONS
             hints-of-a-dropped-table     | READS_ARE_CONSISTENT
+            drop-on-full-disks           | FULL_DISKS_STORE_METADATA
+            wrong-directories            | DIRECTORIES_ARE_CHECKED
             ready-before-formed          | READS_ARE_CONSISTENT
             undeliverable-hint           | WRITES_REACH_REPLICAS
             first-seed-loses-its-disk    | HOSTS_FORM_ONE_RING
@@ -154,6 +159,41 @@ class HostsSuiteTest {
                         Check.HOSTS_ARE_READY))
                 .allMatch(check -> check(run, check).status() == CheckResult.Status.PASSED);
         assertThat(replay.traceHash()).isEqualTo(run.traceHash());
+    }
+
+    /** Seeds 18 and 99 of the suite: an inspection discarded the commit log, and a snapshot was retried for ever. */
+    @Tag("full")
+    @Test
+    void inspectingStoppedNodesLosesNoRowsAndAnExistingSnapshotEndsItsRetries() {
+        var scenario = parse("""
+            ringsim: 1
+            hosts: { count: 3, nodes: 1, num_tokens: 2 }
+            keyspaces:
+              shop: { replication: { class: SimpleStrategy, replication_factor: 3 }, tables: { orders: { rows: 5, row: 9B } } }
+            timeline:
+              - { at: 8s, do: snapshot, node: host1, tag: twice, retry: 1s }
+              - { at: 10s, do: snapshot, node: host1, tag: twice, retry: 1s }
+              - { at: 12s, do: create, table: app.t, node: host1, retry: 1s }
+              - { after: previous, do: write, table: app.t, node: host2, rows: 3 }
+              - { at: 25s, fault: kill, node: [host1, host2, host3], restart_after: 2s }
+              - { at: 50s, do: read, table: app.t, node: host3 }
+            expect: [{ failed_requests: 0, workload: timeline }, { settles_within: 1m }]
+            """);
+        var inspector = new RunListener() {
+            @Override
+            public void onEvent(RunEvent event) {}
+
+            @Override
+            public void onRing(SimulatedRing ring) {
+                ring.simulation()
+                        .events()
+                        .schedule(
+                                Duration.ofSeconds(26).toNanos(),
+                                () -> ring.nodes().forEach(node -> node.disk().bytes()));
+            }
+        };
+
+        assertThat(new RingRunner().run(scenario, 1, inspector).reason()).isEmpty();
     }
 
     /** Bytes are conserved only in size-only tables, whose files are the only ones that can arrive corrupt just once. */

@@ -9,6 +9,7 @@ import io.ringsim.scenario.Scenario;
 import io.ringsim.scenario.file.ScenarioReader;
 import io.ringsim.scenario.log.RunResult;
 import io.ringsim.scenario.run.RingRunner;
+import io.ringsim.streaming.channel.SharedSecret;
 import io.ringsim.sweep.Trial;
 import io.ringsim.sweep.TrialExecutor;
 import java.io.IOException;
@@ -48,7 +49,7 @@ class SweepHostTest {
     faults: { mix: [delay], until: 10s }
     """), Path.of("."), List.of(), new Problems());
 
-    private static final SweepSecret SECRET = new SweepSecret("only-for-this-test");
+    private static final SharedSecret SECRET = new SharedSecret("only-for-this-test");
 
     private final InetSocketAddress address = freeAddress();
     private final List<String> messages = new CopyOnWriteArrayList<>();
@@ -63,7 +64,7 @@ class SweepHostTest {
 
     private FutureTask<Long> start(SweepWorker worker) {
         var work = new FutureTask<>(() -> worker.work(
-                new InetSocketAddress(address.getAddress(), 0), address, new SweepSecret("only-for-this-test"), 1));
+                new InetSocketAddress(address.getAddress(), 0), address, new SharedSecret("only-for-this-test"), 1));
         new Thread(work).start();
         return work;
     }
@@ -140,7 +141,7 @@ class SweepHostTest {
 
     @Test
     void aPeerWithoutTheSecretIsRefusedAndAWorkerSaysWhy() throws Exception {
-        var other = new SweepSecret("the-secret-of-another-sweep");
+        var other = new SharedSecret("the-secret-of-another-sweep");
         try (var host = new SweepHost(address, SECRET, "a", messages::add)) {
             var worker = new SweepWorker(new RingRunner(), "a", messages::add);
             assertThatThrownBy(() -> worker.work(new InetSocketAddress(address.getAddress(), 0), address, other, 1))

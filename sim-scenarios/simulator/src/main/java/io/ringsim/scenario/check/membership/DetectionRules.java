@@ -33,7 +33,7 @@ final class DetectionRules {
     /** The time that hosts need after a partition to replace their stalled connections, and to merge two clusters. */
     private static final Duration RECONNECT_TIME = Duration.ofSeconds(20);
 
-    /** The {@code expected-response-after} of hosts. */
+    /** The {@code expected-response-after} of hosts, the delay of Akka's first heartbeat, and its wider first estimate. */
     private static final Duration FIRST_RESPONSE_TIME = Duration.ofSeconds(8);
 
     /** The ticks between a silence and its report: the last heartbeat, the detector's start, and its next check. */

@@ -1,7 +1,8 @@
-package io.ringsim.input;
+package io.ringsim.operation;
 
-import io.ringsim.operation.Request;
-import io.ringsim.operation.RequestForm;
+import io.ringsim.input.MalformedText;
+import io.ringsim.input.Suggestion;
+import io.ringsim.input.Units;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Partitioner;
 import java.util.List;
@@ -36,12 +37,22 @@ public record FormValues(Partitioner partitioner, List<String> datacenters, List
                 yield text;
             }
             case NODES -> text;
+            case NAME -> requireName(text);
+            case TIME -> Units.formatDuration(Units.time(text));
         };
     }
 
     private static String requireOneOf(String otherwise, String text, List<String> known) {
         if (!known.contains(text)) {
             throw new MalformedText("'" + text + "' is " + otherwise, Suggestion.remedy(text, known));
+        }
+        return text;
+    }
+
+    /** Returns the text if it is valid as the name of a directory, and otherwise throws a {@link MalformedText}. */
+    public static String requireName(String text) {
+        if (!text.matches("\\w[\\w.-]{0,249}")) {
+            throw new MalformedText("'" + text + "' is not a valid name", "use letters, digits, '.', '_' and '-'");
         }
         return text;
     }

@@ -1,0 +1,37 @@
+package io.ringsim.operation;
+
+import akka.actor.typed.Behavior;
+import io.ringsim.ring.NodeId;
+import io.ringsim.spi.Snapshots;
+import java.util.List;
+import java.util.Optional;
+import org.apiguardian.api.API;
+
+/** A request to delete a snapshot of a node in any mode, like {@code nodetool clearsnapshot}. Immutable. */
+@API(status = API.Status.INTERNAL)
+public record ClearSnapshot(NodeId node, SnapshotScope scope) implements Request {
+    static final RequestForm FORM = RequestForm.of(
+            OperationKind.CLEAR_SNAPSHOT,
+            "Deletes a snapshot of the node.",
+            List.of(SnapshotScope.TAG),
+            values -> new ClearSnapshot(values.node(), SnapshotScope.of(values)));
+
+    @Override
+    public OperationKind kind() {
+        return OperationKind.CLEAR_SNAPSHOT;
+    }
+
+    @Override
+    public Optional<String> rejectionReason(OperationPreconditions preconditions) {
+        return Optional.empty();
+    }
+
+    @Override
+    public Behavior<Operation.Command> steps(OperationContext operation, RingKnowledge now) {
+        return Steps.begin(
+                operation,
+                steps -> steps.runMaintenance(
+                        replyTo -> new Snapshots.Clear(scope.name(), replyTo),
+                        bytes -> steps.ended(new Operation.Completed(List.of()))));
+    }
+}

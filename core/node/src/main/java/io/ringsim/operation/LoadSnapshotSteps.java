@@ -1,0 +1,257 @@
+package io.ringsim.operation;
+
+import akka.actor.typed.ActorRef;
+import akka.actor.typed.Behavior;
+import akka.actor.typed.javadsl.Behaviors;
+import io.ringsim.metadata.MetadataRequest;
+import io.ringsim.operation.Operation.Command;
+import io.ringsim.ring.Keyspace;
+import io.ringsim.ring.KeyspaceRanges;
+import io.ringsim.ring.NodeId;
+import io.ringsim.ring.movement.MissingData;
+import io.ringsim.ring.movement.Transfer;
+import io.ringsim.schema.Schema;
+import io.ringsim.schema.SchemaOutcome;
+import io.ringsim.spi.Maintenance;
+import io.ringsim.spi.RangeStreamer;
+import io.ringsim.spi.RangeStreamer.SessionResult;
+import io.ringsim.spi.Snapshots;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+
+/**
+ * The steps of a load: find the snapshots, add their schema, verify their files, and send each snapshot to each replica.
+ * One session runs at a time, because each holds the Bloom filters of a whole snapshot in memory. Loading the same rows again
+ * changes nothing, so a failed load is simply repeated.
+ */
+final class LoadSnapshotSteps {
+    private static final String REPEAT = "; load the snapshot again";
+
+    /** The ranges of one snapshot for one replica. */
+    private record Delivery(Snapshots.Stored snapshot, NodeId replica, List<KeyspaceRanges> ranges) {}
+
+    /** A step that continues with the latest state of the ring. */
+    private interface Next extends Function<RingKnowledge, Behavior<Command>> {}
+
+    private final OperationContext operation;
+    private final LoadSnapshot request;
+    private final Steps steps;
+    private final RingKnowledge start;
+    private final List<SessionResult> sessions = new ArrayList<>();
+
+    private LoadSnapshotSteps(OperationContext operation, LoadSnapshot request, Steps steps, RingKnowledge start) {
+        this.operation = operation;
+        this.request = request;
+        this.steps = steps;
+        this.start = start;
+    }
+
+    static Behavior<Command> create(OperationContext operation, LoadSnapshot request, RingKnowledge now) {
+        return Steps.begin(
+                operation,
+                steps -> steps.requireMajority(
+                        now, confirmed -> new LoadSnapshotSteps(operation, request, steps, confirmed).find()));
+    }
+
+    private Behavior<Command> find() {
+        if (!start.view().futureRings().isEmpty()) {
+            return steps.refused("nodes are joining, leaving or moving; load the snapshot when they have finished");
+        }
+        var replyTo = steps.context().messageAdapter(Snapshots.SearchOutcome.class, Operation.SnapshotsFound::new);
+        operation.store().tell(new Snapshots.Find(request.directory(), replyTo));
+        return awaiting(
+                Operation.SnapshotsFound.class,
+                start,
+                (now, reply) -> reply.outcome() instanceof Snapshots.Found found
+                        ? check(found, now)
+                        : steps.failed(((Maintenance.Failed) reply.outcome()).reason()));
+    }
+
+    /** Waits for a message of one type, and follows the ring meanwhile. */
+    private <M extends Command> Behavior<Command> awaiting(
+            Class<M> type, RingKnowledge now, BiFunction<RingKnowledge, M, Behavior<Command>> next) {
+        return Behaviors.receive(Command.class)
+                .onMessage(type, message -> next.apply(now, message))
+                .onMessage(Operation.RingChanged.class, change -> awaiting(type, change.now(), next))
+                .onMessage(Operation.Cancel.class, cancel -> {
+                    operation.streamer().tell(new RangeStreamer.Cancel(plan(), cancel.reason()));
+                    return steps.failed(cancel.reason());
+                })
+                .onAnyMessage(ignored -> Behaviors.same())
+                .build();
+    }
+
+    private String plan() {
+        return operation.plan() + "-" + sessions.size();
+    }
+
+    /** Runs a command of the store. If it fails, so does the load, with the remedy after the store's reason. */
+    private Behavior<Command> askStore(
+            Function<ActorRef<Maintenance.Result>, Snapshots.Command> command,
+            String remedy,
+            RingKnowledge now,
+            Next next) {
+        var replyTo = steps.context().messageAdapter(Maintenance.Result.class, Operation.StoreReplied::new);
+        operation.store().tell(command.apply(replyTo));
+        return awaiting(
+                Operation.StoreReplied.class,
+                now,
+                (later, reply) -> reply.outcome() instanceof Maintenance.Failed failed
+                        ? steps.failed(failed.reason() + remedy)
+                        : next.apply(later));
+    }
+
+    private Behavior<Command> check(Snapshots.Found found, RingKnowledge now) {
+        var scope = request.scope();
+        var set = SnapshotSet.of(found.snapshots(), scope);
+        var partitioner = start.view().ring().partitioner();
+        // A node has at most one snapshot of a name, but any unreadable part of a backup can belong to this load.
+        if (!found.problems().isEmpty()
+                && (request.directory().isPresent() || set.snapshots().isEmpty())) {
+            return steps.refused(String.join(". ", found.problems()));
+        } else if (set.snapshots().isEmpty()) {
+            var place = request.directory().map(Path::toString).orElse("the node");
+            var names = found.snapshots().stream().map(each -> each.spec().name());
+            return steps.refused(place + " has no snapshot " + scope.name() + "; it has "
+                    + names.distinct().toList());
+        } else if (set.schema().tables().isEmpty()) {
+            return steps.refused("the snapshot " + scope.name() + " has no table " + scope.tables());
+        } else if (!set.snapshots().stream()
+                .allMatch(each -> each.spec().partitioner().equals(partitioner.name()))) {
+            return steps.refused("the snapshot is not from a ring with " + partitioner.name()
+                    + "; load it into a ring with its own partitioner");
+        }
+        set.superseded()
+                .forEach(table -> steps.report("Warning: skipping the rows of " + table
+                        + " from before a TRUNCATE or DROP between the snapshots"));
+        return addSchema(set, operation.schema(), now);
+    }
+
+    private Behavior<Command> addSchema(SnapshotSet set, Schema live, RingKnowledge now) {
+        var wanted = set.addedTo(live);
+        var keyspaces = set.schema().keyspaces().stream()
+                .map(each ->
+                        wanted.keyspace(each.keyspace().name()).orElseThrow().keyspace())
+                .toList();
+        var deliveries = deliveries(set, keyspaces);
+        var refusal = set.conflictWith(live).or(() -> unavailable(keyspaces, deliveries, now));
+        if (refusal.isPresent()) {
+            return steps.refused(refusal.get());
+        }
+        return steps.askMetadata(
+                replyTo -> new MetadataRequest.ChangeSchema(Optional.of(live), any -> wanted, replyTo),
+                now,
+                (later, outcome) -> {
+                    if (outcome instanceof SchemaOutcome.Outdated outdated) {
+                        return addSchema(set, outdated.current(), later);
+                    } else if (outcome instanceof SchemaOutcome.Failure failure) {
+                        return steps.failed(failure.reason());
+                    }
+                    wanted.metadata().stream()
+                            .filter(table -> live.table(table.id()).isEmpty())
+                            .forEach(table -> steps.report("Created the table " + table.id()));
+                    steps.report("Verifying the files");
+                    Next last = confirmed -> finish(set, keyspaces, confirmed);
+                    return askStore(
+                            replyTo -> new Snapshots.Verify(set.snapshots(), replyTo),
+                            "",
+                            later,
+                            verified -> deliver(deliveries, verified, last));
+                });
+    }
+
+    private List<Delivery> deliveries(SnapshotSet set, List<Keyspace> keyspaces) {
+        var ring = start.view().ring();
+        var deliveries = new ArrayList<Delivery>();
+        for (var replica : ring.nodes().stream().sorted().toList()) {
+            var owned = KeyspaceRanges.owned(keyspaces, ring, replica);
+            for (var snapshot : set.snapshots()) {
+                var ranges = owned.stream()
+                        .map(own -> new KeyspaceRanges(
+                                own.keyspace(), snapshot.spec().covered(own.keyspace(), own.ranges())))
+                        .filter(common -> !common.ranges().isEmpty())
+                        .toList();
+                if (!ranges.isEmpty()) {
+                    deliveries.add(new Delivery(snapshot, replica, ranges));
+                }
+            }
+        }
+        return deliveries;
+    }
+
+    private Optional<String> unavailable(List<Keyspace> keyspaces, List<Delivery> deliveries, RingKnowledge now) {
+        var ring = start.view().ring();
+        return keyspaces.stream()
+                .filter(keyspace -> keyspace.replication()
+                        .replicas(ring, ring.tokens().get(0))
+                        .isEmpty())
+                .findFirst()
+                .map(keyspace -> "the keyspace " + keyspace.name() + " has no replicas in this ring with "
+                        + keyspace.replication().options() + "; create or alter it first")
+                .or(() -> deliveries.stream()
+                        .map(Delivery::replica)
+                        .filter(now.alive(operation.node()).negate())
+                        .findFirst()
+                        .map(replica -> "the replica " + replica + " is down; start, replace or remove it first"));
+    }
+
+    private Behavior<Command> deliver(List<Delivery> remaining, RingKnowledge now, Next last) {
+        if (remaining.isEmpty()) {
+            return steps.requireMajority(now, last);
+        }
+        var next = remaining.get(0);
+        var self = operation.node();
+        steps.report("Loading the snapshot of " + next.snapshot().spec().node() + " into " + next.replica() + "; "
+                + (remaining.size() - 1) + " more to go");
+        Next rest = later -> deliver(remaining.subList(1, remaining.size()), later, last);
+        if (next.replica().equals(self)) {
+            return askStore(
+                    replyTo -> new Snapshots.Import(operation.plan(), self, next.snapshot(), next.ranges(), replyTo),
+                    REPEAT,
+                    now,
+                    rest);
+        }
+        var transfers = next.ranges().stream()
+                .flatMap(each ->
+                        each.ranges().stream().map(range -> new Transfer(each.keyspace(), range, self, next.replica())))
+                .toList();
+        var events = steps.context().messageAdapter(RangeStreamer.Event.class, Operation.Streamed::new);
+        operation
+                .streamer()
+                .tell(new RangeStreamer.Stream(plan(), "Bulk Load", transfers, Optional.of(next.snapshot()), events));
+        return streaming(now, rest);
+    }
+
+    private Behavior<Command> streaming(RingKnowledge now, Next next) {
+        return awaiting(Operation.Streamed.class, now, (later, streamed) -> {
+            operation.owner().tell(new Operation.Streaming(streamed.event()));
+            if (!(streamed.event() instanceof RangeStreamer.Finished finished)) {
+                return streaming(later, next);
+            }
+            sessions.addAll(finished.sessions());
+            return finished.succeeded()
+                    ? next.apply(later)
+                    : steps.ended(new Operation.Failed(Steps.describeFailures(finished.sessions()) + REPEAT, sessions));
+        });
+    }
+
+    /** A node that has begun to gain ranges may have streamed them before the rows arrived. */
+    private Behavior<Command> finish(SnapshotSet set, List<Keyspace> keyspaces, RingKnowledge now) {
+        // Without a directory, the other nodes load their own ranges.
+        List<MissingData> missing = request.directory().isPresent()
+                ? set.missing(keyspaces, start.view().ring())
+                : List.of();
+        boolean isUnchanged = now.view().futureRings().isEmpty()
+                && now.view().ring().equals(start.view().ring())
+                && now.keyspaces().containsAll(keyspaces);
+        return isUnchanged
+                ? steps.completed(
+                        new Operation.Completed(sessions, missing),
+                        "Loaded the snapshot " + request.scope().name())
+                : steps.ended(new Operation.Failed("the replicas changed during the load" + REPEAT, sessions));
+    }
+}

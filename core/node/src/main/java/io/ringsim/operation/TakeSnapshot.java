@@ -1,0 +1,58 @@
+package io.ringsim.operation;
+
+import akka.actor.typed.Behavior;
+import io.ringsim.input.Units;
+import io.ringsim.operation.RequestForm.Field;
+import io.ringsim.operation.RequestForm.Kind;
+import io.ringsim.ring.NodeId;
+import io.ringsim.spi.Snapshots;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.apiguardian.api.API;
+
+/**
+ * A request to take a snapshot of a member, like {@code nodetool snapshot}. The snapshot has every write that the node
+ * had acknowledged before. Immutable.
+ *
+ * @param ttl the time after which the node deletes the snapshot; zero means never
+ */
+@API(status = API.Status.INTERNAL)
+public record TakeSnapshot(NodeId node, SnapshotScope scope, Duration ttl) implements Request {
+    static final RequestForm FORM = RequestForm.of(
+            OperationKind.SNAPSHOT,
+            "Takes a snapshot of the node's tables and their schema.",
+            List.of(
+                    SnapshotScope.TAG,
+                    SnapshotScope.KEYSPACE,
+                    SnapshotScope.TABLE,
+                    Field.optional("ttl", Kind.TIME, "delete the snapshot after this time", "7d")),
+            values -> new TakeSnapshot(
+                    values.node(),
+                    SnapshotScope.of(values),
+                    values.text("ttl").map(Units::time).orElse(Duration.ZERO)));
+
+    @Override
+    public OperationKind kind() {
+        return OperationKind.SNAPSHOT;
+    }
+
+    @Override
+    public Optional<String> rejectionReason(OperationPreconditions preconditions) {
+        return scope.name().startsWith(Snapshots.AUTOMATIC_PREFIX)
+                ? Optional.of("names that start with auto- are reserved for DROP and TRUNCATE; use another name")
+                : preconditions.rejectIfNotMember();
+    }
+
+    @Override
+    public Behavior<Operation.Command> steps(OperationContext operation, RingKnowledge now) {
+        var spec = Snapshots.Spec.of(scope.name(), node, now.view().ring(), operation.schema(), scope::includes);
+        return Steps.begin(
+                operation,
+                steps -> spec.schema().tables().isEmpty()
+                        ? steps.refused("the ring has no table " + scope.tables())
+                        : steps.runMaintenance(
+                                replyTo -> new Snapshots.Take(spec, ttl, replyTo),
+                                bytes -> steps.ended(new Operation.Completed(List.of()))));
+    }
+}

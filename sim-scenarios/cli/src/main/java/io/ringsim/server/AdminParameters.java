@@ -1,0 +1,41 @@
+package io.ringsim.server;
+
+import io.ringsim.operation.RequestForms;
+import java.util.Collection;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Function;
+
+/**
+ * The parameters of the admin operations. The server and the {@code admin} command reject all others, because an ignored
+ * parameter would widen an operation: to all tables, or to the whole host.
+ */
+public final class AdminParameters {
+    private AdminParameters() {}
+
+    /** Returns a new map from the name of each operation to the names of its parameters. */
+    public static SortedMap<String, SortedSet<String>> byOperation() {
+        var all = new TreeMap<String, SortedSet<String>>();
+        Function<String, SortedSet<String>> of = name -> all.computeIfAbsent(name, any -> new TreeSet<>());
+        for (var form : RequestForms.ALL) {
+            of.apply(form.name()).add("node");
+            form.fields().forEach(field -> of.apply(form.name()).add(field.name()));
+        }
+        for (var test : TestOperation.values()) {
+            of.apply(test.toString()).addAll(test.parameters());
+        }
+        all.put("init", new TreeSet<>());
+        List.of("cancel", "snapshots").forEach(name -> of.apply(name).add("node"));
+        List.of("leave", "remove").forEach(name -> of.apply(name).add("force"));
+        of.apply("load-snapshot").add("directory");
+        return all;
+    }
+
+    /** Returns the remedy for a rejected parameter, given the accepted ones as the user writes them. */
+    public static String remedy(Collection<String> accepted) {
+        return accepted.isEmpty() ? "omit it" : "use only " + String.join(", ", accepted);
+    }
+}

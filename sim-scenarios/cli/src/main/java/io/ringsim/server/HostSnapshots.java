@@ -1,0 +1,71 @@
+package io.ringsim.server;
+
+import io.ringsim.ring.NodeId;
+import io.ringsim.spi.Maintenance;
+import io.ringsim.spi.Snapshots;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * The snapshots of some nodes of a host, for the admin operations.
+ *
+ * @param problems one message for each node or snapshot that cannot be listed
+ */
+record HostSnapshots(SortedMap<NodeId, Snapshots.Found> byNode, List<String> problems) {
+    private record SnapshotJson(
+            String name,
+            String node,
+            String directory,
+            String created,
+            Optional<String> expires,
+            long bytes,
+            List<String> tables) {}
+
+    /** Lists the snapshots of the nodes. Blocks. */
+    static HostSnapshots of(RingHostFacade host, List<NodeId> nodes) {
+        var listed = new HostSnapshots(new TreeMap<>(), new ArrayList<>());
+        for (var node : nodes) {
+            var outcome = host.snapshots(node);
+            if (outcome instanceof Snapshots.Found found) {
+                listed.byNode.put(node, found);
+                found.problems().forEach(problem -> listed.problems.add(node + ": " + problem));
+            } else {
+                listed.problems.add(node + ": " + ((Maintenance.Failed) outcome).reason());
+            }
+        }
+        return listed;
+    }
+
+    /** Returns whether the node's snapshots are known, and none has the name. */
+    boolean lacks(NodeId node, String name) {
+        var own = byNode.get(node);
+        return own != null
+                && own.problems().isEmpty()
+                && own.snapshots().stream().noneMatch(each -> each.spec().name().equals(name));
+    }
+
+    /** Returns the outcome of the operation {@code snapshots}, as one line of JSON. */
+    String json() {
+        var all = new ArrayList<SnapshotJson>();
+        byNode.forEach((node, own) -> own.snapshots()
+                .forEach(each -> all.add(new SnapshotJson(
+                        each.spec().name(),
+                        node.value(),
+                        node + "/" + each.directory(),
+                        Instant.ofEpochMilli(each.manifest().createdMillis()).toString(),
+                        each.manifest().expires().map(Instant::toString),
+                        each.manifest().bytes(),
+                        each.manifest().tables().stream()
+                                .map(files -> files.table().toString())
+                                .toList()))));
+        return Outcomes.json(
+                problems.isEmpty() ? "completed" : "failed",
+                String.join("; ", problems),
+                Collections.singletonMap("snapshots", all));
+    }
+}

@@ -1,0 +1,133 @@
+package io.ringsim.host;
+
+import akka.actor.typed.ActorSystem;
+import akka.actor.typed.Behavior;
+import akka.actor.typed.javadsl.Behaviors;
+import io.ringsim.ring.NodeId;
+import io.ringsim.runtime.Clock;
+import io.ringsim.runtime.Randomness;
+import io.ringsim.storage.disk.Reserve;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Keeps the directories of a running host in order: checks and advances their {@link DirectoryIdentities}, and refills the
+ * {@link Reserve} of each node. Thread-safe; all methods block on the disk.
+ */
+final class DirectoryKeeper {
+    /** A copy of a directory is recognized as old if the host has run for this long since. */
+    private static final Duration INTERVAL = Duration.ofSeconds(10);
+
+    private static final Logger LOG = LoggerFactory.getLogger(RingHost.class);
+
+    private final HostSettings settings;
+    private final HostDisks disks;
+    private final Clock clock;
+    private final Randomness random;
+
+    /** The nodes that have started before. Their directories may have vanished since the last check. */
+    private final Set<NodeId> prepared = new TreeSet<>();
+
+    private Optional<DirectoryIdentities> identities = Optional.empty();
+    private DirectoryIdentities.Head head;
+    private boolean isStarting = true;
+    private String failure = "";
+
+    DirectoryKeeper(HostSettings settings, HostDisks disks, ActorSystem<?> system) throws IOException {
+        this.head = DirectoryIdentities.Head.of(disks.ofHost());
+        this.settings = settings;
+        this.disks = disks;
+        this.clock = Clock.of(system);
+        this.random = Randomness.of(system, "directories of " + settings.name() + " " + clock.nanos());
+    }
+
+    /** Returns an actor that calls {@link #keep} periodically, and passes each result to the callback. */
+    Behavior<Duration> periodically(Consumer<Optional<String>> checked) {
+        return Behaviors.withTimers(timers -> {
+            timers.startTimerWithFixedDelay(INTERVAL, INTERVAL);
+            return Behaviors.receiveMessage(tick -> {
+                checked.accept(keep());
+                return Behaviors.same();
+            });
+        });
+    }
+
+    /**
+     * Prepares the directories of a node that is about to start.
+     *
+     * @throws IOException if the host must not use its directories, or a new one cannot be given an identity
+     */
+    synchronized void prepare(NodeId node) throws IOException {
+        if (!prepared.add(node) || !isProtected(node)) {
+            keep();
+        }
+        if (!isProtected(node)) {
+            throw new IOException(failure);
+        }
+    }
+
+    private boolean isProtected(NodeId node) {
+        return identities.filter(known -> known.protects(node)).isPresent();
+    }
+
+    private DirectoryIdentities read() throws IOException {
+        var read = DirectoryIdentities.read(settings, disks, isStarting);
+        head = read.headAfter(head);
+        return read;
+    }
+
+    /** Makes all copies invalid that were taken while the nodes ran. */
+    synchronized void finish() {
+        if (identities.isPresent()) {
+            keep();
+        }
+    }
+
+    /** Returns why the host must not use its directories, if it must not. Other failures are logged, and retried. */
+    synchronized Optional<String> keep() {
+        var before = failure;
+        failure = "";
+        try {
+            identities = Optional.empty();
+            var read = read();
+            if (read.isAccepted()) {
+                LOG.warn("{} accepts its directories as they are; {}", settings.name(), DirectoryIdentities.REPAIR);
+            }
+            attempt(() -> read.advance(clock.instant(), random));
+            identities = Optional.of(read());
+            isStarting = identities.get().isAccepted();
+            for (var root : disks.roots(settings.directory())) {
+                for (var node : DirectoryIdentities.nodes(settings, disks)) {
+                    attempt(() -> Reserve.fill(root.disks().of(node).disk(), disks.reserveBytes()));
+                }
+            }
+
+        } catch (DataFormat.Unsupported refused) {
+            failure = String.valueOf(refused.getMessage());
+            return Optional.of(failure);
+        } catch (IOException failed) {
+            failure = String.valueOf(failed.getMessage());
+        }
+        if (before.isEmpty() && !failure.isEmpty()) {
+            LOG.warn(
+                    "{} cannot update the identities of its directories or its reserved space, retrying: {}",
+                    settings.name(),
+                    failure);
+        }
+        return Optional.empty();
+    }
+
+    private void attempt(Reserve.Write write) {
+        try {
+            write.run();
+        } catch (IOException failed) {
+            failure = failure.isEmpty() ? String.valueOf(failed.getMessage()) : failure;
+        }
+    }
+}

@@ -1,0 +1,144 @@
+package io.ringsim.host;
+
+import io.ringsim.input.BadInput;
+import io.ringsim.input.Source;
+import io.ringsim.runtime.RealWorld;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.KeyManagementException;
+import java.security.SecureRandom;
+import java.util.Arrays;
+import java.util.List;
+import javax.net.ssl.KeyManager;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLContextSpi;
+import javax.net.ssl.SSLEngine;
+import javax.net.ssl.SSLServerSocketFactory;
+import javax.net.ssl.SSLSessionContext;
+import javax.net.ssl.SSLSocketFactory;
+import javax.net.ssl.TrustManager;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * A TLS context that follows its files. Each new engine or socket factory first checks them for changes. The whole
+ * context is replaced, with its session cache, so a peer that is no longer trusted cannot resume a session. Thread-safe.
+ */
+@RealWorld("reads keys from real files")
+final class RenewingTls extends SSLContextSpi {
+    private static final Logger LOG = LoggerFactory.getLogger(RenewingTls.class);
+
+    /** Creates a context from the present content of the files. */
+    interface Loader {
+        SSLContext load() throws IOException;
+    }
+
+    private final String section;
+    private final List<Path> files;
+    private final Loader loader;
+
+    /** The versions of the files at the last attempt, so that a broken file is parsed and logged once. */
+    private List<String> attempted;
+
+    private SSLContext loaded;
+
+    private RenewingTls(String section, List<Path> files, Loader loader) throws IOException {
+        this.section = section;
+        this.files = files;
+        this.loader = loader;
+        this.attempted = versions();
+        this.loaded = load();
+    }
+
+    /**
+     * Loads a context.
+     *
+     * @param section the name of the settings, for the log
+     * @throws IOException if the files are unusable now
+     */
+    static SSLContext of(String section, List<Path> files, Loader loader) throws IOException {
+        var renewing = new RenewingTls(section, files, loader);
+        return new SSLContext(renewing, renewing.loaded.getProvider(), renewing.loaded.getProtocol()) {};
+    }
+
+    private synchronized SSLContext current() {
+        var versions = versions();
+        if (!versions.equals(attempted)) {
+            attempted = versions;
+            try {
+                loaded = load();
+                LOG.info("{}: reloaded {} for new connections", section, files);
+            } catch (IOException broken) {
+                LOG.warn(
+                        "{}: keeping the previous keys until the files are corrected: {}",
+                        section,
+                        broken.getMessage());
+            }
+        }
+        return loaded;
+    }
+
+    private SSLContext load() throws IOException {
+        for (var file : files) {
+            if (!Files.isRegularFile(file) || !Files.isReadable(file)) {
+                throw new IOException(file + " is not a readable file");
+            }
+        }
+        try {
+            return loader.load();
+        } catch (BadInput | IllegalArgumentException malformed) { // too large, or invalid Base64
+            throw new IOException(files + " cannot be used: " + malformed.getMessage(), malformed);
+        }
+    }
+
+    private List<String> versions() {
+        return files.stream().map(RenewingTls::version).toList();
+    }
+
+    /** Includes the content, because a copy can keep the modification time, and two writes can have the same. */
+    private static String version(Path file) {
+        try {
+            return Files.getLastModifiedTime(file) + " "
+                    + Arrays.hashCode(Source.bytes(file, Source.MAX_SETTINGS_BYTES));
+        } catch (IOException | BadInput unreadable) {
+            return unreadable.toString();
+        }
+    }
+
+    @Override
+    protected void engineInit(KeyManager[] keys, TrustManager[] trust, SecureRandom random)
+            throws KeyManagementException {
+        throw new KeyManagementException("the keys of " + section + " come from " + files);
+    }
+
+    @Override
+    protected SSLEngine engineCreateSSLEngine() {
+        return current().createSSLEngine();
+    }
+
+    @Override
+    protected SSLEngine engineCreateSSLEngine(String host, int port) {
+        return current().createSSLEngine(host, port);
+    }
+
+    @Override
+    protected SSLSocketFactory engineGetSocketFactory() {
+        return current().getSocketFactory();
+    }
+
+    @Override
+    protected SSLServerSocketFactory engineGetServerSocketFactory() {
+        return current().getServerSocketFactory();
+    }
+
+    @Override
+    protected SSLSessionContext engineGetServerSessionContext() {
+        return current().getServerSessionContext();
+    }
+
+    @Override
+    protected SSLSessionContext engineGetClientSessionContext() {
+        return current().getClientSessionContext();
+    }
+}

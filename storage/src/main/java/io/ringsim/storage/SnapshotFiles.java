@@ -1,0 +1,202 @@
+package io.ringsim.storage;
+
+import io.ringsim.data.Bytes;
+import io.ringsim.data.TableId;
+import io.ringsim.data.TableMetadata;
+import io.ringsim.network.wire.UnreadableException;
+import io.ringsim.network.wire.WireCodec;
+import io.ringsim.ring.Partitioner;
+import io.ringsim.spi.Snapshots;
+import io.ringsim.storage.disk.CorruptFile;
+import io.ringsim.storage.disk.Disk;
+import io.ringsim.storage.disk.RealDisk;
+import io.ringsim.storage.disk.WholeFiles;
+import io.ringsim.storage.engine.TableDirectories;
+import io.ringsim.storage.sstable.SSTableId;
+import io.ringsim.storage.sstable.SSTableReader;
+import io.ringsim.storage.sstable.SSTableVerifier;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The files of the snapshots on one disk. All methods block on the disk.
+ *
+ * <pre>
+ * snapshots/NAME/KEYSPACE/TABLE/rs-N-big-*   hard links to the SSTables
+ * snapshots/NAME/schema.cql                  the schema, for people
+ * snapshots/NAME/snapshot-manifest           written last and deleted first, so it marks a complete snapshot
+ * </pre>
+ */
+public record SnapshotFiles(Disk disk) {
+    /** The directory of the snapshots, relative to the root of the disk. */
+    public static final String ROOT = "snapshots";
+
+    private static final String MANIFEST = "snapshot-manifest";
+    private static final String NEWER = "use the release of RingSim that took the snapshot, or a later one";
+    private static final String MERGE =
+            "copy the whole snapshot, and merge its parts from all data directories of its node into one directory";
+    private static final int MAX_BYTES = 256 << 20;
+    private static final WireCodec CODEC = new WireCodec(MAX_BYTES);
+
+    /** Limits a search that follows a loop of symbolic links. */
+    private static final int MAX_DEPTH = 8;
+
+    /** Returns the snapshots below a directory of the host, or these if there is none. */
+    SnapshotFiles at(Optional<Path> root) throws IOException {
+        if (root.isPresent() && !Files.isDirectory(root.get())) {
+            throw new IOException(
+                    root.get().toAbsolutePath() + " is not a directory on this host; copy the snapshots there");
+        }
+        return root.isPresent() ? new SnapshotFiles(RealDisk.at(root.get())) : this;
+    }
+
+    private static String directoryOf(String name) {
+        return ROOT + "/" + name;
+    }
+
+    private static String child(String directory, String name) {
+        return directory.isEmpty() ? name : directory + "/" + name;
+    }
+
+    private static String directoryOf(String snapshot, TableId table) {
+        return child(snapshot, table.keyspace() + "/" + table.table());
+    }
+
+    boolean exists(String name) throws IOException {
+        return disk.exists(child(directoryOf(name), MANIFEST));
+    }
+
+    /** Links the SSTables of a table into a snapshot, durably. */
+    Snapshots.TableFiles link(String name, TableId table, List<SSTableReader> sstables) throws IOException {
+        var directory = directoryOf(directoryOf(name), table);
+        for (var sstable : sstables) {
+            for (var component : sstable.components()) {
+                disk.link(sstable.path(component), child(directory, sstable.id().fileName(component)));
+            }
+        }
+        if (!sstables.isEmpty()) {
+            disk.syncDirectory(directory);
+        }
+        return new Snapshots.TableFiles(
+                table,
+                sstables.stream().map(sstable -> sstable.id().generation()).toList(),
+                sstables.stream().mapToLong(SSTableReader::onDiskBytes).sum());
+    }
+
+    /** Completes a snapshot whose SSTables are linked. */
+    void complete(Snapshots.Manifest manifest, String cql) throws IOException {
+        var directory = directoryOf(manifest.spec().name());
+        WholeFiles.write(disk, child(directory, "schema.cql"), cql.getBytes(StandardCharsets.UTF_8));
+        disk.syncDirectory(directory);
+        var body = CODEC.write(manifest);
+        var content = ByteBuffer.allocate(Integer.BYTES + body.length);
+        content.putInt(Bytes.wrap(body).crc32c()).put(body);
+        WholeFiles.replace(disk, child(directory, MANIFEST), content.array());
+    }
+
+    private Snapshots.Manifest read(String directory) throws IOException {
+        var path = child(directory, MANIFEST);
+        var remedy = "use another copy of the snapshot, or delete it";
+        var content = WholeFiles.read(disk, path, Integer.BYTES, MAX_BYTES, remedy);
+        var body = Arrays.copyOfRange(content, Integer.BYTES, content.length);
+        if (Bytes.wrap(body).crc32c() != ByteBuffer.wrap(content).getInt()) {
+            throw new CorruptFile(path, 0, "checksum mismatch", remedy);
+        }
+        try {
+            return CODEC.read(Snapshots.Manifest.class, body);
+        } catch (UnreadableException unreadable) {
+            // The checksum is valid, so the snapshot must not be deleted as corrupt.
+            throw new CorruptFile(path, Integer.BYTES, "unknown content: " + unreadable.getMessage(), NEWER);
+        }
+    }
+
+    /** Returns the complete snapshots, as {@link Snapshots.Find} describes. */
+    public Snapshots.Found find(Optional<Path> root) throws IOException {
+        var found = new ArrayList<Snapshots.Stored>();
+        var problems = new ArrayList<String>();
+        at(root).find(root, root.isPresent() ? "" : ROOT, 0, found, problems);
+        return new Snapshots.Found(found, problems);
+    }
+
+    private void find(
+            Optional<Path> root, String directory, int depth, List<Snapshots.Stored> found, List<String> problems)
+            throws IOException {
+        var names = disk.list(directory);
+        if (names.contains(MANIFEST)) {
+            try {
+                found.add(new Snapshots.Stored(root, directory, read(directory)));
+            } catch (CorruptFile corrupt) {
+                problems.add(prefixOf(root) + corrupt.getMessage());
+            }
+        } else if (root.isPresent()
+                && names.stream().anyMatch(name -> SSTableId.ofFile(name).isPresent())) {
+            // Without a root, these belong to a snapshot that is being taken or deleted.
+            problems.add(prefixOf(root) + directory + " has SSTables, but their " + MANIFEST + " is missing; " + MERGE);
+        } else if (depth < MAX_DEPTH) {
+            for (var name : TableDirectories.subdirectories(disk, directory)) {
+                boolean isLive = name.equals(TableDirectories.ROOT) && disk.exists(child(directory, RealDisk.LOCK));
+                if (!isLive && !name.equals("lost+found")) {
+                    find(root, child(directory, name), depth + 1, found, problems);
+                }
+            }
+        }
+    }
+
+    /** Returns the text that turns a path below the root into a path of the host. */
+    private static String prefixOf(Optional<Path> root) {
+        return root.map(path -> path.toAbsolutePath() + "/").orElse("");
+    }
+
+    /** Reads a whole SSTable of a snapshot and returns true. Throws if one of its files is missing or corrupt. */
+    boolean verify(Snapshots.Stored snapshot, TableId table, long generation) throws IOException {
+        var source = at(snapshot.root()).disk;
+        var directory = directoryOf(snapshot.directory(), table);
+        var problems = SSTableVerifier.verify(source, directory, new SSTableId(generation));
+        if (problems.isEmpty()) {
+            return true;
+        }
+        var corrupt = problems.get(0).corrupt();
+        var prefix = prefixOf(snapshot.root());
+        var remedy = "replace the file with an intact copy, or move " + prefix + snapshot.directory()
+                + " away to load only the snapshots of the other nodes";
+        throw new IOException(prefix + corrupt.finding() + "; " + (source.exists(corrupt.path()) ? remedy : MERGE));
+    }
+
+    /** Opens an SSTable of a snapshot. The caller releases the reader. */
+    public SSTableReader open(Snapshots.Stored snapshot, TableMetadata table, long generation, Partitioner partitioner)
+            throws IOException {
+        var directory = directoryOf(snapshot.directory(), table.id());
+        return SSTableReader.open(at(snapshot.root()).disk, directory, new SSTableId(generation), table, partitioner);
+    }
+
+    /** Deletes a snapshot, or what a failed one has left. Returns false if there is no such directory. */
+    boolean delete(String name) throws IOException {
+        var directory = directoryOf(name);
+        if (!disk.exists(directory)) {
+            return false;
+        }
+        disk.delete(child(directory, MANIFEST));
+        disk.syncDirectory(directory);
+        TableDirectories.delete(disk, directory);
+        return true;
+    }
+
+    /** Returns the names of all snapshots, including incomplete ones. */
+    List<String> names() throws IOException {
+        return TableDirectories.subdirectories(disk, ROOT);
+    }
+
+    /** Returns whether a snapshot has expired, or was left incomplete by a crash. */
+    boolean isObsolete(String name, Instant now) throws IOException {
+        return !exists(name)
+                || read(directoryOf(name)).expires().filter(now::isAfter).isPresent();
+    }
+}

@@ -1,0 +1,241 @@
+package io.ringsim.storage;
+
+import akka.actor.typed.ActorRef;
+import akka.actor.typed.Behavior;
+import akka.actor.typed.javadsl.BehaviorBuilder;
+import akka.actor.typed.javadsl.Behaviors;
+import io.ringsim.data.Amounts;
+import io.ringsim.data.TableId;
+import io.ringsim.data.TableMetadata;
+import io.ringsim.ring.KeyspaceRanges;
+import io.ringsim.ring.TokenRange;
+import io.ringsim.runtime.Clock;
+import io.ringsim.spi.LocalStore;
+import io.ringsim.spi.Maintenance;
+import io.ringsim.spi.Snapshots;
+import io.ringsim.storage.engine.StorageEngine;
+import io.ringsim.storage.sstable.SSTableReader;
+import io.ringsim.storage.table.Io;
+import io.ringsim.storage.table.Selection;
+import io.ringsim.storage.table.TableStore;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The message handlers of an open store for snapshots. Every change of a snapshot is one task of the flush queue, so no
+ * task sees an unfinished one.
+ */
+final class SnapshotHandlers {
+    private static final Logger LOG = LoggerFactory.getLogger(SnapshotHandlers.class);
+
+    /** The interval of the search for expired snapshots, as in Cassandra's {@code SnapshotManager}. */
+    private static final Duration EXPIRY_INTERVAL = Duration.ofMinutes(1);
+
+    private final Storage.Setup setup;
+    private final StorageEngine engine;
+    private final Io io;
+    private final Clock clock;
+    private final SnapshotFiles files;
+
+    SnapshotHandlers(Storage.Setup setup, StorageEngine engine, Io io, Clock clock) {
+        this.setup = setup;
+        this.engine = engine;
+        this.io = io;
+        this.clock = clock;
+        this.files = new SnapshotFiles(setup.disk());
+        scheduleExpiry();
+    }
+
+    BehaviorBuilder<LocalStore.Command> addTo(BehaviorBuilder<LocalStore.Command> store) {
+        return store.onMessage(Snapshots.Take.class, this::onTake)
+                .onMessage(Snapshots.Clear.class, this::onClear)
+                .onMessage(Snapshots.Find.class, this::onFind)
+                .onMessage(Snapshots.Verify.class, this::onVerify);
+    }
+
+    private Behavior<LocalStore.Command> onTake(Snapshots.Take take) {
+        take(
+                take.spec(),
+                take.ttl(),
+                DiskOutcomes.replyingTo(take.replyTo(), Maintenance.Done::new, Maintenance.Failed::new));
+        return Behaviors.same();
+    }
+
+    private Behavior<LocalStore.Command> onClear(Snapshots.Clear clear) {
+        io.run(
+                Io.TaskQueue.FLUSH,
+                () -> files.delete(clear.name())
+                        ? new Maintenance.Done(0)
+                        : new Maintenance.Failed(
+                                "there is no snapshot " + clear.name() + "; the node has " + files.names()),
+                DiskOutcomes.<Maintenance.Result, Maintenance.Result>replyingTo(
+                        clear.replyTo(), result -> result, Maintenance.Failed::new));
+        return Behaviors.same();
+    }
+
+    private Behavior<LocalStore.Command> onFind(Snapshots.Find find) {
+        io.run(
+                Io.TaskQueue.READ,
+                () -> files.find(find.root()),
+                DiskOutcomes.replyingTo(find.replyTo(), found -> found, Maintenance.Failed::new));
+        return Behaviors.same();
+    }
+
+    private Behavior<LocalStore.Command> onVerify(Snapshots.Verify verify) {
+        var tasks = new ArrayList<Io.Task<Boolean>>();
+        for (var snapshot : verify.snapshots()) {
+            for (var table : snapshot.manifest().tables()) {
+                table.generations().forEach(each -> tasks.add(() -> files.verify(snapshot, table.table(), each)));
+            }
+        }
+        verify(tasks.iterator(), verify.replyTo());
+        return Behaviors.same();
+    }
+
+    /** Runs one task at a time, so that a large backup occupies only one thread of the read queue. */
+    private void verify(Iterator<Io.Task<Boolean>> tasks, ActorRef<? super Maintenance.Result> replyTo) {
+        if (tasks.hasNext()) {
+            io.run(Io.TaskQueue.READ, tasks.next(), Io.Outcome.of(done -> verify(tasks, replyTo), reason -> {
+                LOG.warn("cannot load a snapshot: {}", reason.getMessage());
+                replyTo.tell(new Maintenance.Failed(DiskOutcomes.messageOf(reason)));
+            }));
+        } else {
+            replyTo.tell(new Maintenance.Done(0));
+        }
+    }
+
+    /** Takes the snapshots before a drop, one at a time, and then runs the drop. A snapshot that fails is only logged. */
+    void takeAutomatic(List<Snapshots.Spec> specs, Runnable drop) {
+        if (specs.isEmpty() || setup.settings().autoSnapshot().ttl().isZero()) {
+            drop.run();
+            return;
+        }
+        var spec = specs.get(0);
+        Runnable next = () -> takeAutomatic(specs.subList(1, specs.size()), drop);
+        Consumer<IOException> skip = reason -> {
+            LOG.warn(
+                    "{} deletes {} without a snapshot: {}",
+                    spec.node(),
+                    tablesOf(spec).get(0),
+                    reason.getMessage());
+            next.run();
+        };
+        Consumer<Boolean> proceed = isNeeded -> {
+            if (isNeeded) {
+                take(spec, setup.settings().autoSnapshot().ttl(), Io.Outcome.of(bytes -> next.run(), skip));
+            } else {
+                next.run();
+            }
+        };
+        io.run(Io.TaskQueue.FLUSH, () -> isNeeded(spec), Io.Outcome.of(proceed, skip));
+    }
+
+    /** Returns whether the table has data without a snapshot, and throws if the drop should free its space. */
+    private boolean isNeeded(Snapshots.Spec spec) throws IOException {
+        var table = engine.tables().find(tablesOf(spec).get(0));
+        if (table.isEmpty()
+                || table.get().diskBytes() + table.get().memtableBytes() == 0
+                || files.exists(spec.name())) {
+            return false;
+        }
+        long free = setup.disk().freeBytesForSSTable();
+        if (free <= setup.settings().autoSnapshot().minFreeBytes()) {
+            throw new IOException("the disk is nearly full, with " + Amounts.bytes(free) + " free");
+        }
+        return true;
+    }
+
+    private static List<TableId> tablesOf(Snapshots.Spec spec) {
+        return spec.schema().metadata().stream().map(TableMetadata::id).toList();
+    }
+
+    private void take(Snapshots.Spec spec, Duration ttl, Io.Outcome<Long> then) {
+        Consumer<Long> link = flushed -> io.run(Io.TaskQueue.FLUSH, () -> write(spec, ttl), then);
+        engine.tables().flushForSnapshot(tablesOf(spec), Io.Outcome.of(link, then::failed));
+    }
+
+    private long write(Snapshots.Spec spec, Duration ttl) throws IOException {
+        if (files.exists(spec.name())) {
+            throw new IOException(
+                    "the snapshot " + spec.name() + " already exists; use another name, or clear it first");
+        }
+        files.delete(spec.name());
+        var tables = new ArrayList<Snapshots.TableFiles>();
+        for (var id : tablesOf(spec)) {
+            var table = engine.tables().find(id);
+            if (table.isPresent()) {
+                table.get().availability().unlessDropped(() -> tables.add(link(spec.name(), table.get())), false);
+            }
+        }
+        var manifest = new Snapshots.Manifest(spec, clock.instant().toEpochMilli(), ttl, tables);
+        files.complete(manifest, setup.cql().apply(spec.schema()));
+        LOG.info("{} took the snapshot {}: {}", spec.node(), spec.name(), Amounts.bytes(manifest.bytes()));
+        return manifest.bytes();
+    }
+
+    private Snapshots.TableFiles link(String name, TableStore table) throws IOException {
+        var minimum = engine.partitioner().minimum();
+        try (var selection = table.select(List.of(new TokenRange(minimum, minimum)))) {
+            var sstables =
+                    selection.parts().stream().map(Selection.Part::sstable).toList();
+            return files.link(name, table.table().id(), sstables);
+        }
+    }
+
+    /** Opens the parts of a snapshot that lie in the ranges, as files of the live tables with the same names. */
+    List<OutgoingFiles.Outgoing> select(Snapshots.Stored snapshot, List<KeyspaceRanges> requests) throws IOException {
+        var opened = new ArrayList<SSTableReader>();
+        var selected = new ArrayList<OutgoingFiles.Outgoing>();
+        try {
+            for (var stored : snapshot.manifest().tables()) {
+                var table = engine.tables()
+                        .latest(stored.table())
+                        .map(TableStore::table)
+                        .orElseThrow(() -> new IOException("the table " + stored.table() + " was dropped"));
+                var ranges = requests.stream()
+                        .filter(request -> request.keyspace().equals(table.id().keyspace()))
+                        .flatMap(request -> request.ranges().stream())
+                        .toList();
+                for (long generation : stored.generations()) {
+                    var sstable = files.open(snapshot, table, generation, engine.partitioner());
+                    opened.add(sstable);
+                    var part = Selection.Part.of(sstable, Coverage.of(ranges).ranges());
+                    if (part.isPresent()) {
+                        selected.add(OutgoingFiles.Outgoing.of(table.id(), part.get(), engine));
+                    }
+                }
+            }
+            selected.forEach(file -> opened.remove(file.part().sstable()));
+            return selected;
+        } finally {
+            opened.forEach(SSTableReader::release);
+        }
+    }
+
+    private void scheduleExpiry() {
+        io.runAfter(
+                EXPIRY_INTERVAL,
+                Io.TaskQueue.FLUSH,
+                this::deleteObsolete,
+                Io.Outcome.of(done -> scheduleExpiry(), reason -> scheduleExpiry()));
+    }
+
+    private boolean deleteObsolete() throws IOException {
+        for (var name : files.names()) {
+            try {
+                if (files.isObsolete(name, clock.instant()) && files.delete(name)) {
+                    LOG.info("deleted the expired or incomplete snapshot {}", name);
+                }
+            } catch (IOException failed) {
+                LOG.warn("cannot check or delete the snapshot {}: {}", name, failed.getMessage());
+            }
+        }
+        return true;
+    }
+}

@@ -1,0 +1,43 @@
+package io.ringsim.storage.disk;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+
+/** Reads and writes small files as a whole. All methods block on the disk. */
+public final class WholeFiles {
+    private WholeFiles() {}
+
+    /**
+     * Returns the content of a small file.
+     *
+     * @param remedy the advice to the operator in the error
+     * @throws CorruptFile if the size in bytes is outside the given limits, which are inclusive
+     */
+    public static byte[] read(Disk disk, String path, int minBytes, int maxBytes, String remedy) throws IOException {
+        try (var file = disk.openRead(path)) {
+            long size = file.size();
+            if (size < minBytes || size > maxBytes) {
+                throw new CorruptFile(path, 0, "invalid file size of " + size + " bytes", remedy);
+            }
+            var content = ByteBuffer.allocate((int) size);
+            file.readFully(content, 0);
+            return content.array();
+        }
+    }
+
+    /** Writes and fsyncs a small file, in place of any earlier one. Not atomic, and does not fsync the directory. */
+    public static void write(Disk disk, String path, byte[] content) throws IOException {
+        disk.delete(path);
+        try (var file = disk.create(path)) {
+            file.write(ByteBuffer.wrap(content), 0);
+            file.force(true);
+        }
+    }
+
+    /** Replaces a small file atomically, by way of the file {@code PATH.tmp}. Fsyncs the file and its directory. */
+    public static void replace(Disk disk, String path, byte[] content) throws IOException {
+        write(disk, path + ".tmp", content);
+        disk.rename(path + ".tmp", path);
+        disk.syncDirectory(DiskPath.parent(path));
+    }
+}

@@ -1,0 +1,198 @@
+package io.ringsim.storage;
+
+import static io.ringsim.storage.StoreWorld.TABLE;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import akka.actor.typed.ActorRef;
+import io.ringsim.data.Bytes;
+import io.ringsim.data.TableMetadata;
+import io.ringsim.ring.Keyspace;
+import io.ringsim.ring.KeyspaceRanges;
+import io.ringsim.ring.NodeId;
+import io.ringsim.ring.Partitioner;
+import io.ringsim.ring.SimpleStrategy;
+import io.ringsim.ring.TokenRange;
+import io.ringsim.runtime.Randomness;
+import io.ringsim.schema.Schema;
+import io.ringsim.spi.LocalStore;
+import io.ringsim.spi.Maintenance;
+import io.ringsim.spi.Snapshots;
+import io.ringsim.storage.disk.SimulatedDisk;
+import io.ringsim.storage.disk.WholeFiles;
+import io.ringsim.storage.engine.EngineSettings;
+import io.ringsim.storage.engine.MultiDirectoryDisk;
+import io.ringsim.storage.engine.SyncMode;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+class SnapshotsTest {
+    private static final EngineSettings BATCH = EngineSettings.simulated().with(SyncMode.batch());
+    private static final NodeId NODE = new NodeId("n1");
+    private static final int ROWS = 20;
+    private static final List<KeyspaceRanges> ALL = List.of(new KeyspaceRanges(
+            "shop", List.of(new TokenRange(Partitioner.MURMUR3.minimum(), Partitioner.MURMUR3.minimum()))));
+    private static final Schema SCHEMA = Schema.configured(
+            "v", List.of(new Keyspace("shop", new SimpleStrategy(1))), List.of(TableMetadata.standard(TABLE)));
+    private static final Snapshots.Spec SPEC =
+            new Snapshots.Spec("monday", NODE, Partitioner.MURMUR3.name(), SCHEMA, ALL);
+
+    private final StoreWorld world = new StoreWorld();
+    private final SimulatedDisk disk = SimulatedDisk.empty();
+
+    @AfterEach
+    void stopSimulation() {
+        world.close();
+    }
+
+    @Test
+    void aSnapshotSurvivesACompactionAndAPowerLoss() {
+        var store = storeWithRows(BATCH);
+        take(store, Duration.ZERO);
+        world.apply(store, ROWS, 2 * ROWS);
+        world.ask(store, Maintenance.Flush::new);
+        world.ask(store, Maintenance.Compact::new);
+        var after = disk.crash(Randomness.of(1));
+        world.stop(store);
+
+        var again = world.rows(after, BATCH);
+        world.ask(again, replyTo -> new Maintenance.Cleanup(List.of(new KeyspaceRanges("shop", List.of())), replyTo));
+        assertThat(world.count(again, 0, 2 * ROWS)).isZero();
+
+        assertThat(load(again, ALL)).isInstanceOf(Maintenance.Done.class);
+        assertThat(world.count(again, 0, ROWS)).isEqualTo(ROWS);
+        assertThat(world.count(again, ROWS, 2 * ROWS)).isZero();
+        assertThat(world.ask(again, Maintenance.GetOpenResources::new)).isEqualTo(new Maintenance.OpenResources(0, 0));
+    }
+
+    @Test
+    void aCorruptSnapshotFailsTheLoadAndQuarantinesNothing() throws IOException {
+        var store = storeWithRows(BATCH);
+        take(store, Duration.ZERO);
+        disk.flip("snapshots/monday/shop/orders/rs-1-big-Data.db", 40, 1);
+
+        assertThat(load(store, ALL)).isInstanceOf(Maintenance.Failed.class);
+        assertThat(world.count(store, 0, ROWS)).isEqualTo(ROWS);
+        assertThat(world.ask(store, Maintenance.GetOpenResources::new)).isEqualTo(new Maintenance.OpenResources(0, 0));
+    }
+
+    @Test
+    void aCorruptManifestIsNamedAndHidesNoOtherSnapshot() throws IOException {
+        var store = storeWithRows(BATCH);
+        take(store, Duration.ZERO);
+        WholeFiles.write(disk, "snapshots/friday/snapshot-manifest", new byte[] {1, 2, 3, 4, 5});
+
+        var found = new SnapshotFiles(disk).find(Optional.empty());
+
+        assertThat(found.snapshots()).hasSize(1);
+        assertThat(found.problems()).singleElement().asString().startsWith("snapshots/friday/snapshot-manifest");
+    }
+
+    @Test
+    void aDropTakesItsSnapshotWhileAnyDataDirectoryHasSpace() throws IOException {
+        var small = SimulatedDisk.empty();
+        var both = new MultiDirectoryDisk(List.of(small, disk), Optional.empty());
+        small.faults().noSpaceAbove(64 << 20);
+        var store = world.rows(
+                both, disk, BATCH.with(new EngineSettings.AutoSnapshot(Duration.ofDays(1), small.freeBytes())));
+        world.apply(store, 0, ROWS);
+
+        drop(store);
+
+        assertThat(snapshots(store)).hasSize(1);
+    }
+
+    @Test
+    void aNameIsTakenUntilTheSnapshotIsClearedEvenOnAFullDisk() {
+        var store = storeWithRows(BATCH);
+        take(store, Duration.ZERO);
+        assertThat(take(store, Duration.ZERO)).isInstanceOf(Maintenance.Failed.class);
+        disk.faults().noSpaceFrom(0);
+
+        assertThat(world.ask(store, replyTo -> new Snapshots.Clear("monday", replyTo)))
+                .isInstanceOf(Maintenance.Done.class);
+
+        assertThat(snapshots(store)).isEmpty();
+        assertThat(world.ask(store, replyTo -> new Snapshots.Clear("monday", replyTo)))
+                .isInstanceOf(Maintenance.Failed.class);
+    }
+
+    @Test
+    void expiredAndIncompleteSnapshotsAreDeleted() throws IOException {
+        var store = storeWithRows(BATCH);
+        take(store, Duration.ofMinutes(5));
+        disk.create("snapshots/crashed/schema.cql").close();
+
+        world.simulation().runFor(Duration.ofMinutes(4));
+        assertThat(disk.list("snapshots")).containsExactly("monday/");
+        world.simulation().runFor(Duration.ofMinutes(3));
+        assertThat(disk.list("snapshots")).isEmpty();
+    }
+
+    @Test
+    void aDropTakesASnapshotThatExpires() {
+        var store = storeWithRows(BATCH);
+
+        drop(store);
+
+        assertThat(snapshots(store)).singleElement().satisfies(each -> {
+            assertThat(each.manifest().bytes()).isPositive();
+            assertThat(each.manifest().ttl()).isEqualTo(Duration.ofDays(3));
+        });
+    }
+
+    @Test
+    void aDropOnANearlyFullDiskSkipsTheSnapshot() throws IOException {
+        var store = storeWithRows(BATCH.with(new EngineSettings.AutoSnapshot(Duration.ofDays(1), disk.freeBytes())));
+
+        drop(store);
+
+        assertThat(snapshots(store)).isEmpty();
+    }
+
+    private ActorRef<LocalStore.Command> storeWithRows(EngineSettings settings) {
+        var store = world.rows(disk, settings);
+        world.apply(store, 0, ROWS);
+        return store;
+    }
+
+    private void drop(ActorRef<LocalStore.Command> store) {
+        assertThat(world.ask(
+                        store,
+                        replyTo -> new LocalStore.DefineTables(List.of(SPEC), List.of(TABLE), List.of(), replyTo)))
+                .isEqualTo(new LocalStore.Applied());
+    }
+
+    private Object take(ActorRef<LocalStore.Command> store, Duration ttl) {
+        return world.ask(store, replyTo -> new Snapshots.Take(SPEC, ttl, replyTo));
+    }
+
+    private Object load(ActorRef<LocalStore.Command> store, List<KeyspaceRanges> ranges) {
+        var snapshot = snapshots(store).get(0);
+        return world.ask(store, replyTo -> new Snapshots.Import("load", NODE, snapshot, ranges, replyTo));
+    }
+
+    private List<Snapshots.Stored> snapshots(ActorRef<LocalStore.Command> store) {
+        return ((Snapshots.Found) world.ask(store, replyTo -> new Snapshots.Find(Optional.empty(), replyTo)))
+                .snapshots();
+    }
+
+    @Test
+    void aManifestThatOnlyALaterReleaseCanReadIsNotToBeDeleted() throws IOException {
+        var later = SimulatedDisk.empty();
+        var body = Bytes.utf8("unknown");
+        var content = ByteBuffer.allocate(Integer.BYTES + body.size())
+                .putInt(body.crc32c())
+                .put(body.toArray());
+        WholeFiles.write(later, "snapshots/monday/snapshot-manifest", content.array());
+
+        assertThat(new SnapshotFiles(later).find(Optional.empty()).problems())
+                .singleElement()
+                .asString()
+                .contains("use the release of RingSim that took the snapshot");
+    }
+}
