@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Tag;
 /** Tests a blocking cache loader. The agent does not instrument the maps in RingSim's own packages. */
 @Tag("agent")
 class CacheLoaderTest {
-    @SimulationTest(seeds = 3)
+    @SimulationTest(seeds = 3, failOnFindings = true)
     void aLoaderMayBlockWhileAnotherThreadAsksForItsKey(Simulation simulation) throws Exception {
         var cache = new ConcurrentHashMap<String, Object>();
         Callable<Object> load = () -> cache.computeIfAbsent("tea", key -> {

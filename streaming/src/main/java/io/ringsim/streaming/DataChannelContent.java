@@ -1,7 +1,9 @@
 package io.ringsim.streaming;
 
 import akka.actor.typed.ActorRef;
+import akka.actor.typed.PostStop;
 import akka.actor.typed.javadsl.ActorContext;
+import akka.actor.typed.javadsl.Behaviors;
 import akka.japi.Pair;
 import akka.stream.ActorAttributes;
 import akka.stream.Materializer;
@@ -52,7 +54,7 @@ final class DataChannelContent implements SessionContent {
     private volatile boolean closed;
 
     private @Nullable Materializer materializer;
-    private DataChannels.@Nullable Connector opening;
+    private volatile DataChannels.@Nullable Connector opening;
     private @Nullable Pair<AsyncCallback<Outgoing>, AsyncCallback<Listening>> sending;
 
     /** The receiving side. Synchronized, because the inbound channel may connect at any time and on any thread. */
@@ -145,6 +147,14 @@ final class DataChannelContent implements SessionContent {
                 context.getSelf().tell(new StreamSession.ContentFailed("cannot open a connection: " + describe(e)));
             }
         }
+        // If the node stops, the session's PostStop waits for its children, and so for a stream that is blocked on a
+        // silent peer.
+        context.spawnAnonymous(Behaviors.receive(Void.class)
+                .onSignal(PostStop.class, stop -> {
+                    closeChannels();
+                    return Behaviors.same();
+                })
+                .build());
         if (receives) {
             var registration = receiving.expect(channels, receivingGraph().run(created));
             var at = registration.address();
@@ -219,13 +229,19 @@ final class DataChannelContent implements SessionContent {
 
     @Override
     public void close() {
-        closed = true;
-        receiving.close();
-        if (opening != null) {
-            close(opening);
-        }
+        closeChannels();
         if (materializer != null) {
             materializer.shutdown();
+        }
+    }
+
+    /** Unblocks the streams. Thread-safe. */
+    private void closeChannels() {
+        closed = true;
+        receiving.close();
+        var outbound = opening;
+        if (outbound != null) {
+            close(outbound);
         }
     }
 }

@@ -26,6 +26,7 @@ public final class Agent {
             // This transformer runs first, because it classifies calls by their original targets.
             instrumentation.addTransformer(new ObservingTransformer(RewrittenClasses.parse(arguments)));
             instrumentation.addTransformer(new CallSiteTransformer(RewrittenClasses.parse(arguments)));
+            instrumentation.addTransformer(new HookCheck());
             System.setProperty(PRESENT, "Akka");
         }
     }

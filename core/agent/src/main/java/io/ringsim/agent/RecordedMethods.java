@@ -10,10 +10,10 @@ import org.objectweb.asm.Type;
 /** Calls {@code RecorderHooks} at the start of the Akka methods whose events pass through no mailbox. */
 final class RecordedMethods extends ClassVisitor {
     /** A method with {@code arity} parameters. The hook receives the local variables {@code slots}; 0 is the receiver. */
-    private record Rule(String owner, String method, int arity, String hook, List<Integer> slots) {}
+    record Rule(String owner, String method, int arity, String hook, List<Integer> slots) {}
 
     private static final String INTERPRETER = "akka/stream/impl/fusing/GraphInterpreter";
-    private static final List<Rule> RULES = List.of(
+    static final List<Rule> RULES = List.of(
             new Rule(INTERPRETER, "processPush", 1, "push", List.of(1)),
             new Rule(INTERPRETER, "processPull", 1, "pull", List.of(1)),
             new Rule(INTERPRETER, "complete", 1, "complete", List.of(1)),
@@ -21,6 +21,12 @@ final class RecordedMethods extends ClassVisitor {
             new Rule(INTERPRETER, "cancel", 2, "cancel", List.of(1)),
             new Rule(INTERPRETER, "runAsyncInput", 4, "asyncInput", List.of(1, 2)),
             new Rule(INTERPRETER, "finalizeStage", 1, "stopped", List.of(1)),
+            new Rule(
+                    "akka/stream/stage/GraphStageLogic$ConcurrentAsyncCallback",
+                    "invokeWithPromise",
+                    2,
+                    "callback",
+                    List.of()),
             new Rule("akka/actor/typed/internal/AbstractSupervisor", "log", 3, "supervised", List.of(0, 2)),
             new Rule("akka/pattern/PromiseActorRef", "$bang", 2, "replied", List.of(1)),
             new Rule("akka/remote/RemoteActorRef", "$bang", 2, "outbound", List.of(0, 1)),

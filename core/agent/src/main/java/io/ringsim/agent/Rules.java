@@ -22,7 +22,7 @@ public final class Rules {
     private static final String METHOD = "java/lang/reflect/Method";
 
     /** Akka classes that generate actor names from a JVM-wide counter. */
-    private static final List<String> WITH_GLOBAL_COUNTER = List.of(
+    static final List<String> WITH_GLOBAL_COUNTER = List.of(
             "akka/actor/testkit/typed/internal/TestProbeImpl",
             "akka/actor/testkit/typed/scaladsl/ActorTestKit$",
             "akka/testkit/TestActorRef$",
@@ -31,6 +31,14 @@ public final class Rules {
             "akka/event/EventStreamUnsubscriber$",
             "akka/event/ActorClassificationUnsubscriber$",
             "akka/remote/artery/FlushBeforeDeathWatchNotification$");
+
+    static final String SHUTDOWN_TASK = "akka/actor/CoordinatedShutdown$tasks$TaskDefinition";
+
+    /** See {@link #needsFixedHash}. */
+    static final List<String> WITH_FIXED_HASH = List.of(
+            "akka/stream/TerminationSignal$Listener",
+            "akka/stream/impl/fusing/GraphInterpreterShell",
+            "akka/protobufv3/internal/Descriptors$Descriptor");
 
     /** Calls that use the real network or start a process, which simulated actors and tasks must not do. */
     private static final List<String> FORBIDDEN = List.of(
@@ -246,9 +254,6 @@ public final class Rules {
      * of such hash codes and compresses them, so the size of a gossip message would differ between JVMs.
      */
     static boolean needsFixedHash(String className) {
-        return className.endsWith("/stream/TerminationSignal$Listener")
-                || className.endsWith("/stream/impl/fusing/GraphInterpreterShell")
-                || className.endsWith("/protobufv3/internal/Descriptors$Descriptor")
-                || className.contains("/actor/CoordinatedShutdown$tasks$TaskDefinition$$anon$");
+        return WITH_FIXED_HASH.contains(className) || className.startsWith(SHUTDOWN_TASK + "$$anon$");
     }
 }

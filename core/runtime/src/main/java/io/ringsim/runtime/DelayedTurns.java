@@ -7,7 +7,7 @@ import java.util.IdentityHashMap;
 import java.util.LinkedHashSet;
 import java.util.Objects;
 import java.util.Set;
-import java.util.function.LongPredicate;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,8 +25,8 @@ final class DelayedTurns implements ReadyTurns {
         private final Turn turn;
         private final Party party;
         private final long work;
-        private Cause origin;
-        private Jitter.Delay delay = Jitter.Delay.NONE;
+        private final Cause origin;
+        private Jitter.@Nullable Delay delay;
         private long delayedAt;
         private EventQueue.@Nullable Event resumption;
 
@@ -52,7 +52,8 @@ final class DelayedTurns implements ReadyTurns {
     private final EventQueue events;
     private final ReadyTurns ready;
     private final PendingTimers timers = new PendingTimers();
-    private final TestWaits waits;
+    private final Party test = new Party(ActorNames.TEST, new ActorId(1, 1), Party.Kind.TEST);
+    private final DelayBudget budget;
     private final Jitter jitter;
     private final IdentityHashMap<ActorCell, Party> otherActors = new IdentityHashMap<>(); // guardians and routers
     /** The owners of turns that others will make ready: blocked threads, and the turns of a paused process. */
@@ -61,14 +62,17 @@ final class DelayedTurns implements ReadyTurns {
     private final Set<Queued> delayed = new LinkedHashSet<>();
     private long work; // the kind of the last message, which the tasks that it causes inherit
     private long sampledAt = -SPIN_NANOS;
+    private boolean followsTimer;
+    private boolean isWaiting;
     private boolean suspended;
 
     DelayedTurns(World world, ReadyTurns ready) {
         this.world = world;
         this.events = world.events;
         this.ready = ready;
-        this.waits = new TestWaits(world, timers);
-        this.jitter = new Jitter(world, timers, waits);
+        this.budget = new DelayBudget(world.clock);
+        this.jitter = new Jitter(world, timers, budget);
+        events.setCause(new Cause(test, false));
     }
 
     /** Suspends or resumes delays. They are suspended while actor systems start or terminate. */
@@ -79,7 +83,7 @@ final class DelayedTurns implements ReadyTurns {
     // ---- turns
 
     void onSent(ActorCell recipient, Envelope envelope) {
-        partyOf(recipient).onSent(envelope, events.cause(), !recipient.hasMessages(), now());
+        partyOf(recipient).onSent(envelope, events.cause(), !recipient.hasMessages());
     }
 
     /** Returns whether the loop is so busy that choosing a delay for each repeated message costs too much. */
@@ -110,14 +114,16 @@ final class DelayedTurns implements ReadyTurns {
                 return next.turn;
             }
             var envelope = next.turn.nextMessage();
-            var sent = next.party.causeOf(envelope, now());
+            var sent = next.party.causeOf(envelope);
+            var cause = sent == null ? next.origin : sent;
             work = envelope != null ? kindOf(envelope.message()) : kindWithoutMessage(next);
-            if (!delay(next, envelope, sent == null ? next.origin : sent)) {
+            if (!delay(next, envelope, cause)) {
                 if (sent != null) {
                     next.party.onReceived();
                 }
-                long lag = sent == null ? next.origin.lag() : sent.lag();
-                events.setCause(new Cause(next.party, lag));
+                followsTimer = cause.isTimer();
+                events.setCause(
+                        new Cause(next.party, followsTimer && next.turn.origin().cell() == null));
                 return next.turn;
             }
         }
@@ -132,6 +138,11 @@ final class DelayedTurns implements ReadyTurns {
     /** Returns whether any turn is waiting for the end of its delay. */
     boolean isDelaying() {
         return !delayed.isEmpty();
+    }
+
+    /** Returns whether the running turn handles the message of a one-shot timer, such as the timeout of an ask. */
+    boolean followsTimer() {
+        return followsTimer;
     }
 
     /** Delays the turn and returns true, or returns false if the turn is to run now. */
@@ -150,47 +161,78 @@ final class DelayedTurns implements ReadyTurns {
             return false;
         }
         var cell = next.turn.cell();
-        next.delay = jitter.turnDelay(next.party, sender.party(), work, cell != null && cell.actor() == null);
-        long nanos = next.delay.nanos();
-        if (nanos == 0) {
+        var delay = jitter.turnDelay(next.party, sender.party(), work, cell != null && cell.actor() == null);
+        if (delay == null) {
             return false;
         }
+        next.delay = delay;
         next.delayedAt = now();
-        next.party.delayed.add(now(), nanos);
-        waits.delayed.add(now(), nanos);
+        budget.spend(delay.nanos());
         delayed.add(next);
-        resumeAfter(next, nanos);
+        resumeAfter(next, delay.nanos(), delay.rounds());
         return true;
     }
 
-    private void resumeAfter(Queued turn, long nanos) {
+    /** An event that is scheduled without a delay runs when no turn is ready, so each round lets the others finish. */
+    private void resumeAfter(Queued turn, long nanos, int rounds) {
         turn.resumption = events.schedule(nanos, () -> {
-            delayed.remove(turn);
-            turn.origin = turn.origin.delayedBy(now() - turn.delayedAt);
-            ready.add(turn);
+            if (rounds > 0) {
+                resumeAfter(turn, 0, rounds - 1);
+            } else {
+                delayed.remove(turn);
+                ready.add(turn);
+            }
         });
     }
 
     /** Runs a new task before its submitter continues, if the seed says so. Returns whether it did. */
     boolean startAtOnce(Turn task) {
+        return runAtOnce(Injection.Kind.IMMEDIATE_START, task, work);
+    }
+
+    /**
+     * Lets an idle actor process a message before the sender continues, if the seed says so. Returns whether it did.
+     * Akka's own messages are left out, and so is a sender whose dispatcher has only one thread.
+     */
+    boolean deliverAtOnce(Turn recipient, Object message) {
+        return partyOf(recipient).kind() == Party.Kind.APPLICATION
+                && !isSaturated()
+                && !message.getClass().getName().startsWith(AkkaNames.PACKAGE)
+                && VirtualDispatcher.confining(world.loop) == null
+                && runAtOnce(Injection.Kind.IMMEDIATE_DELIVERY, recipient, 31 * work + kindOf(message));
+    }
+
+    private boolean runAtOnce(Injection.Kind kind, Turn turn, long site) {
         var cause = events.cause();
-        var process = task.process();
+        var process = turn.process();
         boolean mayStart = world.loop.isInTurn()
                 ? world.loop.turn() != null && cause.party().kind() != Party.Kind.INTERNAL
-                : cause.party() == waits.test;
+                : cause.party() == test;
+        // A turn that uses a class whose initializer is suspended would block in the JVM.
         if (suspended
                 || !mayStart
+                || world.isClosed()
+                || world.initializers.running() != null
                 || (process != null && !process.isRunning())
-                || !jitter.startsAtOnce(cause.party(), work)) {
+                || !jitter.startsAtOnce(kind, cause.party(), site)) {
             return false;
         }
-        events.setCause(new Cause(partyOf(task), cause.lag()));
+        var party = partyOf(turn);
+        if (party.causeOf(turn.nextMessage()) != null) {
+            party.onReceived();
+        }
+        boolean followedTimer = followsTimer;
+        followsTimer = cause.isTimer();
+        events.setCause(new Cause(party, followsTimer && turn.cell() == null));
         try {
-            world.startAtOnce(task);
+            return world.change(() -> {
+                world.loop.runNested(turn);
+                return true;
+            });
         } finally {
+            followsTimer = followedTimer;
             events.setCause(cause);
         }
-        return true;
     }
 
     private Party partyOf(Turn turn) {
@@ -199,7 +241,7 @@ final class DelayedTurns implements ReadyTurns {
             return partyOf(actor);
         }
         var submitter = events.cause().party();
-        return submitter == waits.test && world.isDriverTurn(turn) ? submitter : submitter.tasks();
+        return submitter == test && world.isDriverTurn(turn) ? submitter : submitter.tasks();
     }
 
     private Party partyOf(ActorCell actor) {
@@ -240,67 +282,55 @@ final class DelayedTurns implements ReadyTurns {
 
     /** Tracks a timer that the running code has set, unless it is one of Akka's internal timers. */
     void onTimerSet(EventQueue.Event event, long nanos) {
-        var cause = events.cause();
-        var owner = cause.party();
-        if (owner.kind() == Party.Kind.INTERNAL || (suspended && owner == waits.test)) {
+        var owner = events.cause().party();
+        event.cause = new Cause(owner, event.interval() == 0);
+        if (owner.kind() == Party.Kind.INTERNAL || (suspended && owner == test)) {
             return;
         }
-        var timer = timers.add(event, cause, now(), world.deadlineAfter(nanos));
-        event.timer = timer;
-        if (event.isTimeout() && (owner == waits.test || owner.kind() == Party.Kind.PLUGIN)) {
-            waits.protect(timer);
+        event.timer = timers.add(event, owner, world.deadlineAfter(nanos));
+        if (event.isTimeout() && (owner == test || owner.kind() == Party.Kind.PLUGIN)) {
+            budget.protect(event.timer);
         }
     }
 
-    /** Advances the clock to the next event, and runs the event unless it is a timer that must fire later. */
+    /** Advances the clock to the next event, and runs the event unless it is a timer that is delayed. */
     void runNextEvent() {
         var event = Objects.requireNonNull(events.first());
         var timer = event.timer;
         if (timer != null) {
             world.clock.advanceTo(events.nextTime());
-            if (timer.due <= now()) {
-                postpone(timer);
-            }
-            if (timer.due > now()) {
+            var delay = timer.wasDue || suspended || !timer.owner.mayPause()
+                    ? null
+                    : jitter.timerDelay(timer.owner, event.interval() > 0);
+            timer.wasDue = true;
+            timer.due = world.deadlineAfter(delay == null ? event.interval() : delay.nanos());
+            if (delay != null) {
+                budget.spend(delay.nanos());
                 events.postponeFirst(timer.due);
                 return;
             }
-            timer.start(now(), world.deadlineAfter(event.interval()));
         }
-        events.setCause(timer == null ? causeOfUntracked(Objects.requireNonNull(event.cause)) : timer.cause);
+        events.setCause(Objects.requireNonNull(event.cause));
         work = 0;
         events.runNext();
     }
 
-    /**
-     * Akka's internal timers are never postponed, and pick up what the test did, such as a crash that the failure detector
-     * notices. So their consequences are as late as the test.
-     */
-    private Cause causeOfUntracked(Cause cause) {
-        return cause.party().kind() == Party.Kind.INTERNAL ? cause.withLagOfAtLeast(waits.lag()) : cause;
-    }
-
-    private void postpone(PendingTimers.Timer timer) {
-        waits.postponeIfEarly(timer);
-        if (timer.due <= now()
-                && !timer.wasDue
-                && !suspended
-                && timer.cause.party().mayPause()) {
-            long nanos = jitter.timerDelay(timer.cause.party(), timer.event.interval());
-            waits.delayed.add(now(), nanos);
-            timer.raiseLag(timer.cause.lag() + nanos);
-        }
-        timer.wasDue = true;
-    }
-
     // ---- the test's waits
 
-    /** Runs a wait of the test, as described in {@link TestWaits#run}. */
-    boolean await(long deadline, boolean hasCondition, LongPredicate runUntil) {
-        return waits.run(deadline, hasCondition, end -> {
-            endDelaysWithin(waits.room());
-            return runUntil.test(end);
-        });
+    /** Runs a wait of the test with a new budget. */
+    boolean await(long deadline, boolean hasCondition, Supplier<Boolean> body) {
+        if (isWaiting) { // in the condition of another wait, whose budget stays
+            return body.get();
+        }
+        isWaiting = true;
+        budget.begin(deadline, hasCondition);
+        endDelaysWithin(budget.room());
+        try {
+            return body.get();
+        } finally {
+            isWaiting = false;
+            events.setCause(new Cause(test, false));
+        }
     }
 
     /**
@@ -318,28 +348,17 @@ final class DelayedTurns implements ReadyTurns {
 
     /** Shortens the delays in effect, for example those from an earlier wait that exceed the budget of this one. */
     private void endDelaysWithin(long room) {
-        long end = now() + room;
-        waits.delayed.endBy(end);
+        budget.limit(room);
         for (var turn : delayed) {
-            var delay = turn.delay;
-            if (turn.delayedAt + delay.nanos() > end) {
+            var delay = Objects.requireNonNull(turn.delay);
+            long nanos = now() + room - turn.delayedAt;
+            if (delay.nanos() > nanos || room == 0) {
                 Objects.requireNonNull(turn.resumption).cancel();
-                resumeAfter(turn, room);
-                turn.party.delayed.endBy(end);
-                turn.delay = new Jitter.Delay(delay.kind(), delay.number(), end - turn.delayedAt);
-                world.injections.endBy(delay.kind(), turn.party.name, delay.number(), end);
+                resumeAfter(turn, room, 0);
+                turn.delay = new Jitter.Delay(delay.pause(), nanos, 0);
+                world.injections.shorten(delay.pause(), nanos);
             }
         }
-    }
-
-    /** Returns the nanoseconds by which delays have made the test's thread late. */
-    long testLag() {
-        return waits.lag();
-    }
-
-    /** Returns the time as the test sees it, as described in {@link TestWaits#now}. */
-    long testTime() {
-        return waits.now();
     }
 
     private long now() {

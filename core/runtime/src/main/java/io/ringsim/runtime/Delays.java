@@ -8,11 +8,14 @@ import java.time.Duration;
  * runs have none.
  *
  * <p>Every resulting order is possible in a real actor system: messages are never reordered on their way into a
- * mailbox. With the Java agent, a new task may also start before its submitter's next statement.
+ * mailbox. With the Java agent, a new task may also start, and a message be processed, before the next statement.
  *
- * <p>Delays do not make the test's own waits time out. Together they take at most 40% of a {@link Simulation#runFor},
- * and less of a wait with a timeout: 45 ms of 3 s, 0.5 s of 10 s, and 20% of 40 s or more. If they push a timer beyond
- * the end of a wait, the wait is extended. The actors of Akka's test kits are never delayed.
+ * <p>A short delay takes virtual time only as far as it lets another event go first. A long pause makes an actor late,
+ * and with it the timers that the actor then starts. An assertion that fails only with a long pause is a finding, and does
+ * not fail a {@link SimulationSweep} by default.
+ *
+ * <p>Together, delays take at most 40% of a {@link Simulation#runFor}, and less of a wait with a timeout: 45 ms of 3 s,
+ * 0.5 s of 10 s, and 20% of 40 s or more. The actors of Akka's test kits are never delayed.
  */
 public enum Delays {
     /** Messages and futures take no time, and timers are exact. Only the order of events at the same instant varies. */

@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The event loop of a simulation. Each step runs a due event, or else a ready turn, or else advances the clock to the
- * next event. The driver thread runs the loop; a substitute thread takes over while an actor is blocked.
+ * next event. {@link TaskThreads} decides which thread runs the loop.
  */
 final class EventLoop {
     /** The value of {@link #currentStep} when no turn is running. */
@@ -55,7 +55,7 @@ final class EventLoop {
         hasBlockedThreads = true;
     }
 
-    /** Returns the running turn, or null while an event or the driver thread's own code is running. */
+    /** Returns the running turn, or null while an event or the test's own code is running. */
     @Nullable
     Turn turn() {
         return inTurn ? turn : null;
@@ -82,8 +82,8 @@ final class EventLoop {
         return inTurn;
     }
 
-    /** Marks the current turn as finished when the driver thread resumes after a substitute thread ran the loop. */
-    void end() {
+    /** Notes that no turn is running, because the last one has blocked. */
+    void leaveTurn() {
         inTurn = false;
     }
 
@@ -111,7 +111,7 @@ final class EventLoop {
                 endBusyPeriod();
             }
             if (deadline == Long.MAX_VALUE ? !events.hasWork() : nextTime > deadline) {
-                return deadline == Long.MAX_VALUE && threads.failOneWait();
+                return false;
             }
             mark = events.mark();
         }
@@ -166,7 +166,7 @@ final class EventLoop {
         this.conditions = conditions;
     }
 
-    /** Runs a task on another thread, in the middle of the running code, until the task finishes or blocks. */
+    /** Runs a turn on another thread, in the middle of the running code, until the turn finishes or blocks. */
     void runNested(Turn task) {
         world.observe(task);
         recordStart(task);

@@ -170,10 +170,25 @@ public final class EventQueue {
         return Objects.requireNonNull(cause);
     }
 
-    /** Moves the earliest event to a later time. */
+    /** Moves the earliest event behind all events that are due by the given time. */
     void postponeFirst(long time) {
-        var event = Objects.requireNonNull(first());
-        siftDown(event, time, keys[1], 0);
+        siftDown(Objects.requireNonNull(first()), time, sequence++, 0);
+    }
+
+    /** Returns the time of the last event up to the limit, or the current time if there is none. */
+    long lastBy(long limit) {
+        return lastBy(limit, 0);
+    }
+
+    private long lastBy(long limit, int index) {
+        if (index >= size || keys[2 * index] > limit) {
+            return clock.nanos();
+        }
+        long last = Objects.requireNonNull(events[index]).pending ? keys[2 * index] : 0;
+        for (int child = ARITY * index + 1; child <= ARITY * (index + 1); child++) {
+            last = Math.max(last, lastBy(limit, child));
+        }
+        return last;
     }
 
     /** Returns the time of the earliest timeout, or {@link Long#MAX_VALUE}. Takes linear time. */
@@ -310,7 +325,10 @@ public final class EventQueue {
         private boolean pending = true;
         private boolean wasCancelled;
         private boolean isTimeout;
-        final @Nullable Cause cause;
+
+        @Nullable
+        Cause cause;
+
         PendingTimers.@Nullable Timer timer;
 
         private Event(

@@ -23,11 +23,14 @@ final class FailureReruns {
     private final TestIdentity test;
     private final SimulationSettings settings;
     private final Throwable thrown;
+    private final String cause;
+    private final Throwable ofTest; // differs from thrown if an earlier failure caused it
     private final InjectionShrinker shrinker;
     private final List<Map<Long, Long>> pauses;
     private final Deque<Long> otherSeeds = new ArrayDeque<>();
     private @Nullable Passing passing;
     private long seeds;
+    private boolean isFinding;
     private boolean hasEnded;
     private boolean isReported;
 
@@ -35,6 +38,9 @@ final class FailureReruns {
         this.test = test;
         this.settings = first.settings();
         this.thrown = first.failure().orElseThrow();
+        this.cause =
+                test.kindOf(thrown) + first.simulation().world().pendingErrors.firstHandled();
+        this.ofTest = first.consequence().orElse(thrown);
         this.pauses = first.pauses();
         this.shrinker = new InjectionShrinker(first.injections(), rerunsMax);
         if (first.hasSimulated()) {
@@ -42,6 +48,22 @@ final class FailureReruns {
                     .filter(other -> other != settings.seed())
                     .forEach(otherSeeds::add);
         }
+    }
+
+    /** Returns the key by which seeds are grouped. An assertion that follows a handled exception is a group of its own. */
+    String cause() {
+        return cause;
+    }
+
+    /** Returns a run of the seed with all its delays and faults, except for long pauses. */
+    SeedRun withoutPauses(@Nullable Recorder recorder, Function<SeedRun, Verdict> judge) {
+        var others = settings.injections(injection -> injection.kind() != Injection.Kind.PAUSE);
+        return new SeedRun("seed " + seed() + " (rerun without long pauses)", others, recorder, judge);
+    }
+
+    /** Notes that the seed has passed {@link #withoutPauses}. */
+    void markAsFinding() {
+        isFinding = true;
     }
 
     void countSeed() {
@@ -82,7 +104,7 @@ final class FailureReruns {
 
     private Optional<SeedRun> rerun(String name, long seed, Collection<String> ids, Function<SeedRun, Verdict> judge) {
         var restricted = settings.seed(seed).injections(injection -> ids.contains(injection.id()));
-        var run = new SeedRun(name, restricted, Recorder.ofMessages(), judge);
+        var run = new SeedRun(name, restricted, new Recorder(hasEnded ? FollowedValues.in(ofTest) : List.of()), judge);
         run.repeat(pauses);
         return Optional.of(run);
     }
@@ -100,11 +122,17 @@ final class FailureReruns {
         } else if (run.settings().seed() == seed() && failsTheSameWay(run)) {
             shrinker.failedWith(run.injections());
         }
-        return new Verdict.Deferred("the rerun failed; see the last invocation for details");
+        return isFinding
+                ? new Verdict.Passed()
+                : new Verdict.Deferred("the rerun failed; see the last invocation for details");
     }
 
+    /** Once the JIT has compiled the code that throws a NullPointerException, its kind lacks the place. */
     private boolean failsTheSameWay(SeedRun run) {
-        return run.failure().map(test::kindOf).equals(Optional.of(test.kindOf(thrown)));
+        return run.failure()
+                .map(test::kindOf)
+                .filter(test.kindOf(thrown)::startsWith)
+                .isPresent();
     }
 
     private Verdict report(String title, String hint, SeedRun run) {
@@ -126,14 +154,15 @@ final class FailureReruns {
                         + " reruns, so fewer delays and faults may be enough; -D" + SweepProperties.RERUNS
                         + " sets the limit.";
         var other = passing == null ? new Passing(0, Recorder.ofMessages()) : passing;
-        var report = new SeedFailureReport(
-                test.name(),
-                seed(),
-                title + "." + limit,
-                other.seed,
-                other.recorder.messages(run.recorder().names()));
-        return new Verdict.Failed(
-                run.failure().orElseThrow(),
-                report.text(run.recorder(), isMinimal, BuildTool.current().reports()) + hint);
+        var failure = run.failure().orElseThrow();
+        boolean isStillFinding = isFinding && run.mayBeFinding(); // before describeEnd runs further steps
+        var waiting = run.describeEnd();
+        var head = run.consequence()
+                        .map(later -> "Then the test failed: " + later + "\n\n")
+                        .orElse("") + title + "." + limit;
+        var text = new SeedFailureReport(test.name(), seed(), head, other.seed, other.recorder, waiting)
+                        .text(run.recorder(), isMinimal, BuildTool.current().reports())
+                + hint;
+        return isStillFinding ? new Verdict.Finding(failure, text) : new Verdict.Failed(failure, text);
     }
 }

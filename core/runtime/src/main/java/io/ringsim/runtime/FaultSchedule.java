@@ -3,7 +3,6 @@ package io.ringsim.runtime;
 import akka.actor.Cell;
 import akka.actor.typed.ActorSystem;
 import akka.dispatch.sysmsg.SystemMessage;
-import akka.pattern.CircuitBreakerOpenException;
 import io.ringsim.runtime.SimulatedJournal.Failure;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -12,7 +11,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -221,14 +219,14 @@ final class FaultSchedule {
         }
         if (failure.getClass().getName().equals(JOURNAL_FAILURE)) {
             var process = world.process();
-            return isTimeout(cause) && process != null && world.supervisor.hasRecentJournalFault(process);
+            return Timeouts.isTimeout(cause) && process != null && world.supervisor.hasRecentJournalFault(process);
         }
         return isShardingRestart(failure) && world.injections.list().stream().anyMatch(this::isRecentOutage);
     }
 
     private boolean isRecentOutage(Injection injection) {
-        return injection.kind() != Injection.Kind.SHORT_DELAYS
-                && injection.kind() != Injection.Kind.IMMEDIATE_START
+        return (injection.kind() == Injection.Kind.JOURNAL_FAILURE
+                        || !injection.duration().isZero())
                 && injection.at().plus(injection.duration()).plus(LONGEST).toNanos() > world.clock.nanos();
     }
 
@@ -237,12 +235,6 @@ final class FaultSchedule {
         return failure.getClass() == RuntimeException.class
                 && frames.length > 0
                 && frames[0].getClassName().startsWith(AkkaNames.PACKAGE + "cluster.sharding.");
-    }
-
-    private static boolean isTimeout(@Nullable Throwable cause) {
-        return cause instanceof TimeoutException
-                || cause instanceof CircuitBreakerOpenException
-                || (cause != null && cause.getClass().getName().equals("akka.persistence.RecoveryTimedOut"));
     }
 
     // ---- choosing faults

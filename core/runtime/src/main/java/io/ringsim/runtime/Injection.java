@@ -8,21 +8,23 @@ import java.time.Duration;
  *
  * @param kind the type of delay or fault
  * @param target the name of the affected actor, task, host or journal
- * @param number distinguishes the injections of one kind and target
+ * @param number distinguishes the injections of one kind
  * @param at the virtual time at which the injection began
  * @param duration the length in virtual time, or zero if the injection has none
  */
 public record Injection(Kind kind, String target, long number, Duration at, Duration duration) {
     /** The type of an injection. */
     public enum Kind {
-        /** An actor or task was ready, but did not run for some time. */
+        /** A long pause: an actor or task was ready, but did not run for some time. */
         PAUSE,
 
-        /** All short delays of one target's turns and timers. The time and duration are those of the first delay. */
+        /** All short delays of one target's turns and timers. The time is that of the first delay. */
         SHORT_DELAYS,
 
         /** A task started before the next statement of the target, which submitted it. */
         IMMEDIATE_START,
+        /** An actor processed a message before the next statement of the target, which sent it. */
+        IMMEDIATE_DELIVERY,
 
         /** A host crashed. */
         CRASH,
@@ -39,9 +41,9 @@ public record Injection(Kind kind, String target, long number, Duration at, Dura
 
     /**
      * {@return the identity of this injection among the runs of one seed} It excludes the time and the duration, which
-     * may change when other injections are left out.
+     * may change when other injections are left out, and the target's name, which may contain a counter.
      */
     public String id() {
-        return kind + " " + target + " " + number;
+        return kind + " " + number;
     }
 }

@@ -46,6 +46,11 @@ final class InjectionText {
                         count,
                         "task that starts before its submitter continues",
                         "tasks that start before their submitters continue");
+            case IMMEDIATE_DELIVERY ->
+                count(
+                        count,
+                        "message that is processed before its sender continues",
+                        "messages that are processed before their senders continue");
             case CRASH -> count(count, "crash", "crashes");
             case PROCESS_PAUSE -> count(count, "process pause", "process pauses");
             case PARTITION -> count(count, "partition", "partitions");
@@ -58,9 +63,8 @@ final class InjectionText {
     }
 
     private static String item(Injection injection, ActorNames names) {
-        boolean hasLength =
-                injection.kind() != Kind.SHORT_DELAYS && !injection.duration().isZero();
-        return names.display(injection.target()) + (hasLength ? ", " + length(injection.duration()) : "");
+        return names.display(injection.target())
+                + (injection.duration().isZero() ? "" : ", " + length(injection.duration()));
     }
 
     /** Returns what happens to the target of an injection. */
@@ -68,7 +72,8 @@ final class InjectionText {
         var length = injection.duration().isZero() ? "" : " for " + length(injection.duration());
         return switch (injection.kind()) {
             case PAUSE, PROCESS_PAUSE -> "PAUSED" + length;
-            case SHORT_DELAYS -> "delayed" + length;
+            case SHORT_DELAYS -> "delayed";
+            case IMMEDIATE_DELIVERY -> "its message is PROCESSED AT ONCE, before its next statement";
             case IMMEDIATE_START -> "its task STARTS AT ONCE, before its next statement";
             case CRASH -> "chosen to be down" + length;
             case PARTITION -> "PARTITIONED" + length;

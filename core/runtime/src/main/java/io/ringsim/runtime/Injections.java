@@ -40,14 +40,13 @@ final class Injections {
         return true;
     }
 
-    /** Corrects the log for an injection that ends earlier than planned. */
-    void endBy(Injection.Kind kind, String target, long number, long endNanos) {
-        var id = new Injection(kind, target, number, Duration.ZERO, Duration.ZERO).id();
-        var corrected = admitted.computeIfPresent(id, (same, planned) -> {
-            long nanos = Math.min(
-                    planned.duration().toNanos(), endNanos - planned.at().toNanos());
-            return new Injection(kind, target, number, planned.at(), Duration.ofNanos(nanos));
-        });
+    /** Corrects the log for a pause that ends earlier than planned. */
+    void shorten(long number, long nanos) {
+        var id = new Injection(Injection.Kind.PAUSE, "", number, Duration.ZERO, Duration.ZERO).id();
+        var corrected = admitted.computeIfPresent(
+                id,
+                (same, planned) ->
+                        new Injection(planned.kind(), planned.target(), number, planned.at(), Duration.ofNanos(nanos)));
         if (corrected != null && recorder != null) {
             recorder.injected(corrected);
         }

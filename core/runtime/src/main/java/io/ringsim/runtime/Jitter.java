@@ -3,6 +3,7 @@ package io.ringsim.runtime;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Makes the random scheduling choices of one run: pauses, short delays, and tasks that start at once. The seed
@@ -13,6 +14,9 @@ import java.util.Map;
  * explored equally well at any point of a run. Each visit has its own random stream, so leaving out one injection does
  * not shift the others.
  *
+ * <p>A short delay only reorders: it ends with the last event that it passes, and takes no time if it passes none. So
+ * it does not shift the timers of a program whose events are further apart, and tick counts stay exact.
+ *
  * <p>A turn's site still depends on what ran before it. So a pause is identified by its turn, and a rerun repeats it
  * there, whatever the site has become.
  */
@@ -21,7 +25,7 @@ final class Jitter {
     static final long START = 1;
 
     private static final int MIN_MAGNITUDE = 10; // the shortest delay: 2^10 ns, about 1 microsecond
-    private static final int SHORTEST_PAUSE = 20; // 2^20 ns, about 1 ms
+    private static final int SHORTEST_PAUSE = 24; // 2^24 ns, about 17 ms
     private static final long TIMER_STEP = 10_000_000; // the tick duration of Akka's default scheduler
     private static final int SHORT_DELAYS_PER_BUDGET = 16; // so that short delays leave room for pauses
     private static final int REPEATS_PER_BUDGET = 4; // so that pauses at known sites leave room for new sites
@@ -29,12 +33,16 @@ final class Jitter {
     private static final int IMMEDIATE_VISITS = 4; // the same for tasks that start at once
     private static final double FIRST_VISIT = 0.7; // the probability of a pause at a site that the seed has chosen
     private static final double LATER_VISITS = 0.4; // divided by the number of the visit
+    private static final int MAX_ROUNDS = 4;
     private static final int MAX_SITES = 100_000;
 
-    /** A delay of a turn. The kind and the number identify it in the injection log. */
-    record Delay(Injection.Kind kind, long number, long nanos) {
-        static final Delay NONE = new Delay(Injection.Kind.SHORT_DELAYS, 0, 0);
-    }
+    /**
+     * A delay of a turn.
+     *
+     * @param pause the number of a pause in the injection log, or 0 for a short delay
+     * @param rounds how often the turn then lets all other work of that instant go first
+     */
+    record Delay(long pause, long nanos, int rounds) {}
 
     private static final class Site {
         private final long key;
@@ -53,7 +61,7 @@ final class Jitter {
 
     private final World world;
     private final PendingTimers timers;
-    private final TestWaits waits;
+    private final DelayBudget budget;
     private final Map<Long, Site> sites = new LinkedHashMap<>();
     private final Map<Long, Long> turns = new LinkedHashMap<>();
     private final long seed;
@@ -64,12 +72,12 @@ final class Jitter {
     private final double immediateShare;
     private long epoch; // keeps the numbers of turns unique after their counts are discarded
 
-    Jitter(World world, PendingTimers timers, TestWaits waits) {
+    Jitter(World world, PendingTimers timers, DelayBudget budget) {
         var delays = world.settings.delays();
         var random = world.randomness.fork("delays");
         this.world = world;
         this.timers = timers;
-        this.waits = waits;
+        this.budget = budget;
         this.maxPause = delays.maxPauseNanos();
         this.magnitude = MIN_MAGNITUDE + 1 + random.nextInt(delays.magnitude() - MIN_MAGNITUDE);
         this.delayedShare = random.pick(List.of(0.0, 1 / 16.0, 1 / 4.0, 1.0));
@@ -79,17 +87,18 @@ final class Jitter {
     }
 
     /**
-     * Returns the delay of a turn that is about to run.
+     * Returns the delay of a turn that is about to run, or null for none.
      *
      * @param work a hash of the kind of message or task
      * @param isStart whether the turn starts an actor, which may process its first message in the same turn
      */
+    @Nullable
     Delay turnDelay(Party party, Party sender, long work, boolean isStart) {
         var timer = timers.newest();
         // The request of an ask races with its sender's timer, and the reply with its recipient's.
-        boolean racesTimer = timer != null && (timer.cause.party() == sender || timer.cause.party() == party);
+        boolean racesTimer = timer != null && (timer.owner == sender || timer.owner == party);
         int pending = timer == null ? 0 : racesTimer ? 1 : 2;
-        var site = visit(party, 31 * (31 * sender.role + work) + pending);
+        var site = visit(party, 31 * (31 * sender.id.role + work) + pending);
         var random = Randomness.of(site.visit());
         long brief = isDelayed(site, random) ? logUniform(random, MIN_MAGNITUDE, magnitude) : 0;
         if (party.mayPause()) {
@@ -97,15 +106,15 @@ final class Jitter {
                     random.withProbability(site.visitsInWait == 1 ? FIRST_VISIT : LATER_VISITS / site.visitsInWait)
                             && Randomness.of(site.key).withProbability(racesTimer ? 2 * pausedShare : pausedShare);
             long chosen =
-                    isChosen ? pause(random, waits.room() / (site.visitsInWait == 1 ? 1 : REPEATS_PER_BUDGET)) : 0;
-            var ofStart = isStart && work != START ? admitPause(party, countTurn(party, START), 0) : Delay.NONE;
+                    isChosen ? pause(random, budget.room() / (site.visitsInWait == 1 ? 1 : REPEATS_PER_BUDGET)) : 0;
+            var ofStart = isStart && work != START ? admitPause(party, countTurn(party, START), 0) : null;
             long number = countTurn(party, work);
-            var pause = ofStart.nanos > 0 ? ofStart : admitPause(party, number, chosen);
-            if (pause.nanos > 0) {
+            var pause = ofStart != null ? ofStart : admitPause(party, number, chosen);
+            if (pause != null) {
                 return pause;
             }
         }
-        return brief == 0 ? Delay.NONE : new Delay(Injection.Kind.SHORT_DELAYS, 0, shortDelay(party, brief));
+        return brief == 0 ? null : shortDelay(party, brief);
     }
 
     /** Counts a turn, and returns a number that identifies it as this party's nth turn with this kind of work. */
@@ -114,45 +123,43 @@ final class Jitter {
             turns.clear();
             epoch++;
         }
-        long key = Randomness.mix(Randomness.mix(party.id + epoch) + work);
+        long key = Randomness.mix(Randomness.mix(party.id.hash + epoch) + work);
         return (key >>> 2) + turns.merge(key, 1L, Long::sum);
     }
 
-    private Delay admitPause(Party party, long number, long chosen) {
+    private @Nullable Delay admitPause(Party party, long number, long chosen) {
         long original = world.injections.originalPause(number);
-        long nanos = original > chosen ? Math.min(original, waits.room()) : chosen;
+        long nanos = original > chosen ? Math.min(original, budget.room()) : chosen;
         return nanos > 0 && world.injections.admit(Injection.Kind.PAUSE, party.name, number, nanos)
-                ? new Delay(Injection.Kind.PAUSE, number, nanos)
-                : Delay.NONE;
+                ? new Delay(number, nanos, 0)
+                : null;
     }
 
-    /** Returns the delay in nanoseconds of a timer's first firing. A periodic timer keeps its interval. */
-    long timerDelay(Party owner, long interval) {
+    /** Returns the delay of a timer's first firing, or null. A periodic timer only yields to events of the same instant. */
+    @Nullable
+    Delay timerDelay(Party owner, boolean isPeriodic) {
         var site = visit(owner, 0);
         var random = Randomness.of(site.visit());
-        long slack = interval == 0 ? TIMER_STEP : (world.until() - world.clock.nanos()) % interval;
-        return slack > 0 && isDelayed(site, random)
-                ? shortDelay(owner, (random.nextLong() >>> 1) % Math.min(slack, TIMER_STEP))
-                : 0;
+        return isDelayed(site, random) ? shortDelay(owner, isPeriodic ? 0 : random.nextLong(TIMER_STEP)) : null;
     }
 
-    /** Returns whether a new task starts before its submitter continues. */
-    boolean startsAtOnce(Party submitter, long work) {
+    /** Returns whether a new task starts, or a message is processed, before the running code continues. */
+    boolean startsAtOnce(Injection.Kind kind, Party submitter, long work) {
         var site = visit(submitter, ~work);
         double probability = immediateShare * Math.min(1, (double) IMMEDIATE_VISITS / site.visitsInWait);
         return Randomness.of(site.visit()).withProbability(probability)
                 && world.threads.current().canStartTask()
-                && world.injections.admit(Injection.Kind.IMMEDIATE_START, submitter.name, site.visit(), 0);
+                && world.injections.admit(kind, submitter.name, site.visit(), 0);
     }
 
     private Site visit(Party party, long detail) {
         if (sites.size() > MAX_SITES) {
             sites.clear();
         }
-        var site = sites.computeIfAbsent(Randomness.mix(Randomness.mix(seed + party.role) + detail), Site::new);
+        var site = sites.computeIfAbsent(Randomness.mix(Randomness.mix(seed + party.id.role) + detail), Site::new);
         site.visits++;
-        site.visitsInWait = site.wait == waits.number() ? site.visitsInWait + 1 : 1;
-        site.wait = waits.number();
+        site.visitsInWait = site.wait == budget.waits() ? site.visitsInWait + 1 : 1;
+        site.wait = budget.waits();
         return site;
     }
 
@@ -160,9 +167,12 @@ final class Jitter {
         return random.withProbability(delayedShare * Math.min(1, (double) DELAYED_VISITS / site.visitsInWait));
     }
 
-    private long shortDelay(Party party, long wanted) {
-        long nanos = Math.min(wanted, waits.room() / SHORT_DELAYS_PER_BUDGET);
-        return nanos > 0 && world.injections.admit(Injection.Kind.SHORT_DELAYS, party.name, 0, nanos) ? nanos : 0;
+    private @Nullable Delay shortDelay(Party party, long wanted) {
+        long now = world.clock.nanos();
+        long nanos = world.events.lastBy(now + Math.min(wanted, budget.room() / SHORT_DELAYS_PER_BUDGET)) - now;
+        return world.injections.admit(Injection.Kind.SHORT_DELAYS, party.name, party.id.hash >>> 1, 0)
+                ? new Delay(0, nanos, (int) (wanted % MAX_ROUNDS))
+                : null;
     }
 
     /**

@@ -37,7 +37,7 @@ record MessageDivergence(
                         .add(message));
         for (int i = 0; i < run.size(); i++) {
             var message = run.get(i);
-            if (message.isEvent()) {
+            if (message.isEvent() || message.mark() == Mark.INTERNAL) {
                 continue;
             }
             var instead = others.getOrDefault(message.to(), new ArrayDeque<>()).poll();

@@ -121,7 +121,7 @@ record MessageLine(Message message, int times, boolean isDivergence, String omit
                 ? (message.mark() == Mark.TASK ? "submitted " : "sent ") + InjectionText.length(late) + " earlier"
                 : "";
         var mark = switch (message.mark()) {
-            case NONE, END, FAULT, TASK, NOTE -> "";
+            case NONE, END, FAULT, TASK, NOTE, INTERNAL -> "";
             case SUPERVISED, DROPPED, UNHANDLED -> message.mark().name();
             case LOST -> "NEVER ARRIVED";
             case TIMER -> "timer";
@@ -144,7 +144,7 @@ record MessageLine(Message message, int times, boolean isDivergence, String omit
         var style = message.isEvent()
                 ? Style.EVENT
                 : switch (message.mark()) {
-                    case NONE, FAULT, TASK, NOTE -> Style.NORMAL;
+                    case NONE, FAULT, TASK, NOTE, INTERNAL -> Style.NORMAL;
                     case TIMER, END -> Style.TIMER;
                     case TIMEOUT, UNHANDLED, SUPERVISED, FAILURE -> Style.FAILED;
                     case DEAD_LETTER, DROPPED, LOST -> Style.LOST;

@@ -17,12 +17,17 @@ import akka.dispatch.sysmsg.SystemMessage;
 import io.ringsim.runtime.Recorder.Mark;
 import io.ringsim.runtime.Recorder.Message;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeoutException;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import scala.Product;
 
@@ -45,6 +50,9 @@ final class MessageObserver {
         HIDDEN
     }
 
+    private static final int SWEEP = 1_024; // finished entries are removed whenever a collection grows by this many
+    private static final int CALL_DEPTH = 12;
+    private static final Pattern LIBRARY = Pattern.compile("java\\.|scala\\.|" + Pattern.quote(AkkaNames.PACKAGE));
     private static final Pattern HIDDEN =
             Pattern.compile("io\\.ringsim\\.runtime\\.(ChannelInterest|(Virtual|World|Simulated)\\w*\\$.*)|"
                     + Pattern.quote(AkkaNames.PACKAGE)
@@ -59,9 +67,7 @@ final class MessageObserver {
                 return Kind.HIDDEN;
             }
             return ActorRef.class.isAssignableFrom(type)
-                            || name.startsWith(AkkaNames.PACKAGE)
-                            || name.startsWith("scala.")
-                            || name.startsWith("java.")
+                            || LIBRARY.matcher(name).lookingAt()
                     ? Kind.TOOLKIT
                     : Kind.APPLICATION;
         }
@@ -78,6 +84,8 @@ final class MessageObserver {
     private final RecentMap<ActorCell, String> names = new RecentMap<>();
     private final RecentMap<ActorRef, ActorCell> parentsOfFailed = new RecentMap<>();
     private final Map<String, Boolean> isApplication = new LinkedHashMap<>();
+    private final Set<ActorCell> recipients = new LinkedHashSet<>();
+    private final Map<EventQueue.Event, Sent> timeouts = new LinkedHashMap<>();
     private @Nullable RecordedStreams streams;
     private @Nullable RecordedRemoting remote;
     private @Nullable Proxy proxy;
@@ -218,12 +226,23 @@ final class MessageObserver {
         var sent = actor.dispatcher() instanceof VirtualDispatcher ? envelopes.get(queued) : originOf(message);
         var to = name(actor);
         lastReceived = null;
-        if (sent == null || ActorNames.isStream(to) || isForwarded(sent, to) || !isShown(sent.from, to, message)) {
+        if (sent == null || ActorNames.isStream(to)) {
+            return envelope;
+        }
+        var remark = delivered.get(queued) == null ? "" : "unstashed";
+        delivered.put(queued, true);
+        if (isForwarded(sent, to) || !isShown(sent.from, to, message)) {
+            if (!recorder.followed().isEmpty()
+                    && kind(message) != Kind.HIDDEN
+                    && !world.hides(to)
+                    && !to.contains("/system/cluster/")) {
+                recorder.add(new Message(
+                        sent.at, recorder.now(), sent.from, to, recorder.text(message), Mark.INTERNAL, remark));
+            }
             return envelope;
         }
         var from = message instanceof Terminated end ? ActorNames.of(end.actor(), ActorNames.process(to)) : sent.from;
-        var remark = delivered.get(queued) == null ? "" : "unstashed";
-        delivered.put(queued, true);
+
         if (message instanceof AdaptMessage<?, ?>) {
             withdrawReply(message);
         }
@@ -272,6 +291,28 @@ final class MessageObserver {
                     message,
                     recorder.add(new Message(
                             sent.at, recorder.now(), sent.from, ActorNames.ASK, recorder.text(message), sent.mark)));
+        }
+    }
+
+    /** Records the method with which the application has just signalled a stream, such as that of a kill switch. */
+    void calledStream() {
+        var frames = StackWalker.getInstance()
+                .walk(stack -> stack.dropWhile(frame -> !frame.getClassName().startsWith(AkkaNames.PACKAGE))
+                        .limit(CALL_DEPTH)
+                        .toList());
+        int caller = (int) frames.stream()
+                .takeWhile(frame -> frame.getClassName().startsWith(AkkaNames.PACKAGE + "stream."))
+                .count();
+        if (caller > 1
+                && caller < frames.size()
+                && isApplication(actor())
+                && !LIBRARY.matcher(frames.get(caller).getClassName()).lookingAt()) {
+            var call = frames.get(caller);
+            recorder.event(
+                    actor(),
+                    "calls " + frames.get(caller - 1).getMethodName() + " at " + call.getFileName() + ":"
+                            + call.getLineNumber(),
+                    Mark.TASK);
         }
     }
 
@@ -329,6 +370,42 @@ final class MessageObserver {
                 letter instanceof Dropped dropped ? recorder.text(dropped.reason()) : ""));
     }
 
+    // ---- waiting
+
+    void onQueued(ActorCell recipient) {
+        if (recipients.add(recipient) && recipients.size() % SWEEP == 0) {
+            recipients.removeIf(other -> other != recipient && !other.hasMessages());
+        }
+    }
+
+    void onTimeoutSet(EventQueue.Event timeout) {
+        timeouts.put(timeout, new Sent(recorder.now(), actor(), Mark.TIMEOUT));
+        if (timeouts.size() % SWEEP == 0) {
+            timeouts.keySet().removeIf(other -> !other.isPending());
+        }
+    }
+
+    /** Describes the blocked actors, the pending timeouts of the application, and its messages that are still queued. */
+    List<String> waiting() {
+        var display = recorder.names();
+        var waiting = new ArrayList<>(world.threads.blocked());
+        timeouts.forEach((timeout, set) -> {
+            if (timeout.isPending() && isApplication(set.from)) {
+                waiting.add(display.display(set.from) + " has waited for "
+                        + InjectionText.length(recorder.now().minus(set.at)) + ", and its timeout has not expired");
+            }
+        });
+        for (var actor : recipients) {
+            var next = actor.mailbox().messageQueue() instanceof VirtualMailbox queue ? queue.nextMessage() : null;
+            if (next != null && isShown(ActorNames.NOBODY, name(actor), next.message())) {
+                int more = actor.numberOfMessages() - 1;
+                waiting.add(display.display(name(actor)) + " has yet to process " + recorder.text(next.message())
+                        + (more > 0 ? " and " + more + " more" : ""));
+            }
+        }
+        return waiting;
+    }
+
     // ---- lifecycle
 
     void systemMessage(ActorCell receiver, SystemMessage message) {
@@ -366,9 +443,12 @@ final class MessageObserver {
     }
 
     private String thrown(Throwable cause) {
-        var frames = cause.getStackTrace();
         return "throws " + recorder.text(cause)
-                + (frames.length == 0 ? "" : " at " + frames[0].getFileName() + ":" + frames[0].getLineNumber());
+                + Stream.of(cause.getStackTrace())
+                        .filter(frame -> !frame.getClassName().startsWith("java."))
+                        .findFirst()
+                        .map(frame -> " at " + frame.getFileName() + ":" + frame.getLineNumber())
+                        .orElse("");
     }
 
     // ---- selection
@@ -401,6 +481,10 @@ final class MessageObserver {
         if (name == null) {
             name = StableNames.of(actor);
             names.put(actor, name);
+            // Other actors have no ID, and assigning one here would change the IDs of their later siblings.
+            if (actor.dispatcher() instanceof VirtualDispatcher) {
+                recorder.named(ActorId.of(actor), name);
+            }
         }
         return name;
     }

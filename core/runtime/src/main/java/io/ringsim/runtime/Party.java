@@ -22,7 +22,6 @@ final class Party {
     private static final String TEST_KIT = AkkaNames.PACKAGE + "actor.testkit.";
     private static final Pattern PROBE = Pattern.compile("/system/[^/]+-\\d+"); // the kits number all their probes
     private static final Pattern PLUGIN = Pattern.compile("/system/[^/]*(journal|snapshot)[^/]*");
-    private static final Pattern SERIAL = Pattern.compile("\\$[^/]*|[\\da-f]*\\d[\\da-f]*");
 
     private record Sent(Envelope envelope, Cause cause) {}
 
@@ -30,26 +29,21 @@ final class Party {
     boolean isHidden;
 
     final String name;
-    final long id; // a hash of the name
-    /** A hash of the name that ignores serial numbers, so that all workers of a pool have the same role. */
-    final long role;
-
-    final DelayedTime delayed = new DelayedTime();
+    final ActorId id;
     long lastWork; // the kind of its last turn
     private final ArrayDeque<Sent> queued = new ArrayDeque<>(1);
     private Kind kind;
     private @Nullable Party tasks;
 
-    Party(String name, Kind kind) {
+    Party(String name, ActorId id, Kind kind) {
         this.name = name;
-        this.id = StableNames.hash(name);
-        this.role = StableNames.hash(SERIAL.matcher(name).replaceAll(""));
+        this.id = id;
         this.kind = kind;
     }
 
     static Party of(ActorCell actor, World world) {
         var name = StableNames.of(actor);
-        var party = new Party(name, world.hides(name) ? Kind.INTERNAL : kindOf(actor));
+        var party = new Party(name, ActorId.of(actor), world.hides(name) ? Kind.INTERNAL : kindOf(actor));
         party.isHidden = world.hides(name);
         return party;
     }
@@ -69,22 +63,22 @@ final class Party {
      * Remembers the cause of a message that is about to enter the mailbox. This also recognizes the guardian of a test
      * kit, which has an ordinary path.
      */
-    void onSent(Envelope envelope, Cause cause, boolean isMailboxEmpty, long now) {
+    void onSent(Envelope envelope, Cause cause, boolean isMailboxEmpty) {
         if (envelope.message().getClass().getName().startsWith(TEST_KIT)) {
             kind = Kind.TEST;
         }
         if (isMailboxEmpty) {
             queued.clear();
         }
-        queued.add(new Sent(envelope, cause.delayedBy(-delayed.at(now))));
+        queued.add(new Sent(envelope, cause));
     }
 
-    /** Returns the cause of the next message, with this party's delays since, or null if the mailbox was reordered. */
+    /** Returns the cause of the next message, or null if the mailbox was reordered. */
     @Nullable
     @SuppressWarnings("ReferenceEquality") // equal messages have different causes
-    Cause causeOf(@Nullable Envelope next, long now) {
+    Cause causeOf(@Nullable Envelope next) {
         var first = queued.peek();
-        return first != null && first.envelope == next ? first.cause.delayedBy(delayed.at(now)) : null;
+        return first != null && first.envelope == next ? first.cause : null;
     }
 
     /** Forgets the message for which {@link #causeOf} has returned a cause. */
@@ -103,7 +97,10 @@ final class Party {
     /** Returns the party of the tasks that this party submits, and of the tasks that those submit. */
     Party tasks() {
         if (tasks == null) {
-            tasks = new Party("a task of " + name, kind == Kind.TEST ? Kind.APPLICATION : kind);
+            tasks = new Party(
+                    ActorNames.TASK_OF + name,
+                    new ActorId(~id.hash, ~id.role),
+                    kind == Kind.TEST ? Kind.APPLICATION : kind);
             tasks.tasks = tasks;
             tasks.isHidden = isHidden;
         }

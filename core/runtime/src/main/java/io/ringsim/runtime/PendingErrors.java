@@ -2,6 +2,7 @@ package io.ringsim.runtime;
 
 import akka.actor.ActorInitializationException;
 import akka.actor.ActorRef;
+import akka.actor.DeathPactException;
 import akka.actor.typed.internal.UnstashException;
 import akka.actor.typed.internal.adapter.ActorAdapter.TypedActorFailedException;
 import java.util.ArrayList;
@@ -20,20 +21,22 @@ final class PendingErrors {
     private static final int MAX_STORED =
             1_000; // the limit on stored failures and external calls; the first ones matter most
 
-    private final VirtualClock clock;
+    private final World world;
     private final List<Throwable> violations = new ArrayList<>();
     private final ConcurrentLinkedQueue<ExternalCall> externalCalls = new ConcurrentLinkedQueue<>();
     private final List<Simulation.Failure> failures = new ArrayList<>();
     private final List<Class<? extends Throwable>> allowed = new ArrayList<>();
     private Simulation.@Nullable Failure unexpected;
+    private boolean isDefect; // whether the unexpected failure is one that no pause excuses
+    private String firstHandled = "";
     private @Nullable ActorRef stoppedBySupervisor;
     private final Object timeoutLock = new Object();
     private @Nullable WorldViolation turnTimedOut; // guarded by timeoutLock
     private @Nullable ActorFailed failure;
     private volatile boolean hasErrors;
 
-    PendingErrors(VirtualClock clock) {
-        this.clock = clock;
+    PendingErrors(World world) {
+        this.world = world;
     }
 
     /**
@@ -68,21 +71,26 @@ final class PendingErrors {
     }
 
     /** Records an unsupervised actor failure. A guardian's unexpected failure is also thrown to the driver thread. */
-    void failed(ActorRef actor, Throwable thrown, boolean isGuardian, boolean isTest) {
+    void failed(ActorRef actor, Throwable thrown, boolean isGuardian) {
         var cause = cause(thrown);
         if (cause instanceof SimulatedThread.Unwind) {
             return;
         }
-        var failed = new Simulation.Failure(clock.now(), actor.path().toString(), cause);
+        var failed = new Simulation.Failure(world.clock.now(), actor.path().toString(), cause);
         if (failures.size() < MAX_STORED) {
             failures.add(failed);
         }
         if (allowed.stream().anyMatch(type -> type.isInstance(cause) || type.isInstance(original(cause)))) {
+            onHandled(cause);
             return;
         }
-        unexpected = unexpected == null ? failed : unexpected;
+        if (unexpected == null || (!isDefect && isDefect(cause))) {
+            isDefect = isDefect(cause);
+            unexpected = failed;
+        }
         if (isGuardian && failure == null) {
-            failure = new ActorFailed(actor.path() + " failed: " + cause + (isTest ? remedy(cause) : ""), cause);
+            failure = new ActorFailed(
+                    actor.path() + " failed: " + cause + (world.run != null ? remedy(cause) : ""), cause);
             hasErrors = true;
         }
     }
@@ -91,7 +99,37 @@ final class PendingErrors {
         allowed.add(type);
     }
 
-    /** Returns the first failure that the test has not allowed. */
+    /** Returns false if the running actor's exception is a timeout, an assertion, or the consequence of an earlier one. */
+    private boolean isDefect(Throwable cause) {
+        var root = TestIdentity.rootCause(cause);
+        if (root instanceof AssertionError
+                || Timeouts.isTimeout(root)
+                || (unexpected != null
+                        && (root instanceof DeathPactException
+                                || root.equals(TestIdentity.rootCause(unexpected.cause()))))) {
+            return false;
+        }
+        return TestIdentity.isProgrammingError(root) || world.delays == null || !world.delays.followsTimer();
+    }
+
+    /** Returns whether the {@link #unexpected} failure fails a test even if it needs a long pause. */
+    boolean hasDefect() {
+        return isDefect;
+    }
+
+    /** Notes an exception that a supervisor has handled or the test has allowed, unless an injected fault explains it. */
+    void onHandled(Throwable cause) {
+        if (firstHandled.isEmpty() && !world.faults.excuses(cause)) {
+            firstHandled = TestIdentity.rootCause(cause).getClass().getName();
+        }
+    }
+
+    /** Returns the class name of the first such exception, or an empty string. */
+    String firstHandled() {
+        return firstHandled;
+    }
+
+    /** Returns the first failure that the test has not allowed. A timeout gives way to a later exception of another kind. */
     Optional<Simulation.Failure> unexpected() {
         return Optional.ofNullable(unexpected);
     }

@@ -8,49 +8,27 @@ import org.jspecify.annotations.Nullable;
 final class PendingTimers {
     private static final int SWEEP = 64;
 
-    /** A timer. If it was postponed, its event is moved when that reaches the head of the event queue. */
     static final class Timer {
         final EventQueue.Event event;
-        Cause cause;
+        final Party owner;
         long due;
         boolean wasDue;
-        private long length; // from being set, or from its last tick, until it is due
 
-        private Timer(EventQueue.Event event, Cause cause) {
+        private Timer(EventQueue.Event event, Party owner, long due) {
             this.event = event;
-            this.cause = cause;
-        }
-
-        void start(long now, long due) {
-            this.length = due - now;
+            this.owner = owner;
             this.due = due;
-        }
-
-        long nominalStart() {
-            return nominal() - length;
-        }
-
-        long nominal() {
-            return due - cause.lag();
-        }
-
-        /** Postpones the timer so that it has at least the given lag. */
-        void raiseLag(long lag) {
-            long more = Math.min(Math.max(0, lag - cause.lag()), Long.MAX_VALUE - due);
-            due += more;
-            cause = cause.delayedBy(more);
         }
     }
 
     private final List<Timer> timers = new ArrayList<>();
     private int sweepAt = SWEEP;
 
-    Timer add(EventQueue.Event event, Cause cause, long now, long due) {
+    Timer add(EventQueue.Event event, Party owner, long due) {
         if (timers.size() > sweepAt) {
             sweepAt = SWEEP + 2 * all().size();
         }
-        var timer = new Timer(event, cause);
-        timer.start(now, due);
+        var timer = new Timer(event, owner, due);
         timers.add(timer);
         return timer;
     }
@@ -69,14 +47,5 @@ final class PendingTimers {
             timers.remove(last);
         }
         return null;
-    }
-
-    /** Returns the greatest lag among the timers that, without delays, would have fired by the given time. */
-    long lagBy(long nominal) {
-        return all().stream()
-                .filter(timer -> timer.nominal() <= nominal)
-                .mapToLong(timer -> timer.cause.lag())
-                .max()
-                .orElse(0);
     }
 }

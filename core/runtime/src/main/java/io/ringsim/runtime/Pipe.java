@@ -158,7 +158,7 @@ final class Pipe {
         } else if (isBlocked()) {
             unsent.addFirst(segment); // retransmitted, and reset once the host is reachable again
             transmit();
-        } else if (segment != END) {
+        } else if (segment != END || reader.hasCrashed()) { // a restarted host also resets a FIN
             network.send(reader.host(), writer.host(), () -> writer.fail(RESET));
         }
     }

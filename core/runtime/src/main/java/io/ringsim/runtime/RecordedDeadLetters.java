@@ -56,7 +56,7 @@ final class RecordedDeadLetters extends DeadLetterActorRef {
                     && actor.self().path().getElements().iterator().next().equals("user")
                     && isFromPostStop()
                     && !world.faults.excuses(error.cause())) {
-                world.pendingErrors.failed(actor.self(), error.cause(), false, world.run != null);
+                world.pendingErrors.failed(actor.self(), error.cause(), false);
             }
         }
     }

@@ -5,9 +5,11 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -41,8 +43,10 @@ public final class Recorder implements Consumer<Trace.Event> {
         LOST,
         /** A pause or fault that the seed or the test injected, or its end. */
         FAULT,
-        /** The start of a task in a thread pool. */
+        /** The start of a task in a thread pool, or a call that signals a stream. */
         TASK,
+        /** A message between Akka's own actors. Only a failure report has these, where it follows a value. */
+        INTERNAL,
         /** A note of the test, or a custom trace event. */
         NOTE;
 
@@ -93,19 +97,28 @@ public final class Recorder implements Consumer<Trace.Event> {
 
     private final List<Message> messages = new ArrayList<>();
     private final Map<String, Injection> injections = new LinkedHashMap<>();
+    private final Map<Long, String> actors = new LinkedHashMap<>(); // their names by ActorId
+    private final List<String> followed;
     private long discarded;
     private @Nullable World world;
     private Duration at = Duration.ZERO;
     private boolean isFormatting;
 
-    private Recorder() {}
+    /** Creates a recorder that also keeps the messages between Akka's own actors, if there are values to follow. */
+    Recorder(List<String> followed) {
+        this.followed = followed;
+    }
 
     /**
      * {@return a new recorder that keeps messages with their content} It keeps at most 20,000 messages, and then
      * discards the older half, except for the first faults, failures and undelivered messages.
      */
     public static Recorder ofMessages() {
-        return new Recorder();
+        return new Recorder(List.of());
+    }
+
+    List<String> followed() {
+        return followed;
     }
 
     /**
@@ -113,17 +126,26 @@ public final class Recorder implements Consumer<Trace.Event> {
      * there is only one.
      */
     public List<Message> messages() {
-        return messages(names());
+        return messages(names()::display);
     }
 
-    /** Returns the messages with the given abbreviations, which two runs must share to be compared. */
-    List<Message> messages(ActorNames names) {
+    /** Returns the messages with the names that another run gives to the same actors, which a counter may have changed. */
+    List<Message> messagesAsIn(Recorder other) {
+        var renamed = new LinkedHashMap<String, String>();
+        var known = new LinkedHashSet<>(other.actors.values());
+        actors.forEach(
+                (id, name) -> renamed.put(name, known.contains(name) ? name : other.actors.getOrDefault(id, name)));
+        var names = other.names();
+        return messages(name -> names.display(renamed.getOrDefault(name, name)));
+    }
+
+    private List<Message> messages(UnaryOperator<String> display) {
         return messages.stream()
                 .map(message -> new Message(
                         message.sent,
                         message.received,
-                        names.display(message.from),
-                        names.display(message.to),
+                        display.apply(message.from),
+                        display.apply(message.to),
                         message.content,
                         message.mark,
                         message.remark))
@@ -143,7 +165,9 @@ public final class Recorder implements Consumer<Trace.Event> {
     }
 
     ActorNames names() {
-        return ActorNames.of(messages.stream().flatMap(message -> Stream.of(message.from, message.to)));
+        return ActorNames.of(messages.stream()
+                .filter(message -> message.mark != Mark.INTERNAL)
+                .flatMap(message -> Stream.of(message.from, message.to)));
     }
 
     List<Injection> injections() {
@@ -187,8 +211,14 @@ public final class Recorder implements Consumer<Trace.Event> {
         return new Message(one.at(), one.at(), one.target(), one.target(), InjectionText.event(one), Mark.FAULT);
     }
 
-    void event(String subject, String what, Mark mark) {
-        add(new Message(now(), now(), subject, subject, what, mark));
+    void named(ActorId actor, String name) {
+        if (actors.size() < MAX_MESSAGES) {
+            actors.put(actor.hash, name);
+        }
+    }
+
+    Message event(String subject, String what, Mark mark) {
+        return add(new Message(now(), now(), subject, subject, what, mark));
     }
 
     /** Formats a message. The accesses of its {@code toString} method are not part of the run. */
@@ -226,7 +256,11 @@ public final class Recorder implements Consumer<Trace.Event> {
     }
 
     boolean isLast(Message entry) {
-        return !messages.isEmpty() && messages.get(messages.size() - 1).equals(entry);
+        int last = messages.size() - 1;
+        while (last > 0 && messages.get(last).mark == Mark.INTERNAL) {
+            last--;
+        }
+        return last >= 0 && messages.get(last).equals(entry);
     }
 
     /** Replaces an entry, or removes it if the replacement is null. Does nothing if the entry was discarded. */

@@ -54,6 +54,13 @@ public final class RecorderHooks {
         }
     }
 
+    public static void callback() {
+        var recording = recording();
+        if (recording != null) {
+            recording.calledStream();
+        }
+    }
+
     public static void stopped(Object stage) {
         var streams = streams();
         if (streams != null) {
@@ -65,6 +72,7 @@ public final class RecorderHooks {
         var world = World.current();
         if (world != null && world.isRunningThread()) {
             world.loop.charge(BusyPeriod.FAILURE); // a restart loop is a livelock with few, slow turns
+            world.pendingErrors.onHandled((Throwable) cause);
             var actor = world.loop.actor();
             if (actor != null && supervisor.getClass().getSimpleName().equals("StopSupervisor")) {
                 world.pendingErrors.onStopStrategy(actor.self(), (Throwable) cause);

@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
@@ -19,7 +20,7 @@ import org.slf4j.LoggerFactory;
 public final class SeedRun implements AutoCloseable {
     /** The result to show for a run. */
     public sealed interface Verdict {
-        /** There is nothing to report. */
+        /** There is nothing to report. If the run has failed, later runs decide whether that is only a finding. */
         record Passed() implements Verdict {}
 
         /** The run failed, and a later run reports the failure. */
@@ -28,10 +29,21 @@ public final class SeedRun implements AutoCloseable {
         /** The test fails with this run's seed. */
         record Failed(Throwable thrown, String report) implements Verdict {}
 
+        /** The run failed an assertion, but only with a long pause. The report is printed, and the test passes. */
+        record Finding(Throwable thrown, String report) implements Verdict {
+            /** Prints the finding to standard error. */
+            public void print(String test, String replay) {
+                System.err.println(
+                        "RingSim: finding in " + test + ": " + thrown + "\n\n" + report + "\nReplay: " + replay
+                                + "\nThe test passes, because only a long pause causes this. If the program must tolerate such a pause, set failOnFindings.\n");
+            }
+        }
+
         /** The test fails for a reason that replaying a seed would not show. */
         record Rejected(AssertionError reason) implements Verdict {}
     }
 
+    private static final int STEPS_AFTER_FAILURE = 100;
     private static final ThreadLocal<@Nullable SeedRun> CURRENT = new ThreadLocal<>();
     private static boolean hasAnyBegun; // not volatile: only the threads of a run need to see that it has begun
 
@@ -45,6 +57,7 @@ public final class SeedRun implements AutoCloseable {
     private @Nullable Simulation simulation;
     private @Nullable AssertionError rejection;
     private @Nullable Throwable failure;
+    private @Nullable Throwable consequence;
     private @Nullable Verdict verdict;
     private boolean hasTimedOut;
 
@@ -116,7 +129,7 @@ public final class SeedRun implements AutoCloseable {
                 .conditions
                 .coverage
                 .add(
-                        "the test simulated nothing after starting its actor systems (simulation.runFor runs them)",
+                        "the test simulated nothing after starting its actor systems (simulation.runFor runs them; a test without actors needs no simulation)",
                         worlds.stream().anyMatch(world -> world.stepsAfterStartup() > 0));
     }
 
@@ -125,12 +138,16 @@ public final class SeedRun implements AutoCloseable {
         if (simulation().unexpectedFailure().isEmpty()) {
             simulation().close();
         }
-        simulation().unexpectedFailure().ifPresent(failed -> {
-            throw new AssertionError(
-                    failed.actor() + " failed after " + DurationText.of(failed.at()) + ": " + failed.cause()
-                            + PendingErrors.remedy(failed.cause()),
-                    failed.cause());
-        });
+        actorFailure().ifPresent(PendingErrors::rethrow);
+    }
+
+    private Optional<Throwable> actorFailure() {
+        return simulation()
+                .unexpectedFailure()
+                .map(failed -> new AssertionError(
+                        failed.actor() + " failed after " + DurationText.of(failed.at()) + ": " + failed.cause()
+                                + PendingErrors.remedy(failed.cause()),
+                        failed.cause()));
     }
 
     /** Marks the test as unfit for simulation, even if it catches the returned error. This ends the sweep. */
@@ -152,9 +169,69 @@ public final class SeedRun implements AutoCloseable {
                 : worlds.stream()
                         .<Throwable>flatMap(world -> world.conditions.violation().stream())
                         .findFirst()
+                        .or(() -> actorFailure().filter(cause -> thrown != null && explains(cause, thrown)))
                         .orElse(thrown);
+        consequence = thrown == failure ? null : thrown;
         verdict = judge.apply(this);
         return verdict;
+    }
+
+    /** An actor's exception explains the test's, unless that is the same one, or is the simulation's own. */
+    private boolean explains(Throwable ofActor, Throwable ofTest) {
+        return TestIdentity.rootCause(ofActor) != TestIdentity.rootCause(ofTest)
+                && !isViolation(ofTest)
+                && !simulation().world().isStuck;
+    }
+
+    private static boolean isViolation(Throwable thrown) {
+        return thrown instanceof StepAssertions.Violated
+                || (TestIdentity.rootCause(thrown) instanceof WorldViolation violation && !violation.isDeadlock);
+    }
+
+    /**
+     * Returns whether the run has failed in a way that is only a finding if it needs the run's long pauses: with an
+     * exception that reached the test, or with an actor's timeout.
+     */
+    boolean mayBeFinding() {
+        if (failure == null || rejection != null || isViolation(failure) || !hasPauses()) {
+            return false;
+        }
+        var root = TestIdentity.rootCause(failure);
+        var frames = root.getStackTrace(); // empty if the JIT has compiled the code that throws
+        boolean isFromTurn = frames.length == 0
+                || Stream.of(frames).anyMatch(frame -> frame.getClassName().equals(EventLoop.class.getName()));
+        return !(isFromTurn && TestIdentity.isProgrammingError(root))
+                && !simulation().world().pendingErrors.hasDefect()
+                && (!isStuck() || simulation().world().hasWaitedEndlessly);
+    }
+
+    /** Returns whether the seed has injected a long pause. */
+    public boolean hasPauses() {
+        return injections().stream().anyMatch(injection -> injection.kind() == Injection.Kind.PAUSE);
+    }
+
+    /** Returns the test's own exception, if the {@link #failure} is an earlier one. */
+    Optional<Throwable> consequence() {
+        return Optional.ofNullable(consequence);
+    }
+
+    /**
+     * Returns who is still waiting. After an assertion of the test, it then records the work that was under way at that
+     * instant, which may show what the assertion came too early for.
+     */
+    List<String> describeEnd() {
+        var world = simulation().world();
+        if (world.isClosed() || world.recording == null || failure == null || isViolation(failure)) {
+            return List.of();
+        }
+        var waiting = world.recording.waiting();
+        var end = recorder().event(ActorNames.TEST, "FAILS", Recorder.Mark.NOTE);
+        long last = world.loop.steps() + STEPS_AFTER_FAILURE;
+        runAfterVerdict(() -> world.runUntil(() -> world.loop.steps() > last, world.clock.nanos()));
+        if (recorder().isLast(end)) {
+            recorder().replace(end, null);
+        }
+        return waiting;
     }
 
     /** Releases all simulations of the run. Does nothing unless the run is in progress. */
@@ -169,8 +246,12 @@ public final class SeedRun implements AutoCloseable {
                     worlds.get(i).close();
                 }
             }
-            if (!(verdict instanceof Verdict.Deferred) && !isStuck()) {
-                terminateSystems();
+            boolean isFollowed =
+                    verdict instanceof Verdict.Deferred || (verdict instanceof Verdict.Passed && failure != null);
+            if (!isFollowed && !isStuck()) {
+                // A test kit's JUnit extension waits in real time, after the last run, for that run's system to
+                // terminate.
+                runAfterVerdict(simulation()::close);
             }
         } finally {
             simulation().leave();
@@ -180,12 +261,12 @@ public final class SeedRun implements AutoCloseable {
         }
     }
 
-    /** A test kit's JUnit extension waits in real time, after the last run, for that run's system to terminate. */
-    private void terminateSystems() {
+    /** Runs the simulation further. An exception is only logged, because the run's result is already decided. */
+    private void runAfterVerdict(Runnable steps) {
         try {
-            simulation().close();
+            steps.run();
         } catch (RuntimeException | AssertionError secondary) {
-            LoggerFactory.getLogger(Simulation.class).debug("the shutdown after {} failed", name, secondary);
+            LoggerFactory.getLogger(Simulation.class).debug("a step after the end of {} failed", name, secondary);
         }
     }
 

@@ -4,7 +4,10 @@ import java.lang.management.ManagementFactory;
 import java.lang.management.MonitorInfo;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -16,6 +19,8 @@ import org.jspecify.annotations.Nullable;
 final class SimulatedThread {
     private static final int PRUNE_THRESHOLD = 64; // the number of tracked monitors at which exited ones are pruned
     private static final int MAX_UNWIND_ATTEMPTS = 10; // attempts to unwind the thread after the simulation closes
+
+    private static final List<String> SLEEPS = List.of("Thread.sleep", "Thread.yield", "LockSupport.parkNanos");
 
     private final World world;
     private final Thread thread;
@@ -37,13 +42,15 @@ final class SimulatedThread {
     /** A blocking call in mid-turn. It is scheduled as a new turn when its condition holds or its timeout elapses. */
     private final class Wait implements Turn {
         private final BooleanSupplier done;
+        private final String operation;
         private final @Nullable Turn waiting = world.loop.turn();
         private final VirtualProcess process = world.process();
         private final Turn origin = waiting == null ? this : waiting.origin();
         private boolean hasFailed;
 
-        private Wait(BooleanSupplier done) {
+        private Wait(BooleanSupplier done, String operation) {
             this.done = done;
+            this.operation = operation;
         }
 
         @Override
@@ -83,7 +90,7 @@ final class SimulatedThread {
 
     /** Resumes the idle thread so that it exits, and joins it. */
     void end() {
-        runPermit.release();
+        resume();
         try {
             thread.join();
         } catch (InterruptedException interrupted) {
@@ -102,6 +109,7 @@ final class SimulatedThread {
      */
     void switchTo(SimulatedThread other) {
         suspended = true;
+        hasDeferredInterrupt |= thread instanceof TaskThread && Thread.interrupted();
         entered.removeIf(monitor -> !Thread.holdsLock(monitor));
         entered.forEach(monitor -> {
             if (monitor != waitMonitor) {
@@ -153,7 +161,9 @@ final class SimulatedThread {
     void suspend() {
         suspended = true;
         if (waitMonitor == null) {
-            runPermit.acquireUninterruptibly();
+            while (!runPermit.tryAcquire()) {
+                LockSupport.park(this); // unlike acquire, this lets the event loop see that the test is interrupted
+            }
         } else {
             suspendOnMonitor(waitMonitor);
         }
@@ -176,10 +186,11 @@ final class SimulatedThread {
         }
     }
 
-    private void resume() {
+    void resume() {
         var monitor = waitMonitor;
         if (monitor == null) {
             runPermit.release();
+            LockSupport.unpark(thread);
         } else {
             synchronized (monitor) {
                 runPermit.release();
@@ -212,11 +223,13 @@ final class SimulatedThread {
 
     /**
      * Blocks in mid-turn while other turns run. Returns true when the condition holds, or false at the deadline or when
-     * the simulation has no more work. {@code isTimeout} is false if the deadline is the normal end, as in a sleep.
+     * the simulation has no more work.
      */
-    boolean await(BooleanSupplier done, long deadline, boolean isTimeout) {
+    boolean await(BooleanSupplier done, long deadline, String operation) {
+        boolean isTimeout = !SLEEPS.contains(operation);
         while (!done.getAsBoolean()) {
-            if (world.clock.nanos() >= deadline || !awaitTurn(new Wait(done), deadline, isTimeout && !isPolling)) {
+            if (world.clock.nanos() >= deadline
+                    || !awaitTurn(new Wait(done, operation), deadline, isTimeout && !isPolling)) {
                 isPolling |= isTimeout;
                 return false;
             }
@@ -302,14 +315,21 @@ final class SimulatedThread {
         wait = null;
     }
 
+    /** Describes the wait, unless the thread is not waiting or is allowed to wait forever. */
+    Optional<String> describeWait() {
+        return Optional.ofNullable(wait)
+                .filter(open -> !open.mayWaitForever())
+                .map(open -> open.subject() + " is blocked in " + open.operation);
+    }
+
     /** Sets the exception that this thread throws when it resumes. */
     void throwOnResume(@Nullable Throwable failure) {
         thrown = failure;
     }
 
     /**
-     * Defers an interrupt until the thread resumes, and returns true, if the thread is suspended. The semaphore would
-     * otherwise clear the interrupt status in the meantime.
+     * Defers an interrupt until the thread resumes, and returns true, if the thread is suspended. An interrupted
+     * thread cannot park.
      */
     boolean deferInterrupt() {
         hasDeferredInterrupt |= suspended;

@@ -33,11 +33,13 @@ public final class SimulationSweep {
     private final int count;
     private final SimulationSettings settings;
     private final String name;
+    private final boolean failOnFindings;
 
-    private SimulationSweep(int count, SimulationSettings settings, String name) {
+    private SimulationSweep(int count, SimulationSettings settings, String name, boolean failOnFindings) {
         this.count = count;
         this.settings = settings;
         this.name = name;
+        this.failOnFindings = failOnFindings;
     }
 
     /**
@@ -56,7 +58,8 @@ public final class SimulationSweep {
                         .policy(SchedulingPolicy.MIXED)
                         .delays(Delays.MILD)
                         .strict(true),
-                "");
+                "",
+                false);
     }
 
     /**
@@ -65,7 +68,7 @@ public final class SimulationSweep {
      * @param policy the rule that chooses which ready actor runs next; {@link SchedulingPolicy#MIXED} by default
      */
     public SimulationSweep policy(SchedulingPolicy policy) {
-        return new SimulationSweep(count, settings.policy(policy), name);
+        return new SimulationSweep(count, settings.policy(policy), name, failOnFindings);
     }
 
     /**
@@ -74,7 +77,7 @@ public final class SimulationSweep {
      * @param delays the delays of messages, futures and timers; {@link Delays#MILD} by default
      */
     public SimulationSweep delays(Delays delays) {
-        return new SimulationSweep(count, settings.delays(delays), name);
+        return new SimulationSweep(count, settings.delays(delays), name, failOnFindings);
     }
 
     /**
@@ -83,7 +86,18 @@ public final class SimulationSweep {
      * @param faults the kinds of fault that the seed injects; none by default
      */
     public SimulationSweep faults(RandomFault... faults) {
-        return new SimulationSweep(count, settings.faults(faults), name);
+        return new SimulationSweep(count, settings.faults(faults), name, failOnFindings);
+    }
+
+    /**
+     * {@return a copy that does or does not fail for a finding} A finding is an assertion that fails, or a timeout that
+     * occurs, only if the seed pauses an actor for a long time.
+     *
+     * @param fail true to fail the test; by default, the report is printed to standard error and the test passes.
+     *     {@code -Dringsim.failOnFindings=true} turns this on for all tests.
+     */
+    public SimulationSweep failOnFindings(boolean fail) {
+        return new SimulationSweep(count, settings, name, fail);
     }
 
     /**
@@ -93,7 +107,7 @@ public final class SimulationSweep {
      *     automatically
      */
     public SimulationSweep strict(boolean strict) {
-        return new SimulationSweep(count, settings.strict(strict), name);
+        return new SimulationSweep(count, settings.strict(strict), name, failOnFindings);
     }
 
     /**
@@ -102,7 +116,7 @@ public final class SimulationSweep {
      * @param name the title and file name of diagrams; by default, the calling test's class and its method or line
      */
     public SimulationSweep named(String name) {
-        return new SimulationSweep(count, settings, name);
+        return new SimulationSweep(count, settings, name, failOnFindings);
     }
 
     /**
@@ -116,7 +130,7 @@ public final class SimulationSweep {
     public void run(Body body) {
         var caller = CallingTest.find();
         var test = new TestIdentity(name.isEmpty() ? caller.name() : name, caller.type());
-        var sweep = new Sweep(test, settings, count, SweepProperties.system(), false);
+        var sweep = new Sweep(test, settings, count, failOnFindings, SweepProperties.system(), false);
         var errors = new ArrayList<AssertionError>();
         RuntimeException skip = null;
         boolean hasConcluded = false;
@@ -152,8 +166,11 @@ public final class SimulationSweep {
     }
 
     private static Optional<AssertionError> errorOf(Verdict verdict, CallingTest caller, long seed) {
+        var replay = BuildTool.current().replay(caller.type(), caller.method(), seed);
+        if (verdict instanceof Verdict.Finding finding) {
+            finding.print(caller.name(), replay);
+        }
         if (verdict instanceof Verdict.Failed failed) {
-            var replay = BuildTool.current().replay(caller.type(), caller.method(), seed);
             return Optional.of(new AssertionError(
                     failed.thrown() + "\n\n" + failed.report() + "\nReplay: " + replay, failed.thrown()));
         }

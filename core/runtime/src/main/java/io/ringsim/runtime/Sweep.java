@@ -3,18 +3,23 @@ package io.ringsim.runtime;
 import io.ringsim.runtime.SeedRun.Verdict;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.PrimitiveIterator;
+import java.util.stream.Stream;
 import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The sequence of runs of one test: a run per seed, then the {@link FailureReruns} of each kind of failure. Each run
  * depends on the results so far, so the test framework must finish a run before it requests the next.
+ *
+ * <p>A seed that {@linkplain SeedRun#mayBeFinding may be a finding} is rerun at once without its long pauses. It is a
+ * failure only if that run fails too.
  */
 @API(status = API.Status.INTERNAL)
 public final class Sweep {
-    private static final int MAX_REPORTS = 3; // kinds of failure that get a report
+    private static final int MAX_REPORTS = 3; // kinds of failure that get a report, and likewise of finding
 
     private final TestIdentity test;
     private final SimulationSettings settings;
@@ -22,8 +27,12 @@ public final class Sweep {
     private final SeedRange range;
     private final boolean isReplay;
     private final long rerunsMax;
+    private final boolean failsOnFindings;
     private final PrimitiveIterator.OfLong seeds;
     private final Map<String, FailureReruns> failures = new LinkedHashMap<>();
+    private final Map<String, FailureReruns> findings = new LinkedHashMap<>();
+    private @Nullable FailureReruns undecided; // the last seed, until its rerun without pauses has concluded
+    private boolean isDeciding;
     private SweepCoverage<String> coverage = new SweepCoverage<>();
     private long concluded;
     private long lastPassed;
@@ -39,6 +48,7 @@ public final class Sweep {
             TestIdentity test,
             SimulationSettings settings,
             int count,
+            boolean failOnFindings,
             SweepProperties properties,
             boolean recordsMessages) {
         if (settings.strict()) {
@@ -51,6 +61,7 @@ public final class Sweep {
         this.range = selected.orElseGet(() -> new SeedRange(1, count));
         this.isReplay = selected.isPresent() && range.count() == 1;
         this.rerunsMax = properties.reruns();
+        this.failsOnFindings = failOnFindings || properties.failOnFindings();
         this.seeds = range.stream().iterator();
     }
 
@@ -60,11 +71,23 @@ public final class Sweep {
      * @throws AssertionError at the end, if the test framework has skipped the run that reports a failure
      */
     public Optional<SeedRun> next() {
+        if (undecided != null && !isDeciding) {
+            isDeciding = true;
+            return Optional.of(undecided.withoutPauses(recorder(), this::onSeedWithoutPauses));
+        }
+        if (undecided != null) { // the test framework has skipped that rerun
+            count(undecided, failures);
+        }
+        undecided = null;
+        isDeciding = false;
         if (!isStopped && seeds.hasNext()) {
             long seed = seeds.nextLong();
             return Optional.of(new SeedRun("seed " + seed, settings.seed(seed), recorder(), this::onSeed));
         }
-        var explained = failures.values().stream().limit(MAX_REPORTS).toList();
+        findings.keySet().removeAll(failures.keySet());
+        var explained = Stream.of(findings, failures)
+                .flatMap(kinds -> kinds.values().stream().limit(MAX_REPORTS))
+                .toList();
         for (var failure : explained) {
             var rerun = failure.next(title(failure), hint(failure));
             if (rerun.isPresent()) {
@@ -107,7 +130,30 @@ public final class Sweep {
             lastPassed = run.settings().seed();
             return new Verdict.Passed();
         }
-        var thrown = run.failure().get();
+        if (!failsOnFindings && run.mayBeFinding()) {
+            undecided = new FailureReruns(test, run, run.isStuck() ? 0 : rerunsMax);
+            return new Verdict.Passed();
+        }
+        return onFailure(run);
+    }
+
+    private Verdict onSeedWithoutPauses(SeedRun run) {
+        var seed = Objects.requireNonNull(undecided);
+        undecided = null;
+        if (run.failure().isPresent()) {
+            return onFailure(run);
+        }
+        seed.markAsFinding();
+        count(seed, findings);
+        return new Verdict.Passed();
+    }
+
+    private static void count(FailureReruns seed, Map<String, FailureReruns> kinds) {
+        kinds.computeIfAbsent(seed.cause(), any -> seed).countSeed();
+    }
+
+    private Verdict onFailure(SeedRun run) {
+        var thrown = run.failure().orElseThrow();
         if (run.rejection().isPresent()) {
             stop();
             return new Verdict.Rejected(run.rejection().get());
@@ -119,9 +165,9 @@ public final class Sweep {
                     "Seed " + run.settings().seed() + " did not finish."
                             + (seeds.hasNext() ? " The remaining seeds were not run." : ""));
         }
-        failures.computeIfAbsent(test.kindOf(thrown), any -> new FailureReruns(test, run, rerunsMax))
-                .countSeed();
-        return new Verdict.Deferred(run.name() + " failed; see the last invocation for details: " + thrown);
+        count(new FailureReruns(test, run, rerunsMax), failures);
+        return new Verdict.Deferred(
+                "seed " + run.settings().seed() + " failed; see the last invocation for details: " + thrown);
     }
 
     /** Returns a paragraph about static state, if the pattern of failing seeds suggests it, or an empty string. */
@@ -137,13 +183,15 @@ public final class Sweep {
     }
 
     private String title(FailureReruns failure) {
+        boolean isFinding = findings.containsValue(failure);
+        var failed = isFinding ? " failed under long pauses" : " failed";
         if (range.count() == 1) {
-            return "Seed " + failure.seed() + " failed";
+            return "Seed " + failure.seed() + failed;
         }
-        int more = failures.size() - MAX_REPORTS;
-        return failure.seeds() + " of " + concluded + " seeds failed" + (failures.size() == 1 ? "" : " this way")
+        int kinds = (isFinding ? findings : failures).size();
+        return failure.seeds() + " of " + concluded + " seeds" + failed + (kinds == 1 ? "" : " this way")
                 + ", first with seed " + failure.seed()
-                + (more > 0 ? "; there are " + more + " more kinds of failure" : "");
+                + (kinds > MAX_REPORTS ? "; there are " + (kinds - MAX_REPORTS) + " more kinds of failure" : "");
     }
 
     /** Returns a run that fails if a situation was never reached, because test frameworks report failures by run. */

@@ -17,6 +17,7 @@ public record SweepProperties(Function<String, Optional<String>> lookup) {
     static final String SEEDS = "ringsim.seeds";
     static final String RERUNS = "ringsim.reruns";
 
+    static final String FAIL_ON_FINDINGS = "ringsim.failOnFindings";
     private static final long DEFAULT_RERUNS = 100;
 
     /** Returns the JVM's system properties. */
@@ -35,6 +36,14 @@ public record SweepProperties(Function<String, Optional<String>> lookup) {
     /** Returns the maximum number of reruns for shrinking one failure. */
     long reruns() {
         return value(RERUNS).map(text -> number(RERUNS, text, "", "0 or more")).orElse(DEFAULT_RERUNS);
+    }
+
+    boolean failOnFindings() {
+        var text = value(FAIL_ON_FINDINGS).orElse("false");
+        if (!text.matches("true|false")) {
+            throw new IllegalArgumentException(FAIL_ON_FINDINGS + " must be true or false, not '" + text + "'");
+        }
+        return text.equals("true");
     }
 
     static String variable(String property) {

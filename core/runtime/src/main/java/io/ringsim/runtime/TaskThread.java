@@ -2,7 +2,7 @@ package io.ringsim.runtime;
 
 import org.jspecify.annotations.Nullable;
 
-/** A real thread that runs one task of a simulation at a time. */
+/** A real thread that runs one task of a simulation at a time, or its event loop. */
 @RealWorld("is a real thread that the simulation suspends and resumes")
 final class TaskThread extends Thread {
     private final World world;

@@ -6,32 +6,40 @@ import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Schedules the real threads of a simulation so that exactly one runs at a time, which keeps the run deterministic. The
- * driver thread runs the event loop. It hands each task that may block to a separate thread, until the task finishes or
- * blocks. If an actor blocks in mid-turn, a substitute thread runs the event loop until the actor can continue.
+ * Schedules the real threads of a simulation so that exactly one runs at a time, which keeps the run deterministic.
+ *
+ * <p>While the test waits, one thread runs the event loop. It hands each task that may block to a separate thread, until
+ * the task finishes or blocks. An actor that blocks in mid-turn keeps the loop's thread, and another takes the loop over.
  */
 final class TaskThreads {
     private static final Logger LOG = LoggerFactory.getLogger(Simulation.class);
 
+    /** The work of the loop's thread: it calls {@code step} until that returns false, and then resumes the waiter. */
+    private record Steps(SimulatedThread waiter, BooleanSupplier step) {}
+
     private final World world;
     private final SimulatedThread driver;
+    private Steps steps;
     private SimulatedThread loopThread; // the thread that runs the event loop
     private final List<TaskThread> all = new ArrayList<>();
     private final ArrayDeque<TaskThread> idle = new ArrayDeque<>();
     private final List<SimulatedThread> waiting = new ArrayList<>(); // in the order in which they blocked
     private final Set<Thread> permits = new LinkedHashSet<>();
     private @Nullable SimulatedThread submitter; // suspended while a nested task runs
-    private boolean closed;
+    private volatile boolean closed;
 
     TaskThreads(World world, Thread driver) {
         this.world = world;
         this.driver = new SimulatedThread(world, driver);
         this.loopThread = this.driver;
+        this.steps = new Steps(this.driver, this::stepForBlockedDriver);
     }
 
     /** Returns the scheduling state of the calling thread. */
@@ -128,14 +136,12 @@ final class TaskThreads {
     }
 
     /**
-     * Suspends a thread that blocks in mid-turn. If that thread was running the event loop, a substitute thread takes
-     * the loop over.
+     * Suspends a thread that blocks in mid-turn. If that thread was running the event loop, another takes it over.
      */
     void suspendBlocked(SimulatedThread waiter) {
         addWaiter(waiter);
         if (waiter == loopThread) {
-            var substitute = ready(this::runEventLoop);
-            loopThread = substitute.simulatedThread();
+            loopThread = ready(this::runEventLoop).simulatedThread();
         }
         waiter.switchTo(submitter == null ? loopThread : submitter);
     }
@@ -147,29 +153,60 @@ final class TaskThreads {
     }
 
     /**
-     * Runs the event loop on a substitute thread until another thread takes over, at the latest when the driver thread
-     * finishes its turn.
+     * Suspends the test, and calls {@code step} on another thread until it returns false. The test can thus continue
+     * while an actor is blocked.
      */
+    void runSteps(BooleanSupplier step) {
+        if (closed) {
+            throw new IllegalStateException("this simulation has stalled, and cannot continue");
+        }
+        var test = current();
+        var outerSteps = steps;
+        var outerThread = loopThread;
+        steps = new Steps(test, step);
+        loopThread = ready(this::runEventLoop).simulatedThread();
+        try {
+            test.switchTo(loopThread);
+        } catch (RuntimeException | Error thrown) { // add the place at which the test was waiting
+            thrown.setStackTrace(Stream.of(thrown, new Throwable())
+                    .flatMap(part -> Stream.of(part.getStackTrace()))
+                    .toArray(StackTraceElement[]::new));
+            throw thrown;
+        } finally {
+            steps = outerSteps;
+            loopThread = outerThread;
+        }
+    }
+
+    /** Runs the event loop until the wait is over, or until a turn blocks and another thread takes the loop over. */
     private void runEventLoop() {
         var self = current();
+        world.loop.leaveTurn();
         try {
-            while (loopThread == self) {
-                world.loop.step(Long.MAX_VALUE);
-            }
-        } catch (Throwable thrown) {
+            while (loopThread == self && steps.step.getAsBoolean()) {}
+        } finally {
             if (loopThread == self) {
-                loopThread = driver;
-                driver.clearWait();
+                loopThread = steps.waiter;
+                loopThread.clearWait();
             }
-            throw thrown;
         }
+    }
+
+    /** Runs a step while a turn is blocked on the driver thread. The driver thread takes the loop back after that turn. */
+    private boolean stepForBlockedDriver() {
+        return world.loop.step(Long.MAX_VALUE) || failOneWait();
+    }
+
+    /** Returns the thread that runs the event loop. Other threads may see a stale value. */
+    Thread loopThread() {
+        return loopThread.thread();
     }
 
     // ---- LockSupport permits
 
     /** Returns whether the thread belongs to this simulation. */
     boolean contains(Thread thread) {
-        return thread == world.driver() || all.contains(thread);
+        return thread == driver.thread() || all.contains(thread);
     }
 
     void givePermit(Thread thread) {
@@ -220,12 +257,32 @@ final class TaskThreads {
         return false;
     }
 
+    /** Describes the actors and tasks that are blocked in mid-turn, except for the tasks of thread pools. */
+    List<String> blocked() {
+        return waiting.stream()
+                .flatMap(thread -> thread.describeWait().stream())
+                .toList();
+    }
+
     boolean isClosed() {
         return closed;
     }
 
+    /** Gives up a thread that cannot be interrupted, and throws the error to the test. Called by the {@link Watchdog}. */
+    void abandon(Thread stuck, WorldViolation error) {
+        if (stuck != driver.thread() && !closed) {
+            closed = true;
+            world.loop.leaveTurn();
+            driver.throwOnResume(error);
+            driver.resume();
+        }
+    }
+
     /** Terminates all threads one at a time. Blocked threads are unwound with an error. */
     void close() {
+        if (closed) {
+            return; // the threads were abandoned
+        }
         wakeWaiters();
         closed = true;
         var busy = new ArrayList<>(all);

@@ -4,6 +4,7 @@ import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.stream.Stream;
 import org.apiguardian.api.API;
+import scala.MatchError;
 
 /**
  * The test that a sweep runs.
@@ -32,8 +33,18 @@ public record TestIdentity(String name, Class<?> source) {
         var own = frames.stream()
                 .filter(frame -> (frame.getClassName() + "$").startsWith(outermost))
                 .toList();
-        return root.getClass().getName()
-                + (own.isEmpty() ? frames.stream().limit(1).toList() : own);
+        var place = own.isEmpty() ? frames.stream().limit(1).toList() : own;
+        return root.getClass().getName() + " " + (place.isEmpty() ? "" : place);
+    }
+
+    /** Returns whether an exception is of a class that no program throws on purpose when an operation takes too long. */
+    static boolean isProgrammingError(Throwable thrown) {
+        return thrown instanceof NullPointerException
+                || thrown instanceof ClassCastException
+                || thrown instanceof IndexOutOfBoundsException
+                || thrown instanceof ArithmeticException
+                || thrown instanceof UnsupportedOperationException
+                || thrown instanceof MatchError;
     }
 
     /** Returns the last exception in the chain of causes, which may be circular. */

@@ -35,25 +35,7 @@ public final class TimeHooks {
 
     public static long nanoTime() {
         var world = World.current();
-        return world == null
-                ? System.nanoTime()
-                : world.clock.nanos() - testKitLag(world) - world.initializers.startNanos();
-    }
-
-    /**
-     * Returns the injected delay to hide from the caller. The test kits measure {@code within}, {@code awaitAssert} and
-     * similar calls in nominal time, as {@link TestWaits} measures a single wait.
-     */
-    private static long testKitLag(World world) {
-        if (world.delays == null || world.loop.isInTurn() || world.delays.testLag() == 0) {
-            return 0;
-        }
-        var caller = StackWalker.getInstance()
-                .walk(frames -> frames.map(StackWalker.StackFrame::getClassName)
-                        .filter(name -> !name.equals(TimeHooks.class.getName()) && !name.startsWith("scala."))
-                        .findFirst())
-                .orElse("");
-        return caller.startsWith(AkkaNames.PACKAGE) && caller.contains(".testkit.") ? world.delays.testLag() : 0;
+        return world == null ? System.nanoTime() : world.clock.nanos() - world.initializers.startNanos();
     }
 
     public static long currentTimeMillis() {

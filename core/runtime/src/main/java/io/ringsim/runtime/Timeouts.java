@@ -1,9 +1,12 @@
 package io.ringsim.runtime;
 
+import akka.pattern.CircuitBreakerOpenException;
 import java.lang.reflect.Field;
 import java.util.Arrays;
 import java.util.List;
+import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Recognizes the timers with which Akka fails an operation, such as an ask. The scheduler's API does not mark them, so
@@ -48,5 +51,12 @@ final class Timeouts {
             throw new IllegalStateException(impossible);
         }
         return FAILS_AN_OPERATION.get(task.getClass());
+    }
+
+    /** Returns whether an exception reports a timeout. Libraries have their own classes, so the name decides too. */
+    static boolean isTimeout(@Nullable Throwable thrown) {
+        return thrown instanceof TimeoutException
+                || thrown instanceof CircuitBreakerOpenException
+                || (thrown != null && thrown.getClass().getSimpleName().matches(".*Timed?[oO]ut.*"));
     }
 }

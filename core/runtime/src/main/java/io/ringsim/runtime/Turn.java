@@ -13,7 +13,7 @@ interface Turn {
         return null;
     }
 
-    /** Returns the hash of the actor's name, or 0 for a task. */
+    /** Returns the hash of the {@link ActorId}, or 0 for a task. */
     default long actor() {
         return 0;
     }

@@ -28,6 +28,9 @@ final class VirtualActorCell extends ActorCell {
     @Nullable
     Party party; // only in a run with delays
 
+    @Nullable
+    ActorId id;
+
     VirtualActorCell(
             ActorSystemImpl system,
             InternalActorRef self,

@@ -316,11 +316,6 @@ public final class VirtualNetwork {
                                 || (links != null && links.isCut(from, to))));
     }
 
-    /** Returns whether the test has cut or holds any link. */
-    boolean isPartitionedByTest() {
-        return !linkStates.isEmpty();
-    }
-
     boolean isHeld(String from, String to) {
         return linkStates.get(new Link(from, to)) == State.HELD || (links != null && links.isHeld(from, to));
     }

@@ -309,6 +309,10 @@ final class VirtualSocketChannel extends SocketChannel implements VirtualChannel
         close();
     }
 
+    boolean hasCrashed() {
+        return process.hasCrashed();
+    }
+
     // ---- readiness
 
     @Override

@@ -25,7 +25,8 @@ final class Watchdog {
     private final Thread thread = new Thread(this::watch, "ringsim-watchdog");
     private @Nullable BusyPeriod busy;
     private long progress;
-    private long busySince; // in CPU time of the driver thread
+    private @Nullable Thread busyThread;
+    private long busySince; // in CPU time of that thread
     private boolean stopped;
 
     private Watchdog(World world, Duration timeout) {
@@ -70,9 +71,10 @@ final class Watchdog {
         if (current == null) {
             return;
         }
-        long cpu = ManagementFactory.getThreadMXBean()
-                .getThreadCpuTime(world.driver().getId());
-        if (current != busy || current.progress() != progress) {
+        var loopThread = world.threads.loopThread();
+        long cpu = ManagementFactory.getThreadMXBean().getThreadCpuTime(loopThread.getId());
+        if (current != busy || current.progress() != progress || loopThread != busyThread) {
+            busyThread = loopThread;
             busy = current;
             progress = current.progress();
             busySince = cpu;
@@ -84,6 +86,7 @@ final class Watchdog {
 
     /**
      * Logs a stuck turn and interrupts its thread. If the turn then ends, the violation is thrown to the driver thread.
+     * So it is if the turn waits for a monitor inside the JDK, which a suspended thread may hold.
      */
     private void reportStuckTurn(long number, Duration soFar) {
         var stuck = world.loop.turn();
@@ -106,6 +109,9 @@ final class Watchdog {
                             .collect(Collectors.joining()));
         }
         world.isStuck = true;
+        if (thread.getState() == Thread.State.BLOCKED) {
+            world.threads.abandon(thread, violation);
+        }
         world.pendingErrors.turnTimedOut(violation, () -> world.loop.currentStep() == number, thread);
     }
 

@@ -13,12 +13,13 @@ import scala.concurrent.ExecutionContext;
 import scala.concurrent.ExecutionContextExecutor;
 
 /**
- * The actor system class that the Java agent instantiates in place of Akka's, for typed and classic systems. A system
+ * The actor system class that the Java agent instantiates in place of Akka's, and makes the superclass of an
+ * application's subclasses. A system
  * created inside a simulation joins it, as if {@link Simulation#start} had started it. Any other system behaves
  * normally, except that a seeded test may use only the systems of its current run.
  */
 @API(status = API.Status.INTERNAL)
-public final class WorldActorSystem extends ActorSystemImpl {
+public class WorldActorSystem extends ActorSystemImpl {
     private final Processes.@Nullable Placement placement;
     private final @Nullable SeedRun run = callingRun();
     private final boolean isConstructed; // false while the constructor of the superclass runs

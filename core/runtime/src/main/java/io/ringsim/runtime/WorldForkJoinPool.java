@@ -304,33 +304,23 @@ public class WorldForkJoinPool extends ForkJoinPool {
     }
 
     public ScheduledFuture<?> scheduleAtFixedRate(Runnable task, long delay, long period, TimeUnit unit) {
-        var simulated = binding.simulated();
-        return simulated == null
-                ? real(
-                        "scheduleAtFixedRate",
-                        ScheduledFuture.class,
-                        List.of(Runnable.class, long.class, long.class, TimeUnit.class),
-                        task,
-                        delay,
-                        period,
-                        unit)
-                : simulated.schedule(
-                        Executors.callable(task), Timing.every(delay, period, unit, true), future -> future);
+        return schedulePeriodic(task, delay, period, unit, true);
     }
 
     public ScheduledFuture<?> scheduleWithFixedDelay(Runnable task, long delay, long period, TimeUnit unit) {
+        return schedulePeriodic(task, delay, period, unit, false);
+    }
+
+    private ScheduledFuture<?> schedulePeriodic(
+            Runnable task, long delay, long period, TimeUnit unit, boolean isFixedRate) {
         var simulated = binding.simulated();
-        return simulated == null
-                ? real(
-                        "scheduleWithFixedDelay",
-                        ScheduledFuture.class,
-                        List.of(Runnable.class, long.class, long.class, TimeUnit.class),
-                        task,
-                        delay,
-                        period,
-                        unit)
-                : simulated.schedule(
-                        Executors.callable(task), Timing.every(delay, period, unit, false), future -> future);
+        if (simulated != null) {
+            var timing = Timing.every(delay, period, unit, isFixedRate);
+            return simulated.schedule(Executors.callable(task), timing, future -> future);
+        }
+        var method = isFixedRate ? "scheduleAtFixedRate" : "scheduleWithFixedDelay";
+        List<Class<?>> parameters = List.of(Runnable.class, long.class, long.class, TimeUnit.class);
+        return real(method, ScheduledFuture.class, parameters, task, delay, period, unit);
     }
 
     /** Calls the JDK's implementation of a method, and passes its exceptions on unchanged. */

@@ -14,11 +14,21 @@ public final class WorldViolation extends IllegalStateException {
     @Nullable
     String kind;
 
+    /** Whether the violation is a wait that can never end, which a timeout elsewhere may have caused. */
+    boolean isDeadlock;
+
     WorldViolation(String message) {
         super(message);
     }
 
     WorldViolation(String message, @Nullable Throwable where) {
         super(message, where);
+    }
+
+    static WorldViolation deadlock(String operation) {
+        var violation = new WorldViolation(operation + " would block forever: nothing in the simulation can complete it"
+                + Simulation.missingAgentHint());
+        violation.isDeadlock = true;
+        return violation;
     }
 }

@@ -19,7 +19,7 @@
  * }</pre>
  *
  * Actors run only during calls to {@link io.ringsim.runtime.Simulation#run() run}, {@code runFor}, {@code runUntil},
- * {@code await} and {@code step}, on the calling thread (the driver thread). When no actor is ready, the clock jumps to
+ * {@code await} and {@code step}, and while the test blocks. When no actor is ready, the clock jumps to
  * the next timer. Dispatchers have no threads, including those in your own configuration, and Akka Streams needs no
  * setup. One simulation can contain several actor systems, and one JVM can run several simulations, each on its own
  * thread.
@@ -87,7 +87,7 @@
  * <ul>
  *   <li>a thread outside the simulation sends a message, sets a timer or submits a task (usually a pool thread, when
  *       the agent is missing);
- *   <li>an actor blocks on something that nothing in the simulation can complete; or
+ *   <li>an actor is blocked, and the test waits without a timeout or closes the simulation instead of releasing it; or
  *   <li>with the agent, an actor or task opens a real connection ({@code Socket}, {@code HttpClient}) or starts a
  *       process.
  * </ul>
@@ -107,9 +107,9 @@
  * not simulated. Blocking on them stalls the whole simulation, and is reported as a stuck turn.
  * {@code TransferQueue.transfer} and {@code StructuredTaskScope} are rejected.
  *
- * <p>A blocked actor has not finished its turn, so {@code runFor} may overrun its duration until the actor continues.
- * The same applies to tasks on Akka's dispatchers. It does not apply to the tasks of thread pools and threads, which
- * each run on a real thread at a cost of a few microseconds per task.
+ * <p>With the agent, actors run on other threads than the test, so the test can release an actor that is blocked. Each
+ * wait of the test, and each task of a thread pool, costs two thread switches. Without the agent, actors run on the
+ * test's thread, and a run call does not return while an actor is blocked in {@code Await}.
  *
  * <p>File I/O is real, and takes no virtual time. Identity hash codes, including those of enums and classes, differ
  * between JDKs and command lines. If the iteration order of a map with such keys matters, use an {@code EnumMap} or

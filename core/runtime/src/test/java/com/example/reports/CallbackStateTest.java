@@ -120,14 +120,14 @@ class CallbackStateTest {
         });
     }
 
-    @SimulationTest(seeds = 2)
+    @SimulationTest(seeds = 2, failOnFindings = true)
     void theCheckCanBeSwitchedOff(Simulation simulation) {
         simulation.allowStateChangesInCallbacks();
 
         run(simulation, Behaviors.setup(Counter::new), "field");
     }
 
-    @SimulationTest(seeds = 10)
+    @SimulationTest(seeds = 10, failOnFindings = true)
     void synchronizedAndLocalAccessesAreCorrect(Simulation simulation) {
         run(
                 simulation,
@@ -143,7 +143,7 @@ class CallbackStateTest {
                 "fake");
     }
 
-    @SimulationTest(seeds = 10)
+    @SimulationTest(seeds = 10, failOnFindings = true)
     void aTestMayCollectResultsFromCallbacks(Simulation simulation) {
         var results = new ArrayList<Integer>();
         var last = new int[1];
@@ -153,7 +153,7 @@ class CallbackStateTest {
         assertThat(results).isNotEmpty();
     }
 
-    @SimulationTest(seeds = 10)
+    @SimulationTest(seeds = 10, failOnFindings = true)
     void stateMayBeConfinedToOneThreadOrVolatile(Simulation simulation) {
         run(simulation, Behaviors.setup(Confined::new), "add");
     }
@@ -192,7 +192,7 @@ class CallbackStateTest {
         simulation.run();
     }
 
-    @SimulationTest(seeds = 10)
+    @SimulationTest(seeds = 10, failOnFindings = true)
     void anActorMayLendABufferUntilItsFuturesComplete(Simulation simulation) {
         simulation.start("lender", Behaviors.<Integer>setup(lender -> {
             var buffer = new int[2];

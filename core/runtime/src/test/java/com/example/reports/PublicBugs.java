@@ -34,7 +34,7 @@ import org.junit.jupiter.api.Tag;
 /** Reproduces bugs from the issue trackers. These tests fail, so the build runs them through {@link PublicBugsTest}. */
 @Tag("agent")
 class PublicBugs {
-    @SimulationTest(seeds = 40)
+    @SimulationTest(seeds = 40, failOnFindings = true)
     void hubConsumerMissesElements(Simulation simulation) {
         var system = simulation.start("news", Behaviors.empty());
         var hub = Source.<Integer>queue(16)
@@ -50,7 +50,7 @@ class PublicBugs {
         assertEquals(List.of(List.of(1), List.of(1)), List.of(one, other));
     }
 
-    @SimulationTest(seeds = 60)
+    @SimulationTest(seeds = 60, failOnFindings = true)
     void cancelledReceiveTimeoutArrives(Simulation simulation) {
         var starts = new ArrayList<String>();
         Behavior<String> waiting = Behaviors.setup(clerk -> {
@@ -71,7 +71,7 @@ class PublicBugs {
         assertEquals(List.of("started"), starts);
     }
 
-    @SimulationTest(seeds = 60)
+    @SimulationTest(seeds = 60, failOnFindings = true)
     void resourceIsClosedDuringARead(Simulation simulation) {
         var system = simulation.start("rows", Behaviors.empty());
         var calls = new ArrayList<String>();
@@ -95,7 +95,7 @@ class PublicBugs {
         assertEquals(List.of(), calls.subList(calls.indexOf("close") + 1, calls.size()), "calls after close");
     }
 
-    @SimulationTest(seeds = 12)
+    @SimulationTest(seeds = 12, failOnFindings = true)
     void terminatedOvertakesTheLastMessage(Simulation simulation) {
         var config = ConfigFactory.parseString("""
                 akka.actor.provider = remote
@@ -136,7 +136,7 @@ class PublicBugs {
         assertEquals(List.of("result", "terminated"), received);
     }
 
-    @SimulationTest(seeds = 20)
+    @SimulationTest(seeds = 20, failOnFindings = true)
     void poisonPillOvertakesStashedCommands(Simulation simulation) {
         var stored = new ArrayList<String>();
         var config = ConfigFactory.parseString("akka.persistence.journal.plugin = akka.persistence.journal.inmem");

@@ -19,6 +19,8 @@ import akka.cluster.sharding.typed.javadsl.ClusterSharding;
 import akka.cluster.sharding.typed.javadsl.Entity;
 import akka.cluster.sharding.typed.javadsl.EntityTypeKey;
 import akka.japi.pf.DeciderBuilder;
+import akka.stream.javadsl.Keep;
+import akka.stream.javadsl.MergeHub;
 import akka.stream.javadsl.Sink;
 import akka.stream.javadsl.Source;
 import com.typesafe.config.ConfigFactory;
@@ -125,7 +127,7 @@ class TimelineTest {
                         "parent/child: restarts");
     }
 
-    @SimulationTest(seeds = 2)
+    @SimulationTest(seeds = 2, failOnFindings = true)
     void anExceptionThatAClassicSupervisorHandlesIsNoFailure(Simulation simulation) {
         classic(simulation);
 
@@ -136,6 +138,32 @@ class TimelineTest {
     void streamsShowDemandElementsCompletionAndFailure() {
         assertThat(report(TimelineTest::streams))
                 .contains("numbers", " pull", "push(6)", " complete", "fail(java.lang.ArithmeticException");
+    }
+
+    @Test
+    void aStreamShowsTheCallThatDrainsItAndTheProducerThatCameTooLate() {
+        assertThat(report(simulation -> {
+                    var system = simulation.start("hub", Behaviors.empty());
+                    var hub = MergeHub.withDraining(Integer.class, 16)
+                            .toMat(Sink.seq(), Keep.both())
+                            .run(system);
+                    hub.first().second().drainAndComplete();
+                    simulation.await(hub.second(), Duration.ofSeconds(3));
+                    Source.single(1).runWith(hub.first().first(), system);
+                }))
+                .containsSubsequence(
+                        "the test: calls drainAndComplete at TimelineTest.java:", "the test: FAILS", " cancel");
+    }
+
+    @Test
+    void aMissingValueIsFollowedIntoAkkasOwnActors() {
+        assertThat(report(simulation -> {
+                    cluster(simulation);
+                    assertThat(List.of("sugar")).containsExactly("tea", "sugar");
+                }))
+                .contains("tea was last seen at")
+                .containsPattern("-> shop@10.0.0.\\d/sharding/cart/\\d+ .*tea")
+                .doesNotContain("sugar was", "Heartbeat");
     }
 
     @Test

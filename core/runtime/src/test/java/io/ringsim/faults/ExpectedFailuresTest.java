@@ -21,14 +21,14 @@ import org.junit.jupiter.api.Test;
 class ExpectedFailuresTest {
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
-    @SimulationTest(seeds = 2)
+    @SimulationTest(seeds = 2, failOnFindings = true)
     void aStopStrategyIsSupervision(Simulation simulation) {
         runChild(simulation, Behaviors.supervise(throwing()).onFailure(SupervisorStrategy.stop()));
 
         assertThat(simulation.failures()).isEmpty();
     }
 
-    @SimulationTest(seeds = 2)
+    @SimulationTest(seeds = 2, failOnFindings = true)
     void allowedFailuresAreOnlyListed(Simulation simulation) {
         simulation.allowFailures(IllegalStateException.class);
         simulation.start("guardian", throwing()).tell("work");
@@ -59,7 +59,7 @@ class ExpectedFailuresTest {
                 .hasMessageContaining("cannot close");
     }
 
-    @SimulationTest(seeds = 3)
+    @SimulationTest(seeds = 3, failOnFindings = true)
     void asksBeforeAndAfterTheRecipientsCrashTimeOut(Simulation simulation) {
         var failures = new ArrayList<Throwable>();
         var server = simulation.start("server", Behaviors.ignore());

@@ -35,7 +35,8 @@ class RandomFaultInjectionTest {
 
     @SimulationTest(
             seeds = 4,
-            faults = {CRASH, PAUSE, JOURNAL_FAILURE})
+            faults = {CRASH, PAUSE, JOURNAL_FAILURE},
+            failOnFindings = true)
     void faultsEndBeforeRunForReturns(Simulation simulation) {
         var system = simulation.start("desk", Notebook.create(text -> {}));
 
@@ -46,7 +47,8 @@ class RandomFaultInjectionTest {
 
     @SimulationTest(
             seeds = 4,
-            faults = {CRASH, PAUSE, JOURNAL_FAILURE, JOURNAL_REJECTION})
+            faults = {CRASH, PAUSE, JOURNAL_FAILURE, JOURNAL_REJECTION},
+            failOnFindings = true)
     void acknowledgedEventsSurviveAllFaults(Simulation simulation) {
         var stored = new ArrayList<String>();
         var system = simulation.start("desk", Notebook.create(stored::add));
@@ -65,7 +67,7 @@ class RandomFaultInjectionTest {
         assertThat(stored).allMatch(stored.get(stored.size() - 1)::startsWith);
     }
 
-    @SimulationTest(seeds = 3, faults = CRASH)
+    @SimulationTest(seeds = 3, faults = CRASH, failOnFindings = true)
     void anExcludedSystemIsNeverCrashed(Simulation simulation) {
         var client = simulation.start("client", Behaviors.ignore());
         simulation.start("server", Behaviors.ignore());
@@ -130,7 +132,8 @@ class RandomFaultInjectionTest {
 
     @SimulationTest(
             seeds = 1,
-            faults = {CRASH, PARTITION, PAUSE})
+            faults = {CRASH, PARTITION, PAUSE},
+            failOnFindings = true)
     void aClusterIsCompleteAgainAfterHealing(Simulation simulation) {
         var nodes = cluster(simulation);
 

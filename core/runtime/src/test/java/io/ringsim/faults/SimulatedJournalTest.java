@@ -46,7 +46,7 @@ class SimulatedJournalTest {
 
     private final List<String> stored = new ArrayList<>();
 
-    @SimulationTest(seeds = 1)
+    @SimulationTest(seeds = 1, failOnFindings = true)
     void eventsSurviveACrashEvenWithoutASerializer(Simulation simulation) {
         record Note(int page) {}
         var system = start(simulation, "akka.persistence.journal.plugin = akka.persistence.journal.inmem");
@@ -59,7 +59,7 @@ class SimulatedJournalTest {
         assertThat(simulation.journal().events(ID)).containsExactly("a", new Note(1), "b");
     }
 
-    @SimulationTest(seeds = 1)
+    @SimulationTest(seeds = 1, failOnFindings = true)
     void recoveryReadsTheSerializedEvent(Simulation simulation) {
         var system = start(simulation, "akka.actor.allow-java-serialization = on");
         var note = new StringBuilder("a");
@@ -71,7 +71,7 @@ class SimulatedJournalTest {
         assertThat(stored).last().isEqualTo("ab");
     }
 
-    @SimulationTest(seeds = 1)
+    @SimulationTest(seeds = 1, failOnFindings = true)
     void aSnapshotWithoutASerializerDoesNotChangeWithTheState(Simulation simulation) {
         var system = simulation.start(
                 "list", new EventSourcedBehavior<String, String, List<String>>(PersistenceId.ofUniqueId(ID)) {
@@ -121,7 +121,7 @@ class SimulatedJournalTest {
         }
     }
 
-    @SimulationTest(seeds = 1)
+    @SimulationTest(seeds = 1, failOnFindings = true)
     void aSnapshotReplacesTheDeletedEvents(Simulation simulation) {
         var system = start(simulation, "");
         for (int i = 0; i < 3; i++) {
@@ -185,7 +185,7 @@ class SimulatedJournalTest {
         }
     }
 
-    @SimulationTest(seeds = 1)
+    @SimulationTest(seeds = 1, failOnFindings = true)
     void queriesReturnStoredAndLaterEvents(Simulation simulation) {
         var system = start(simulation, "");
         var ids = query(system, PersistenceIdsQuery.class).persistenceIds().runWith(Sink.head(), system);
@@ -208,7 +208,7 @@ class SimulatedJournalTest {
         assertThat(simulation.await(current, WAIT)).containsExactly("b", 3);
     }
 
-    @SimulationTest(seeds = 1)
+    @SimulationTest(seeds = 1, failOnFindings = true)
     void aClassicActorRecoversInAnotherSystemThroughItsEventAdapter(Simulation simulation) {
         var config = config("""
                 akka.persistence.journal.inmem {

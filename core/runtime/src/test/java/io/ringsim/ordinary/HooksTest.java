@@ -173,7 +173,7 @@ class HooksTest {
 
             assertThat(future.isDone()).isFalse();
             assertThat(future.join()).isTrue();
-            assertThat(threads).containsExactly("world-1", nameOfThread(), nameOfThread());
+            assertThat(threads).hasSize(3).allMatch(name -> name.startsWith("world-"));
             assertThat(late.join()).isEqualTo("late");
             assertThat(simulation.now()).isEqualTo(Duration.ofSeconds(3));
         }
@@ -221,18 +221,18 @@ class HooksTest {
     }
 
     @Test
-    void anActorMustNotWait() {
-        try (var simulation = Simulation.seeded(1)) {
-            var system = simulation.start("waiting", Behaviors.<String>receiveMessage(message -> {
-                new CompletableFuture<String>().join();
-                return Behaviors.same();
-            }));
-            system.tell("wait");
+    void anActorMustNotWaitForever() {
+        var simulation = Simulation.seeded(1);
+        var system = simulation.start("waiting", Behaviors.<String>receiveMessage(message -> {
+            new CompletableFuture<String>().join();
+            return Behaviors.same();
+        }));
+        system.tell("wait");
+        simulation.run();
 
-            assertThatThrownBy(simulation::run)
-                    .isInstanceOf(WorldViolation.class)
-                    .hasMessageContaining("join");
-        }
+        assertThatThrownBy(simulation::close)
+                .isInstanceOf(WorldViolation.class)
+                .hasMessageContainingAll("waiting/user", "join", "forever");
     }
 
     @Test

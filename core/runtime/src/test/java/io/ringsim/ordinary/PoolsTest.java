@@ -87,7 +87,7 @@ class PoolsTest {
                         1));
     }
 
-    @SimulationTest(seeds = 3)
+    @SimulationTest(seeds = 3, failOnFindings = true)
     void poolsAreSimulatedWhereverTheyWereCreated(Simulation simulation) {
         useAll(simulation, CREATED_OUTSIDE);
         useAll(simulation, FirstSeed.EXECUTORS);
@@ -172,7 +172,7 @@ class PoolsTest {
         assertThat(Constants.START).isZero();
     }
 
-    @SimulationTest(seeds = 10)
+    @SimulationTest(seeds = 10, failOnFindings = true)
     void scheduledTasksStartInTheOrderInWhichTheyAreDue(Simulation simulation) {
         var order = new ArrayList<Integer>();
         var scheduler = new ScheduledThreadPoolExecutor(1);
@@ -200,14 +200,14 @@ class PoolsTest {
         }
     }
 
-    @SimulationTest(seeds = 3)
+    @SimulationTest(seeds = 3, failOnFindings = true)
     void forkJoinTasksCanWaitForEachOther(Simulation simulation) throws Exception {
         var pool = new ForkJoinPool(1);
         assertThat(pool.invoke(new Fibonacci(6))).isEqualTo(8);
         assertThat(pool.submit(() -> pool.submit(() -> 1).get()).get()).isOne();
     }
 
-    @SimulationTest(seeds = 3)
+    @SimulationTest(seeds = 3, failOnFindings = true)
     void theFastestTaskCompletesFirst(Simulation simulation) throws Exception {
         var pool = (ExecutorService)
                 Executors.class.getMethod("newCachedThreadPool").invoke(null);
@@ -227,7 +227,7 @@ class PoolsTest {
                 .containsExactly(true, false);
     }
 
-    @SimulationTest(seeds = 3)
+    @SimulationTest(seeds = 3, failOnFindings = true)
     void threadsMeetAtSynchronizers(Simulation simulation) throws Exception {
         var log = new ArrayList<String>();
         var barrier = new CyclicBarrier(2, () -> log.add("tripped"));
@@ -256,7 +256,7 @@ class PoolsTest {
         assertThat(log).containsExactly("tripped", "tea", "milk");
     }
 
-    @SimulationTest(seeds = 3)
+    @SimulationTest(seeds = 3, failOnFindings = true)
     void aDelayQueueAndAPublisherWaitInVirtualTime(Simulation simulation) throws Exception {
         var queue = new DelayQueue<Delayed>();
         queue.add(Executors.newScheduledThreadPool(1).schedule(() -> {}, 1, TimeUnit.HOURS));
@@ -272,7 +272,7 @@ class PoolsTest {
         assertThat(received).hasSize(300).isSorted();
     }
 
-    @SimulationTest(seeds = 3)
+    @SimulationTest(seeds = 3, failOnFindings = true)
     void aStartedThreadIsItsOwnCurrentThreadAndCanBeUnparked(Simulation simulation) throws Exception {
         var task = new FutureTask<>(() -> {
             LockSupport.park();

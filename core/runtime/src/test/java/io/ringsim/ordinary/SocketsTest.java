@@ -147,6 +147,22 @@ class SocketsTest {
     }
 
     @Test
+    void aRestartedHostResetsAConnectionThatItsPeerCloses() {
+        try (var simulation = Simulation.seeded(1)) {
+            var server = echoing(simulation);
+            var call = call(host(simulation, CLIENT), SERVER);
+            simulation.runFor(Duration.ofSeconds(1));
+            simulation.crash(server);
+            simulation.restart(server);
+
+            call.words.complete();
+
+            assertThatThrownBy(() -> simulation.await(call.end, Duration.ofSeconds(1)))
+                    .hasMessageContaining("Connection reset by peer");
+        }
+    }
+
+    @Test
     void aHostIsFoundByItsName() {
         try (var simulation = Simulation.seeded(1)) {
             var server = host(simulation, "db.example");

@@ -3,8 +3,10 @@ package io.ringsim.ordinary;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import akka.actor.AbstractActor;
+import akka.actor.ActorSystemImpl;
 import akka.actor.LightArrayRevolverScheduler;
 import akka.actor.Props;
+import akka.actor.setup.ActorSystemSetup;
 import akka.actor.testkit.typed.javadsl.ActorTestKit;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
@@ -12,11 +14,13 @@ import akka.actor.typed.javadsl.Adapter;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.pattern.Patterns;
 import akka.testkit.javadsl.TestKit;
+import com.typesafe.config.ConfigFactory;
 import io.ringsim.runtime.Simulation;
 import java.time.Duration;
 import java.util.ArrayList;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import scala.Option;
 
 /** Tests actor systems that application code creates inside a simulation, with the Java agent. */
 @Tag("agent")
@@ -110,6 +114,24 @@ class SystemsTest {
             assertThat(Adapter.toClassic(system).scheduler()).isInstanceOf(LightArrayRevolverScheduler.class);
         } finally {
             system.terminate();
+        }
+    }
+
+    /** Apache Flink creates its systems this way. */
+    @Test
+    void aSubclassOfAkkasSystemJoinsTheSimulation() {
+        try (var simulation = Simulation.seeded(1)) {
+            var system = new ActorSystemImpl(
+                    "custom",
+                    ConfigFactory.load(),
+                    getClass().getClassLoader(),
+                    Option.empty(),
+                    Option.empty(),
+                    ActorSystemSetup.empty()) {};
+
+            system.start();
+
+            assertThat(simulation.isRunning(Adapter.toTyped(system))).isTrue();
         }
     }
 }

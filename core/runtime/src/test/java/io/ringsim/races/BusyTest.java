@@ -37,7 +37,7 @@ class BusyTest {
         }
     }
 
-    @SimulationTest(seeds = 1)
+    @SimulationTest(seeds = 1, failOnFindings = true)
     void aLargeBurstCausesNoTimeout(Simulation simulation) {
         var system = simulation.start("burst", Behaviors.empty());
 

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 
 @Tag("agent")
 class PreemptiveTimeoutTest {
-    @SimulationTest(seeds = 8)
+    @SimulationTest(seeds = 8) // a pause of over a second is a finding
     void theTimeoutIsVirtualInASimulation(Simulation simulation) {
         var reply = new CompletableFuture<String>();
         simulation

@@ -173,9 +173,27 @@ class SearchTest {
                 .isPositive();
     }
 
+    @Test
+    void aRecipientMayRunBeforeItsSenderContinues() {
+        assertThat(find(simulation -> {
+                    var order = new CopyOnWriteArrayList<String>();
+                    var recipient = simulation.start("other", Behaviors.<String>receiveMessage(message -> {
+                        order.add(message);
+                        return Behaviors.same();
+                    }));
+                    simulation.run();
+                    inTurn(simulation, context -> {
+                        recipient.tell("recipient");
+                        order.add("sender");
+                    });
+                    return order.equals(List.of("recipient", "sender"));
+                }))
+                .isPositive();
+    }
+
     private static final ThreadLocal<String> LOCAL = ThreadLocal.withInitial(() -> "task");
 
-    @SimulationTest(seeds = 12)
+    @SimulationTest(seeds = 12, failOnFindings = true)
     void aTaskThatStartsAtOnceRespectsLocksAndThreadLocals(Simulation simulation) {
         var submission = simulation.randomness().fork("test").pick(List.of(Submission.values()));
         var seen = new ConcurrentHashMap<String, String>();

@@ -93,20 +93,22 @@ class DelaysTest {
 
     /** The timer ticks on whole seconds, and its last tick coincides with the end of the run. */
     @Test
-    void aTimerIsNotDelayedPastTheEndOfTheRun() {
+    void shortDelaysDoNotShiftTimers() {
         for (long seed = 0; seed < SEEDS; seed++) {
-            var ticks = new ArrayList<String>();
-            try (var simulation = Simulation.with(restless(seed))) {
+            var ticks = new ArrayList<Duration>();
+            try (var simulation =
+                    Simulation.with(restless(seed).injections(delay -> delay.kind() != Injection.Kind.PAUSE))) {
                 simulation.start("clock", Behaviors.<String>withTimers(timers -> {
-                    timers.startTimerAtFixedRate("tick", Duration.ofSeconds(1));
+                    timers.startSingleTimer("tick", Duration.ofSeconds(1));
                     return Behaviors.receiveMessage(tick -> {
-                        ticks.add(tick);
+                        ticks.add(simulation.now());
+                        timers.startSingleTimer(tick, Duration.ofSeconds(1));
                         return Behaviors.same();
                     });
                 }));
                 simulation.runFor(Duration.ofSeconds(10));
 
-                assertThat(ticks).hasSize(10);
+                assertThat(ticks).hasSize(10).endsWith(Duration.ofSeconds(10));
             }
         }
     }

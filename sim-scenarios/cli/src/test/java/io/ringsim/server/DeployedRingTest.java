@@ -220,7 +220,7 @@ class DeployedRingTest {
     }
 
     private static SortedSet<String> actorsAtRest(TestHost host) {
-        var actors = new TreeSet<>(List.of("ring-cluster", "readiness"));
+        var actors = new TreeSet<>(List.of("ring-cluster", "readiness", "directories"));
         for (int i = 1; i <= NODES; i++) {
             var node = host.name() + "-" + i;
             actors.add(node);

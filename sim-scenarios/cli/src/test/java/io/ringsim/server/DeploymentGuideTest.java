@@ -13,10 +13,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * Executes the commands of the deployment guide verbatim. {@code -Dringsim.guide.whole=true} also backs up and restores
- * the ring, which takes another minute.
- */
+/** Executes the commands of the deployment guide verbatim. */
 @ExtendWith(HostLogs.class)
 class DeploymentGuideTest {
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
@@ -30,7 +27,7 @@ class DeploymentGuideTest {
                 .run(
                         folder,
                         "RINGSIM_JAVA_OPTS=\"$RINGSIM_JAVA_OPTS " + TestHosts.DETECT_FAILURES + "\"\n",
-                        DeploymentGuideTest::isRun,
+                        block -> !block.section().equals(StorageConfGuideTest.SECTION),
                         "echo 'all done'\n");
 
         assertThat(output)
@@ -41,15 +38,7 @@ class DeploymentGuideTest {
                         "alive\nready\n",
                         "ringsim_ring_nodes_up 6")
                 .contains("host3-2: DECOMMISSIONED");
-        assertThat(Files.size(folder.resolve("host2-backup.tgz"))).isPositive();
+        assertThat(Files.size(folder.resolve("monday.tgz"))).isPositive();
         assertThat(folder.resolve("host3.log")).content().doesNotContain("ERROR");
-    }
-
-    private static boolean isRun(Guide.Block block) {
-        return switch (block.section()) {
-            case StorageConfGuideTest.SECTION -> false;
-            case "Backup and restore" -> Boolean.getBoolean("ringsim.guide.whole");
-            default -> true;
-        };
     }
 }

@@ -45,10 +45,12 @@ import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.apiguardian.api.API;
 
 /**
@@ -75,6 +77,9 @@ public final class SimulatedHost implements HostDisks {
 
     /** The commands for each node that the process has not spawned yet. */
     private final SortedMap<NodeId, List<Node.Command>> early = new TreeMap<>();
+
+    /** The subscriptions to each node, which outlast a restart that the ring has not requested. */
+    private final SortedMap<NodeId, List<Node.Command>> watches = new TreeMap<>();
 
     /** The requests to join that wait for the outcome of an attempt. */
     private final List<Node.Operate> joins = new ArrayList<>();
@@ -168,7 +173,12 @@ public final class SimulatedHost implements HostDisks {
         refusal = Optional.empty();
         node.openToClients(false);
         launchSoon();
+        var subscribers = new ArrayList<Node.Command>();
+        watches.put(node.id(), subscribers);
         return Behaviors.receiveMessage(command -> {
+            if (command instanceof Node.Watch) {
+                subscribers.add(command);
+            }
             if (command instanceof Node.Operate operate
                     && operate.request().kind().has(Effect.JOINS)
                     && !node.hasBeenNormal()) {
@@ -406,8 +416,12 @@ public final class SimulatedHost implements HostDisks {
                     node.resetTuning(); // a host can restart one of its nodes
                 }
                 if (!isStopping) {
-                    Optional.ofNullable(early.remove(node.id()))
-                            .ifPresent(waiting -> waiting.forEach(context.getSelf()::tell));
+                    var waiting = Objects.requireNonNullElse(early.remove(node.id()), List.<Node.Command>of());
+                    Stream.concat(
+                                    waiting.stream(),
+                                    watches.getOrDefault(node.id(), List.of()).stream()
+                                            .filter(watch -> !waiting.contains(watch)))
+                            .forEach(context.getSelf()::tell);
                 }
                 var observed =
                         MembershipObserver.intercept(Node.create(own, hosts.decorated(subsystems), watcher), event -> {

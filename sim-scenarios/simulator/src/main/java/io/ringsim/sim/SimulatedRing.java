@@ -162,6 +162,7 @@ public final class SimulatedRing implements AutoCloseable {
         this.settings = settings;
         this.seed = simulationSettings.seed();
         this.simulation = Simulation.with(simulationSettings.strict(simulationSettings.strict() || hasHosts()));
+        simulation.runOnDriverThread();
         this.network = new SimulatedNetwork(
                 simulation.clock(), simulation.events(), simulation.randomness().fork("network"), settings.network());
 

@@ -95,7 +95,9 @@ class OtherRingTest {
                 "akka.cluster.seed-nodes = [\"akka://ringsim@10.0.0.1:25520\", \"akka://ringsim@10.0.0.2:25520\"]");
         var configurations = Stream.of(1, 2)
                 .map(number -> HostConfig.of(
-                        Path.of("host.conf"), ConfigFactory.parseString(SimulatedHostsTest.configuration(number))))
+                        Path.of("host.conf"),
+                        ConfigFactory.parseString(SimulatedHostsTest.configuration(number)),
+                        () -> LibraryConfig.DEFAULTS))
                 .map(read -> new HostConfig(
                         read.name(), read.settings(), read.admin(), seeds.withFallback(read.akka()), List.of()))
                 .toList();

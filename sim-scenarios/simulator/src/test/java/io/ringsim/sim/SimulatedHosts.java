@@ -57,6 +57,7 @@ public class SimulatedHosts implements AutoCloseable {
 
     SimulatedHosts(SimulationSettings world, List<HostConfig> configurations) {
         this.simulation = Simulation.with(world);
+        simulation.runOnDriverThread();
         this.random = simulation.randomness().fork("disks");
         for (var config : configurations) {
             hosts.add(new Host(config, new SimulatedHostDisks(simulation.clock(), random)));

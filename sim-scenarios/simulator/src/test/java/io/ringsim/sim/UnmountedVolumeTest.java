@@ -7,9 +7,12 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Unmounts the only directory of a running host. */
+@Tag("agent")
+@Tag("full")
 class UnmountedVolumeTest {
     @Test
     void aHostLeavesABareMountPointEmptyAndServesAgainWhenItsVolumeIsBack() throws IOException {

@@ -93,7 +93,7 @@ class RingScenarioTest {
         assertThatThrownBy(() -> ring.partition("n1", "n1")).hasMessageContaining("disjoint");
     }
 
-    @SimulationTest(seeds = 2)
+    @SimulationTest(seeds = 2, failOnFindings = true)
     void aStandaloneRingHasTheSeedOfItsSimulationTest(SimulationSettings settings) {
         try (var ring = SimulatedRing.of(3).profile("4.1").start()) {
             ring.node("n2").crash().during(ofSeconds(2));

@@ -1,7 +1,9 @@
 package io.ringsim.streaming.files;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import akka.actor.typed.ActorSystem;
 import akka.actor.typed.javadsl.Behaviors;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
@@ -20,7 +22,7 @@ class RandomFileFaultsTest {
             """).withFallback(ConfigFactory.load());
 
     /** Most files are so small that a flipped bit often hits a message header instead of content. */
-    @SimulationTest(seeds = 3)
+    @SimulationTest(seeds = 3, failOnFindings = true)
     void theCopyIsExactDespiteCorruptionPartitionsAndRestarts(Simulation simulation) {
         var random = simulation.randomness().fork("faults");
         var source = new MemoryFileSet();
@@ -59,15 +61,27 @@ class RandomFileFaultsTest {
 
         if (!simulation.runUntil(transfer::hasEnded, Duration.ofMinutes(5))) {
             // A bit flipped in Artery's own framing can block all messages until the TCP connection is replaced.
-            var ping = receiver.classicSystem()
-                    .actorSelection(sender.address() + "/user")
-                    .resolveOne(Duration.ofSeconds(20));
-            boolean blocked = simulation.await(ping.handle((found, failure) -> failure != null), Duration.ofMinutes(1));
-            assertThat(blocked).as("Artery itself is blocked").isTrue();
+            assertThat(isBlocked(simulation, receiver, sender))
+                    .as("Artery itself is blocked")
+                    .isTrue();
             simulation.crash(sender);
             FileStreaming.get(simulation.restart(sender)).offer("set", source);
+            simulation.runFor(Duration.ofMinutes(1));
+            if (isBlocked(
+                    simulation,
+                    receiver,
+                    sender)) { // one in an address of its handshake can disable the receiver's Artery for good
+                assertThatThrownBy(() -> simulation.await(transfer.result(), Duration.ofHours(1)))
+                        .hasMessageContaining("unreachable");
+                return;
+            }
         }
         simulation.await(transfer.result(), Duration.ofHours(1));
         assertThat(target.summary()).isEqualTo(source.summary());
+    }
+
+    private static boolean isBlocked(Simulation simulation, ActorSystem<?> from, ActorSystem<?> to) {
+        var ping = from.classicSystem().actorSelection(to.address() + "/user").resolveOne(Duration.ofSeconds(20));
+        return simulation.await(ping.handle((found, failure) -> failure != null), Duration.ofMinutes(1));
     }
 }

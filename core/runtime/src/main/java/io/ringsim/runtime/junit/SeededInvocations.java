@@ -61,6 +61,7 @@ final class SeededInvocations implements TestTemplateInvocationContextProvider {
                 new TestIdentity(name, method.getDeclaringClass()),
                 settings,
                 test.seeds(),
+                test.failOnFindings(),
                 new SweepProperties(context::getConfigurationParameter),
                 takesRecorder(context));
     }

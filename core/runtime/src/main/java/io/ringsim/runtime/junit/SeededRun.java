@@ -13,6 +13,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.extension.AfterEachCallback;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.Extension;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.InvocationInterceptor;
@@ -20,9 +21,13 @@ import org.junit.jupiter.api.extension.LifecycleMethodExecutionExceptionHandler;
 import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.extension.ParameterResolver;
 import org.junit.jupiter.api.extension.ReflectiveInvocationContext;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.extension.TestExecutionExceptionHandler;
 import org.junit.jupiter.api.extension.TestTemplateInvocationContext;
 import org.junit.jupiter.api.extension.TestWatcher;
+import org.junit.platform.commons.support.AnnotationSupport;
+import org.junit.platform.commons.support.HierarchyTraversalMode;
+import org.junit.platform.commons.support.ReflectionSupport;
 import org.opentest4j.IncompleteExecutionException;
 import org.opentest4j.TestAbortedException;
 
@@ -42,6 +47,7 @@ final class SeededRun
     private final SeedRun run;
     private @Nullable Thread driver;
     private @Nullable Throwable reported;
+    private boolean isConcluded;
 
     SeededRun(Sweep sweep, SeedRun run) {
         this.sweep = sweep;
@@ -93,6 +99,10 @@ final class SeededRun
     public void interceptTestTemplateMethod(
             Invocation<Void> call, ReflectiveInvocationContext<Method> method, ExtensionContext context)
             throws Throwable {
+        if (isConcluded) { // a @BeforeEach method has failed
+            call.skip();
+            return;
+        }
         proceedOnDriver(call);
         run.endTest();
     }
@@ -130,7 +140,7 @@ final class SeededRun
 
     @Override
     public void afterEach(ExtensionContext context) {
-        if (context.getExecutionException().isPresent() || reported != null) {
+        if (context.getExecutionException().isPresent() || isConcluded) {
             return;
         }
         Throwable failure = null;
@@ -155,8 +165,8 @@ final class SeededRun
         if (thrown instanceof IncompleteExecutionException) {
             throw thrown;
         }
-        if (reported != null) { // an @AfterEach method failed after an earlier failure
-            if (thrown != reported) {
+        if (isConcluded) { // an @AfterEach method failed after an earlier failure
+            if (reported != null && thrown != reported) {
                 reported.addSuppressed(thrown);
             }
             return;
@@ -176,11 +186,13 @@ final class SeededRun
 
     /** Throws the exception that stands for the verdict, unless the run has passed. */
     private void conclude(ExtensionContext context, @Nullable Throwable thrown) {
+        isConcluded = true;
+        if (run.hasPauses()) {
+            allowUnusedStubs(context);
+        }
         var verdict = run.conclude(thrown);
         if (verdict instanceof Verdict.Deferred deferred) {
-            var aborted = new TestAbortedException(deferred.summary());
-            aborted.setStackTrace(new StackTraceElement[0]);
-            throw report(aborted);
+            throw abort(deferred.summary());
         }
         if (verdict instanceof Verdict.Rejected rejected) {
             throw report(rejected.reason());
@@ -192,6 +204,49 @@ final class SeededRun
             Replay.attach(command(context), error);
             throw report(error);
         }
+        if (verdict instanceof Verdict.Finding finding) {
+            finding.print(
+                    SeededTests.name(context.getRequiredTestClass()) + "."
+                            + context.getRequiredTestMethod().getName(),
+                    command(context));
+        }
+        if (thrown != null && hasOtherExtensions(context)) {
+            throw abort("the test did not run to its end under a long pause: " + thrown);
+        }
+    }
+
+    /** Another extension may verify a test that seems to have passed, and RingSim cannot catch its exception. */
+    private static boolean hasOtherExtensions(ExtensionContext context) {
+        return AnnotationSupport.findRepeatableAnnotations(context.getRequiredTestMethod(), ExtendWith.class)
+                                .size()
+                        > 1
+                || context.getRequiredTestInstances().getAllInstances().stream()
+                        .anyMatch(test -> !AnnotationSupport.findRepeatableAnnotations(
+                                                test.getClass(), ExtendWith.class)
+                                        .isEmpty()
+                                || !AnnotationSupport.findAnnotatedFields(test.getClass(), RegisterExtension.class)
+                                        .isEmpty());
+    }
+
+    /** After a long pause, a correct program may skip a call. The seeds without pauses still check Mockito's stubs. */
+    private static void allowUnusedStubs(ExtensionContext context) {
+        var session = context.getStore(ExtensionContext.Namespace.create("org.mockito"))
+                .get("session");
+        if (session != null) {
+            ReflectionSupport.findMethods(
+                            session.getClass(),
+                            method -> method.getName().equals("setStrictness"),
+                            HierarchyTraversalMode.BOTTOM_UP)
+                    .forEach(method -> Stream.of(method.getParameterTypes()[0].getEnumConstants())
+                            .filter(strictness -> strictness.toString().equals("LENIENT"))
+                            .forEach(lenient -> ReflectionSupport.invokeMethod(method, session, lenient)));
+        }
+    }
+
+    private TestAbortedException abort(String reason) {
+        var aborted = new TestAbortedException(reason);
+        aborted.setStackTrace(new StackTraceElement[0]);
+        return report(aborted);
     }
 
     private <T extends Throwable> T report(T result) {

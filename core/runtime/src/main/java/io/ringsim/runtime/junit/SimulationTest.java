@@ -22,6 +22,9 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
  * after the test. The test also fails if an actor had an unsupervised failure, if an actor system does not terminate,
  * if nothing was simulated, or if the test uses an actor system that is shared between seeds.
  *
+ * <p>An assertion that fails, or a timeout that occurs, only if the seed pauses an actor for a long time is a
+ * <em>finding</em>. Its report is printed to standard error, and the test passes, unless {@link #failOnFindings} is set.
+ *
  * <p>Each failing seed is reported as aborted. After the last seed, the first failing seed is rerun with fewer and
  * fewer of its delays and faults, at most 100 times ({@code -Dringsim.reruns}). The smallest failing run is reported as
  * the failure. The report lists the messages that led to the failure, and ends with the command that reruns the test
@@ -53,6 +56,9 @@ public @interface SimulationTest {
 
     /** {@return the kinds of faults to generate from the seed} The test fails if no seed can inject one of them. */
     RandomFault[] faults() default {};
+
+    /** {@return whether a finding fails the test} {@code -Dringsim.failOnFindings=true} turns this on for all tests. */
+    boolean failOnFindings() default false;
 
     /** {@return whether the test fails if RingSim's Java agent is not loaded} */
     boolean strict() default false;

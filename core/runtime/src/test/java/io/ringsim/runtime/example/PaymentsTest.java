@@ -33,7 +33,7 @@ class PaymentsTest {
 
         record NoAnswer(String item) {}
 
-        @SimulationTest
+        @SimulationTest(failOnFindings = true)
         void everythingIsChargedOnce(Simulation simulation) {
             var charged = new ArrayList<String>();
             simulation.start("shop", Behaviors.setup(shop -> {

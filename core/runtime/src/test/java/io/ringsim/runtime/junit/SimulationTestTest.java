@@ -165,6 +165,20 @@ class SimulationTestTest {
             assertThat(received).containsExactly("I am first", "I am second");
         }
 
+        @SimulationTest(seeds = 20)
+        void expectsAPunctualTimer(Simulation simulation) {
+            var rung = new ArrayList<Duration>();
+            simulation.start("alarm", Behaviors.<String>withTimers(timers -> {
+                timers.startSingleTimer("ring", Duration.ofSeconds(1));
+                return Behaviors.receiveMessage(ring -> {
+                    rung.add(simulation.now());
+                    return Behaviors.same();
+                });
+            }));
+            simulation.runFor(Duration.ofMinutes(1));
+            assertThat(rung).containsExactly(Duration.ofSeconds(1));
+        }
+
         @SimulationTest
         void isUndecided(Simulation simulation) {
             assumeTrue(simulation.now().isNegative(), "never");
@@ -308,5 +322,16 @@ class SimulationTestTest {
     @Test
     void anAbortedTestIsNotAFailure() {
         assertThat(run("isUndecided", "ringsim.seeds", "3").statuses().values()).containsOnly(Status.ABORTED);
+    }
+
+    @Test
+    void everyInvocationOfAFindingPassesUnlessThePropertyIsSet() {
+        var outcomes = run("expectsAPunctualTimer");
+
+        assertThat(outcomes.names).last().asString().contains("seeds failed under long pauses");
+        assertThat(outcomes.statuses().values()).containsOnly(Status.SUCCESSFUL);
+        assertThat(run("expectsAPunctualTimer", "ringsim.failOnFindings", "true")
+                        .report())
+                .anyMatch(line -> line.contains("one pause"));
     }
 }

@@ -101,7 +101,7 @@ class TypedDumpTest {
 
     @Test
     void aCounterIsPrintedByShard() throws IOException {
-        assertThat(dump("visits", "-d")).containsPattern("^\\[7]@0 .*\\[n\\[\\S+@\\d+]=5 ");
+        assertThat(dump("visits", "-d")).containsPattern("^\\[7]@0 .*\\[n\\[\\S+@\\d+@[\\w.-]+]=5 ");
     }
 
     @Test

@@ -116,7 +116,7 @@ public final class ScenarioSchema {
     /** Adds a description to every key of a mapping, and to the keys of its nested mappings and alternatives. */
     private static void describe(JsonNode schema, String path, Properties descriptions) {
         var keys = schema.path("properties");
-        var step = (keys.has("table") && !keys.has("key") ? "cql." : "")
+        var step = (keys.has("table") && !keys.has("key") && !keys.has("tag") ? "cql." : "")
                 + keys.path(keys.has("do") ? "do" : "fault").path("const").asText();
         for (var key : keys.properties()) {
             var own = path + "." + key.getKey();

@@ -196,6 +196,26 @@ class HostsSuiteTest {
         assertThat(new RingRunner().run(scenario, 1, inspector).reason()).isEmpty();
     }
 
+    /** Seed 68 of the suite: the shutdown waited for a stream that was blocked reading from a peer without power. */
+    @Tag("full")
+    @Test
+    void aHostShutsDownWhileItsStreamSourceIsSilent() {
+        var scenario = parse("""
+            ringsim: 1
+            hosts: { count: 3, nodes: 1, num_tokens: 2 }
+            keyspaces:
+              shop: { replication: { class: SimpleStrategy, replication_factor: 3 }, tables: { orders: { rows: 100, row: 100B } } }
+            model: { stream_throughput_outbound: 500B/s }
+            timeline:
+              - { at: 20s, do: rebuild, node: host1, retry: 1m }
+              - { at: 23s, fault: crash, node: [host2, host3], restart_after: 10s }
+              - { at: 24s, do: stop, node: host1, restart_after: 2s }
+            expect: [{ settles_within: 3m }]
+            """);
+
+        assertThat(run(scenario, 1).reason()).isEmpty();
+    }
+
     /** Bytes are conserved only in size-only tables, whose files are the only ones that can arrive corrupt just once. */
     @Tag("full")
     @Test

@@ -1,0 +1,49 @@
+package io.ringsim.runtime;
+
+import akka.actor.ActorRefWithCell;
+import akka.actor.Cell;
+
+/**
+ * The identity by which the scheduler knows an actor: its parent, and its position among that parent's children in the
+ * order of creation. Unlike a name, it does not depend on a counter that outlives the run.
+ */
+final class ActorId {
+    /** Later children share one role, because they are probably workers of a pool or of one request each. */
+    private static final int DISTINCT_ROLES = 8;
+
+    final long hash;
+
+    /** A hash that is equal for actors that probably do the same work, also in different actor systems. */
+    final long role;
+
+    private long children;
+
+    ActorId(long hash, long role) {
+        this.hash = hash;
+        this.role = role;
+    }
+
+    /**
+     * Returns the ID of an actor. The first call assigns it: a {@link VirtualDispatcher} makes that call when it creates
+     * the actor's mailbox. An actor on another dispatcher gets an ID only when it becomes a parent.
+     */
+    static ActorId of(Cell actor) {
+        if (actor instanceof VirtualActorCell own) {
+            own.id = own.id == null ? next(actor) : own.id;
+            return own.id;
+        }
+        return scheduler(actor).world().stateOf(actor, () -> next(actor));
+    }
+
+    private static ActorId next(Cell actor) {
+        var parent = actor.parent() instanceof ActorRefWithCell local ? of(local.underlying()) : scheduler(actor).root;
+        long number = ++parent.children;
+        return new ActorId(
+                Randomness.mix(31 * parent.hash + number),
+                Randomness.mix(31 * parent.role + Math.min(number, DISTINCT_ROLES + 1)));
+    }
+
+    private static VirtualScheduler scheduler(Cell actor) {
+        return (VirtualScheduler) actor.system().scheduler();
+    }
+}
