@@ -32,9 +32,10 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 
-/** Measures the time to plan a bootstrap into a ring of 1,000 nodes, and to simulate one. */
+/** Measures the time to plan a bootstrap into 1,000 nodes, and to simulate one into 6 and into 1,000 nodes. */
 public final class PlanBench implements Bench {
     private static final int NODES = BenchScale.of(1_000, 100);
+    private static final int FEW_NODES = 6;
     private static final double PLAN_TARGET_SECONDS = 2;
     private static final double BOOTSTRAP_TARGET_SECONDS = 5;
     private static final double LARGE_TARGET_SECONDS = 60;
@@ -67,37 +68,37 @@ public final class PlanBench implements Bench {
 
     @Override
     public List<BenchResult> run(Consumer<String> progress) {
+        var results = new ArrayList<BenchResult>();
         progress.accept(String.format(Locale.ROOT, "planning a bootstrap into %,d nodes of 256 tokens, RF 3", NODES));
-        var planned = new ArrayList<Double>();
-        for (int round = 0; round < PLAN_ROUNDS; round++) {
-            planned.add(seconds(() -> plan(256)));
-        }
-        progress.accept("running a bootstrap into as many nodes of 16 tokens, with all checks");
-        var simulated = new ArrayList<Double>();
-        for (int round = 0; round < BOOTSTRAP_ROUNDS; round++) {
-            simulated.add(seconds(() -> bootstrap(NODES)));
-        }
-        var results = new ArrayList<>(List.of(
-                result("plan-1000x256", planned, PLAN_TARGET_SECONDS),
-                result("bootstrap-1000x16", simulated, BOOTSTRAP_TARGET_SECONDS)));
+        results.add(result("plan-1000x256", seconds(PLAN_ROUNDS, () -> plan(256)), PLAN_TARGET_SECONDS));
+
+        progress.accept("running a bootstrap into nodes of 16 tokens, with all checks");
+        var few = seconds(BOOTSTRAP_ROUNDS, () -> bootstrap(FEW_NODES));
+        results.add(BenchResult.withoutBaseline("bootstrap-6x16", "s", few));
+        var many = seconds(BOOTSTRAP_ROUNDS, () -> bootstrap(NODES));
+        results.add(result("bootstrap-1000x16", many, BOOTSTRAP_TARGET_SECONDS));
+
         if (isFull) {
             progress.accept(
                     String.format(Locale.ROOT, "running a bootstrap into %,d nodes with all checks", 10 * NODES));
-            results.add(
-                    result("bootstrap-10000x16", List.of(seconds(() -> bootstrap(10 * NODES))), LARGE_TARGET_SECONDS));
+            results.add(result("bootstrap-10000x16", seconds(1, () -> bootstrap(10 * NODES)), LARGE_TARGET_SECONDS));
         }
         return results;
     }
 
-    private static BenchResult result(String name, List<Double> measured, double target) {
-        return new BenchResult(name, "s", new Percentiles<>(measured), Percentiles.exactly(target), "target", false);
+    private static BenchResult result(String name, Percentiles<Double> measured, double target) {
+        return new BenchResult(name, "s", measured, Percentiles.exactly(target), "target", false);
     }
 
     @RealWorld("measures wall time")
-    private static double seconds(Runnable work) {
-        long began = System.nanoTime();
-        work.run();
-        return (System.nanoTime() - began) / 1e9;
+    private static Percentiles<Double> seconds(int rounds, Runnable work) {
+        var measured = new ArrayList<Double>();
+        for (int round = 0; round < rounds; round++) {
+            long began = System.nanoTime();
+            work.run();
+            measured.add((System.nanoTime() - began) / 1e9);
+        }
+        return new Percentiles<>(measured);
     }
 
     /** Plans a bootstrap from a plain list of nodes and tokens. Building the ring is part of the measurement. */
