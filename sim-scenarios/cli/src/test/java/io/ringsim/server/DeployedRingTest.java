@@ -263,10 +263,16 @@ class DeployedRingTest {
             assertThat(files.filter(Files::isRegularFile)
                             .map(file -> node.relativize(file).toString())
                             .filter(file -> !file.startsWith("data/shop/orders/rs-"))
-                            .filter(file -> !file.startsWith("data/system/hints/")))
-                    .hasSize(4)
-                    .contains("lock", "node-record", "data/shop/orders/manifest")
-                    .anyMatch(file -> file.startsWith("commitlog/"));
+                            .filter(file -> !file.startsWith("data/system/hints/"))
+                            .filter(file -> !file.startsWith("reserve/"))
+                            .map(file -> file.replaceFirst("-\\p{XDigit}+", "-*")))
+                    .containsExactlyInAnyOrder(
+                            "lock",
+                            "node-record",
+                            "data/identity-*",
+                            "data/shop/orders/manifest",
+                            "commitlog/identity-*",
+                            "commitlog/CommitLog-*.log");
         }
     }
 }
