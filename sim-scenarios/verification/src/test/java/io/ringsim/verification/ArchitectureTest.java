@@ -212,6 +212,9 @@ class ArchitectureTest {
         sim: ClientCommand$Count ClientCommand$ReadRange ClientCommand$Truncate ClientCommand$WriteIf
         sim: ClientCommand$GetTraces ClientCommand$StoreTrace ClientCommand$Traced
         sim: Clients$Counted Operation$Ended RangeStreamer$Finished
+        sim: Node$CancelOperation Node$ChangeSchema Node$ForceRemoval Node$GetState Node$PeerRequest Node$Reconfigure
+        sim: Node$RecordLoaded Node$Resign Node$WrappedMembershipEvent Node$WrappedOperationEvent
+        sim: Node$WrappedRemovalEvent Node$WrappedRepairEvent Node$WrappedStreamEvent
         sim: Membership$DiscoveryCompleted Membership$EndpointRemoved Membership$EndpointsChanged
         streaming: RangeStreamer$Finished
         streaming.files: StreamStore$Discard StreamStore$Open StreamStore$Receive
