@@ -51,11 +51,10 @@ import picocli.CommandLine.Parameters;
         })
 @RealWorld("blocks until the user stops the server")
 public final class ServeCommand implements java.util.concurrent.Callable<Integer> {
-    private static final String SMALL_RING = """
+    static final String SMALL_RING = """
             ringsim: 1
             name: playground
             description: A small ring with three replicas of each row.
-            profile: "4.1"
             ring:
               datacenters:
                 dc1: { racks: [r1, r2], nodes: 4, num_tokens: 8 }

@@ -32,7 +32,7 @@ public final class InitCommand implements Callable<Integer> {
             # yaml-language-server: $schema=./%s
             ringsim: 1 # the version of this file format
             description: A node joins while clients read and write, and then another node crashes.
-            profile: "5.0" # follow the rules and defaults of Cassandra 5.0
+            profile: ringsim # the default; with "4.1" or "5.0", the nodes behave as that Cassandra version
 
             # The initial ring. Its nodes are named n1 to n4.
             ring:

@@ -1,0 +1,30 @@
+package io.ringsim.cli.host;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ringsim.cli.CommandResult;
+import io.ringsim.host.Profile;
+import io.ringsim.input.Problems;
+import io.ringsim.input.Source;
+import io.ringsim.scenario.file.ScenarioReader;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class DefaultProfileTest {
+    @Test
+    void runInitAndThePlaygroundUseProfileRingsim(@TempDir Path folder) {
+        var file = folder.resolve("first.yaml");
+        CommandResult.with("init", file.toString());
+
+        assertThat(profileOf("ringsim: 1\nhosts: { count: 3 }")).isEqualTo(Profile.RINGSIM);
+        assertThat(ScenarioReader.read(file).profile()).isEqualTo(Profile.RINGSIM);
+        assertThat(profileOf(ServeCommand.SMALL_RING)).isEqualTo(Profile.RINGSIM);
+    }
+
+    private static Profile profileOf(String scenario) {
+        return ScenarioReader.read(Source.of("scenario", scenario), Path.of("."), List.of(), new Problems())
+                .profile();
+    }
+}
