@@ -14,12 +14,12 @@ model:
   token_allocator: random
   network: { inter_dc_latency: 40ms }
 workloads:
-  local: { datacenter: dc1, consistency: LOCAL_QUORUM, rate: 10/s, for: 3m, application_retries: 1 }
-  global: { datacenter: dc1, consistency: QUORUM, rate: 10/s, for: 3m, application_retries: 1 }
+  local: { dc: dc1, consistency: LOCAL_QUORUM, rate: 10/s, for: 3m, application_retries: 1 }
+  global: { dc: dc1, consistency: QUORUM, rate: 10/s, for: 3m, application_retries: 1 }
 timeline:
   - { name: outage, at: 50s, fault: partition, between: [dc1, dc2], for: 90s }
 expect:
-  - { failed_requests: 0, level: LOCAL_QUORUM }
-  - { p99: 50ms, level: LOCAL_QUORUM, during: outage }
-  - { error_rate: { min: 99% }, level: QUORUM, during: outage }
+  - { failed_requests: 0, consistency: LOCAL_QUORUM }
+  - { p99: 50ms, consistency: LOCAL_QUORUM, during: outage }
+  - { error_rate: { min: 99% }, consistency: QUORUM, during: outage }
   - { acknowledged_writes_lost: 0 }

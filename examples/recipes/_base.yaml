@@ -10,4 +10,4 @@ keyspaces:
   archive: # only sizes
     replication: { class: NetworkTopologyStrategy, dc1: 3 }
     tables: { events: { data_per_node: 10MiB, sstables: 2 } }
-workload: { clients: 2, rate: 2/s, keys: { count: 10 }, consistency: LOCAL_QUORUM, datacenter: dc1 }
+workload: { clients: 2, rate: 2/s, keys: { count: 10 }, consistency: LOCAL_QUORUM, dc: dc1 }

@@ -4,6 +4,7 @@ ringsim: 1
 name: queues
 description: Clients insert and delete queue rows, and read them in small pages, while nodes crash in turn without hints.
 profile: "2.1"
+drawn: storage
 ring:
   partitioner: Murmur3Partitioner
   datacenters:
@@ -16,7 +17,6 @@ keyspaces:
 model:
   commitlog_sync: batch
   max_hint_window: 0s
-  storage: drawn
   read_repair_chance: 0%
 workload:
   clients: 1

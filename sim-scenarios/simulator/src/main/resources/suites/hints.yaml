@@ -2,6 +2,7 @@
 ringsim: 1
 name: hints
 description: While a node is down, one node with hints for it leaves the ring and another restarts. Then the first node restarts.
+drawn: storage
 ring:
   partitioner: Murmur3Partitioner
   datacenters:
@@ -14,7 +15,6 @@ keyspaces:
 model:
   ring_delay: 5s
   commitlog_sync: batch
-  storage: drawn
 workload:
   clients: 3
   rate: 6/s

@@ -76,14 +76,14 @@ timeline:
   - { at: 6.659s, fault: crash, node: n3 }
   - { at: 11.129s, do: remove, node: n3, retry: 20s }
   - { at: 1m6.257s, do: bootstrap, node: n7, dc: dc1, rack: rack1, retry: 20s }
-  - { at: 11.241s, fault: partition, groups: [[n4, n5, n6], [n2, n7, n1]], for: 20.469s }
-  - { at: 11.57s, fault: partition, groups: [[n1], [n6, n7, n2, n4, n5]], for: 27.401s }
-  - { at: 1m6.662s, fault: partition, groups: [[n7, n6], [n4, n2, n5, n1]], one_way: true, for: 1m22.564s }
-  - { at: 1m38.239s, fault: partition, groups: [[n1], [n6]], for: 18.382s }
-  - { at: 1m54.58s, fault: partition, groups: [[n2], [n1]], for: 38.835s }
-  - { at: 2m38.71s, fault: partition, groups: [[n5, n1, n6, n7], [n2, n4]], one_way: true, for: 18.692s }
-  - { at: 2m42.468s, fault: partition, groups: [[n4], [n5]], for: 14.139s }
-  - { at: 5m22.494s, fault: partition, groups: [[n2], [n1, n6, n5, n7, n4]], one_way: true, for: 10.781s }
+  - { at: 11.241s, fault: partition, between: [[n4, n5, n6], [n2, n7, n1]], for: 20.469s }
+  - { at: 11.57s, fault: partition, between: [[n1], [n6, n7, n2, n4, n5]], for: 27.401s }
+  - { at: 1m6.662s, fault: partition, between: [[n7, n6], [n4, n2, n5, n1]], one_way: true, for: 1m22.564s }
+  - { at: 1m38.239s, fault: partition, between: [[n1], [n6]], for: 18.382s }
+  - { at: 1m54.58s, fault: partition, between: [[n2], [n1]], for: 38.835s }
+  - { at: 2m38.71s, fault: partition, between: [[n5, n1, n6, n7], [n2, n4]], one_way: true, for: 18.692s }
+  - { at: 2m42.468s, fault: partition, between: [[n4], [n5]], for: 14.139s }
+  - { at: 5m22.494s, fault: partition, between: [[n2], [n1, n6, n5, n7, n4]], one_way: true, for: 10.781s }
 expect:
   - { settles_within: 10m }
 limits: { virtual: 2h, events: 5000000 }

@@ -41,10 +41,10 @@ workload:
 timeline:
   - { at: 8s711ms, fault: slow-disk, node: n3, read: 67650B/s, write: 50738B/s, for: 2s424ms }
   - { at: 15s928ms, do: decommission, node: n3, retry: 20s }
-  - { at: 33s74ms, fault: loss, rate: 0.28, groups: [[n3], [n2, n1, n4]], for: 5s789ms }
+  - { at: 33s74ms, fault: loss, rate: 0.28, between: [[n3], [n2, n1, n4]], for: 5s789ms }
   - { at: 35s21ms, fault: pause, node: n3, for: 27s520ms }
-  - { at: 44s896ms, fault: duplicate, rate: 0.23, groups: [[n4], [n2, n1, n3]], for: 22s503ms }
-  - { at: 46s792ms, fault: loss, rate: 0.0025, groups: [[n3], [n2, n1, n4]], for: 896ms }
+  - { at: 44s896ms, fault: duplicate, rate: 0.23, between: [[n4], [n2, n1, n3]], for: 22s503ms }
+  - { at: 46s792ms, fault: loss, rate: 0.0025, between: [[n3], [n2, n1, n4]], for: 896ms }
   - { at: 1m21s843ms, fault: pause, node: n1, for: 1s572ms }
   - { at: 1m23s109ms, fault: pause, node: n2, for: 6s774ms }
 expect:

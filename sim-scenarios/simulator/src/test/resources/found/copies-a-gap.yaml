@@ -39,11 +39,11 @@ workload:
   application_retries: 1
 timeline:
   - { at: 16s99ms, do: repair, node: n4, retry: 20s }
-  - { at: 19s775ms, fault: hold, groups: [[n5], [n3, n4, n2, n1]], one_way: true, for: 504ms }
-  - { at: 25s82ms, fault: corrupt-message, rate: 0.25, groups: [[n4], [n3, n2, n5, n1]], for: 1m34s918ms }
+  - { at: 19s775ms, fault: hold, between: [[n5], [n3, n4, n2, n1]], one_way: true, for: 504ms }
+  - { at: 25s82ms, fault: corrupt-message, rate: 0.25, between: [[n4], [n3, n2, n5, n1]], for: 1m34s918ms }
   - { at: 26s698ms, do: cleanup, node: n2, retry: 20s }
   - { at: 31s289ms, fault: crash, node: n3 }
-  - { at: 31s827ms, fault: partition, groups: [[n2, n1, n5], [n3, n4]], for: 4s822ms }
+  - { at: 31s827ms, fault: partition, between: [[n2, n1, n5], [n3, n4]], for: 4s822ms }
   - { at: 32s714ms, do: bootstrap, node: n5, dc: dc1, rack: r1, tokens: [-7257466839800866410, -1268970640433010369, -1168373417206476255, 502618512919992388], retry: 20s }
   - { at: 39s400ms, fault: crash, node: [n5, n1], restart_after: 1s160ms }
   - { at: 41s333ms, do: repair, node: n1, retry: 20s }
@@ -53,8 +53,8 @@ timeline:
   - { at: 52s573ms, do: remove, node: n3, retry: 20s }
   - { at: 57s933ms, fault: crash, node: n2, restart_after: 3s91ms }
   - { at: 1m11s254ms, fault: corrupt-message, rate: 0.05, for: 48s746ms }
-  - { at: 1m12s257ms, fault: partition, groups: [[n1], [n3, n4, n5, n2]], for: 462ms }
-  - { at: 1m33s977ms, fault: partition, groups: [[n5], [n1, n2, n4, n3]], for: 9s429ms }
+  - { at: 1m12s257ms, fault: partition, between: [[n1], [n3, n4, n5, n2]], for: 462ms }
+  - { at: 1m33s977ms, fault: partition, between: [[n5], [n1, n2, n4, n3]], for: 9s429ms }
 expect:
   - { settles_within: 10m }
 limits: { virtual: 1h, events: 5000000 }

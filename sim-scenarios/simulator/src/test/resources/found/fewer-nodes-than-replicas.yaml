@@ -38,18 +38,18 @@ workload:
   routing: random
   application_retries: 1
 timeline:
-  - { at: 3s912ms, fault: duplicate, rate: 0.013, groups: [[n1, n5], [n3, n2, n4]], one_way: true, for: 124ms }
+  - { at: 3s912ms, fault: duplicate, rate: 0.013, between: [[n1, n5], [n3, n2, n4]], one_way: true, for: 124ms }
   - { at: 13s213ms, fault: wrong-clock, node: n5, ahead: 9m20s, for: 287ms }
   - { at: 17s256ms, do: decommission, node: n1, retry: 20s }
-  - { at: 21s868ms, fault: partition, groups: [[n1], [n5]], for: 518ms }
+  - { at: 21s868ms, fault: partition, between: [[n1], [n5]], for: 518ms }
   - { at: 29s637ms, do: bootstrap, node: n5, dc: dc1, rack: r1, tokens: [-6536140344614112378, -1301230785555450749, 903947835523200045, 7447907228752701444], retry: 20s }
   - { at: 31s464ms, do: decommission, node: n3, retry: 20s }
   - { at: 37s167ms, fault: crash, node: [n3, n5], restart_after: 7s575ms }
-  - { at: 44s262ms, fault: partition, groups: [[n1], [n2]], one_way: true, for: 221ms }
+  - { at: 44s262ms, fault: partition, between: [[n1], [n2]], one_way: true, for: 221ms }
   - { at: 44s457ms, fault: stuck-disk, node: n5, for: 30s379ms }
   - { at: 49s230ms, fault: wrong-clock, node: n1, behind: 12s, for: 1s838ms }
   - { at: 54s788ms, fault: delay, latency: 640ms, for: 4s406ms }
-  - { at: 56s258ms, fault: delay, latency: 2s800ms, groups: [[n3, n1, n4], [n2, n5]], for: 1s566ms }
+  - { at: 56s258ms, fault: delay, latency: 2s800ms, between: [[n3, n1, n4], [n2, n5]], for: 1s566ms }
   - { at: 58s622ms, fault: corrupt-message, rate: 0.36, for: 1m1s378ms }
   - { at: 1m3s458ms, fault: stuck-disk, node: n3, for: 2s673ms }
   - { at: 1m35s846ms, fault: wrong-clock, node: n1, ahead: 6m20s, for: 1s901ms }

@@ -75,9 +75,9 @@ timeline:
   - { at: 48s682ms, do: cleanup, node: n4, retry: 20s }
   - { at: 49s395ms, do: cleanup, node: n2, retry: 20s }
   - { at: 49s740ms, fault: stuck-disk, node: n2, for: 15s633ms }
-  - { at: 1m8s526ms, fault: duplicate, rate: 0.05, groups: [[n4], [n3]], one_way: true, for: 794ms }
-  - { at: 1m9s769ms, fault: partition, groups: [[n3], [n1, n2, n4]], for: 11s62ms }
-  - { at: 1m22s426ms, fault: hold, groups: [[n3], [n2, n4, n1]], for: 4s861ms }
+  - { at: 1m8s526ms, fault: duplicate, rate: 0.05, between: [[n4], [n3]], one_way: true, for: 794ms }
+  - { at: 1m9s769ms, fault: partition, between: [[n3], [n1, n2, n4]], for: 11s62ms }
+  - { at: 1m22s426ms, fault: hold, between: [[n3], [n2, n4, n1]], for: 4s861ms }
 expect:
   - { settles_within: 10m }
 limits: { virtual: 1h, events: 5000000 }

@@ -71,7 +71,7 @@ timeline:
   - { at: 32.458s, fault: crash, node: n1 }
   - { at: 36.552s, fault: stuck-disk-crash, node: n3, after_changes: 5, for: 46.634s }
   - { at: 43.476s, do: replace, node: n5, dead: n1, retry: 20s }
-  - { at: 53.369s, fault: delay, latency: 7ms, groups: [[n4, n1], [n3, n5, n2]], for: 184ms }
+  - { at: 53.369s, fault: delay, latency: 7ms, between: [[n4, n1], [n3, n5, n2]], for: 184ms }
   - { at: 1m2.306s, fault: slow-disk, node: n2, read: 161319B/s, write: 120990B/s, for: 375ms }
   - { at: 1m4.759s, fault: loss, rate: 0.21, for: 16.577s }
   - { at: 1m40.105s, fault: slow-disk, node: n4, read: 246724B/s, write: 185043B/s, for: 177ms }

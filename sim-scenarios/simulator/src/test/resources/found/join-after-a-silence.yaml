@@ -41,7 +41,7 @@ model:
     write: 300MiB/s
     capacity: 2TiB
 timeline:
-  - { at: 16s199ms, fault: hold, groups: [[n3], [n2, n4, n1, n5]], one_way: true, for: 3s719ms }
+  - { at: 16s199ms, fault: hold, between: [[n3], [n2, n4, n1, n5]], one_way: true, for: 3s719ms }
   - { at: 21s153ms, do: bootstrap, node: n5, dc: dc1, rack: r2, tokens: [-6780537982058224331, -5776383308039846938, -4228599540010482380, 8532712884436453502], retry: 20s }
 expect:
   - { settles_within: 10m }

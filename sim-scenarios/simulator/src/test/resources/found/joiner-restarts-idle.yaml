@@ -71,9 +71,9 @@ timeline:
   - { at: 6s472ms, do: replace, node: n5, dead: n1, retry: 20s }
   - { at: 7s889ms, fault: slow-disk, node: n4, read: 149797B/s, write: 112347B/s, for: 140ms }
   - { at: 13s414ms, do: bootstrap, node: n6, dc: dc1, rack: r3, tokens: [-7498299629777456060, -6345965669372455372, -884418968097630284, 2786484623028251902], retry: 20s }
-  - { at: 13s518ms, fault: loss, rate: 0.001, groups: [[n3], [n2, n4, n5, n1, n6]], for: 1s643ms }
+  - { at: 13s518ms, fault: loss, rate: 0.001, between: [[n3], [n2, n4, n5, n1, n6]], for: 1s643ms }
   - { at: 16s608ms, fault: disk-full, node: n5, for: 883ms }
-  - { at: 19s238ms, fault: loss, rate: 0.0027, groups: [[n5], [n2, n3, n4, n6, n1]], for: 391ms }
+  - { at: 19s238ms, fault: loss, rate: 0.0027, between: [[n5], [n2, n3, n4, n6, n1]], for: 391ms }
   - { at: 23s526ms, fault: stuck-disk, node: n2, for: 4s987ms }
   - { at: 26s572ms, fault: disk-full, node: n3, for: 368ms }
   - { at: 28s589ms, fault: stuck-disk-crash, node: n6, after_changes: 2, for: 375ms }

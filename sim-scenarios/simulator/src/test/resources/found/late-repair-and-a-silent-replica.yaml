@@ -154,17 +154,17 @@ timeline:
   - { at: 33.893s, do: drop, table: shop.random2, node: n2 }
   - { at: 39.41s, do: create, table: shop.random2, node: n4, retry: 2s }
   - { at: 3.361s, fault: delay, message: MUTATION, latency: 340ms, to: n4, for: 33.071s }
-  - { when: "n4 reaches read-speculated after 5.436s before 50.548s", fault: partition, groups: [[n4, n1], [n2, n3]], for: 4.452s }
+  - { when: "n4 reaches read-speculated after 5.436s before 50.548s", fault: partition, between: [[n4, n1], [n2, n3]], for: 4.452s }
   - { at: 6.9s, fault: loss, message: METADATA_PROMISE, to: n4, for: 13.219s }
   - { at: 8.392s, fault: loss, message: MUTATION, rate: 0.56, to: n1, for: 16.308s }
   - { when: "n4 reaches cleanup-started after 9.621s before 54.372s", fault: delay, message: FILE, next: 4, latency: 510ms, to: n4, for: 628ms }
   - { when: "n3 reaches index-created after 13.615s before 53.989s", fault: crash, node: n3, restart_after: 1.011s }
   - { when: "n4 reaches index-created after 14.212s before 35.15s", fault: delay, latency: 580ms, for: 19.85s }
-  - { when: "n2 reaches memtable-flushed after 15.768s before 54.002s", fault: partition, groups: [[n2, n3, n1], [n4]], for: 998ms }
-  - { when: "n2 reaches table-dropping after 15.821s before 54.57s", fault: partition, groups: [[n2], [n3, n4, n1]], for: 430ms }
-  - { when: "n4 reaches memtable-switched after 18.436s before 54.864s", fault: bandwidth, groups: [[n4], [n3]], rate: 3100B/s, for: 136ms }
+  - { when: "n2 reaches memtable-flushed after 15.768s before 54.002s", fault: partition, between: [[n2, n3, n1], [n4]], for: 998ms }
+  - { when: "n2 reaches table-dropping after 15.821s before 54.57s", fault: partition, between: [[n2], [n3, n4, n1]], for: 430ms }
+  - { when: "n4 reaches memtable-switched after 18.436s before 54.864s", fault: bandwidth, between: [[n4], [n3]], rate: 3100B/s, for: 136ms }
   - { when: "n2 reaches vote-sent after 18.476s before 53.402s", fault: delay, message: REQUEST_RESPONSE, latency: 7ms, to: n2, for: 1.598s }
-  - { when: "n2 reaches memtable-switched after 20.019s before 54.294s", fault: loss, rate: 0.093, groups: [[n2], [n1, n3, n4]], for: 706ms }
+  - { when: "n2 reaches memtable-switched after 20.019s before 54.294s", fault: loss, rate: 0.093, between: [[n2], [n1, n3, n4]], for: 706ms }
   - { when: "n1 reaches index-created after 20.995s before 46.788s", fault: wrong-clock, node: n1, ahead: 790ms, for: 8.212s }
   - { when: "n3 reaches schema-saved after 26.218s before 53.433s", fault: crash, node: [n3, n2, n4, n1], restart_after: 1.567s }
   - { when: "n2 reaches segment-discarded after 27.122s before 51.064s", fault: kill, node: [n2, n3, n4, n1], restart_after: 3.936s }

@@ -42,7 +42,7 @@ timeline:
   - { at: 1s173ms, fault: wrong-clock, node: n4, ahead: 17s, for: 1s160ms }
   - { at: 7s62ms, do: repair, node: n4, retry: 20s }
   - { at: 23s909ms, do: decommission, node: n2, retry: 20s }
-  - { at: 24s57ms, fault: reorder, rate: 0.022, groups: [[n2], [n1, n4, n3]], one_way: true, for: 459ms }
+  - { at: 24s57ms, fault: reorder, rate: 0.022, between: [[n2], [n1, n4, n3]], one_way: true, for: 459ms }
   - { at: 24s204ms, fault: crash, node: n1, restart_after: 1s787ms }
   - { at: 29s141ms, fault: crash, node: n4, restart_after: 161ms }
   - { at: 29s290ms, do: cleanup, node: n1, retry: 20s }

@@ -39,13 +39,13 @@ workload:
   application_retries: 1
 timeline:
   - { at: 14s486ms, do: decommission, node: n1, retry: 20s }
-  - { at: 15s365ms, fault: hold, groups: [[n1, n3, n4], [n2]], for: 14s469ms }
-  - { at: 22s717ms, fault: delay, latency: 2s100ms, groups: [[n2, n1, n3], [n4]], one_way: true, for: 271ms }
-  - { at: 23s566ms, fault: hold, groups: [[n1], [n4, n3, n2]], for: 12s24ms }
+  - { at: 15s365ms, fault: hold, between: [[n1, n3, n4], [n2]], for: 14s469ms }
+  - { at: 22s717ms, fault: delay, latency: 2s100ms, between: [[n2, n1, n3], [n4]], one_way: true, for: 271ms }
+  - { at: 23s566ms, fault: hold, between: [[n1], [n4, n3, n2]], for: 12s24ms }
   - { at: 28s842ms, fault: disk-full, node: n1, for: 2s634ms }
   - { at: 29s751ms, fault: stuck-disk, node: n1, for: 23s891ms }
   - { at: 33s515ms, fault: duplicate, rate: 0.001, for: 1s659ms }
-  - { at: 44s556ms, fault: hold, groups: [[n3], [n4, n1, n2]], for: 31s91ms }
+  - { at: 44s556ms, fault: hold, between: [[n3], [n4, n1, n2]], for: 31s91ms }
   - { at: 1m19s786ms, fault: duplicate, rate: 0.0021, for: 31s950ms }
   - { at: 1m22s319ms, fault: stuck-disk, node: n2, for: 4s268ms }
 expect:

@@ -65,12 +65,12 @@ workload:
   routing: random
   application_retries: 1
 timeline:
-  - { at: 10s668ms, fault: partition, groups: [[n3, n4], [n1, n2]], one_way: true, for: 769ms }
+  - { at: 10s668ms, fault: partition, between: [[n3, n4], [n1, n2]], one_way: true, for: 769ms }
   - { at: 13s903ms, fault: crash, node: n3 }
   - { at: 51s17ms, do: remove, node: n3, retry: 20s }
   - { at: 55s18ms, fault: duplicate, rate: 0.074, for: 3s827ms }
   - { at: 1m5s471ms, fault: delay, latency: 530ms, for: 3s35ms }
-  - { at: 1m5s622ms, fault: partition, groups: [[n4], [n2]], for: 6s34ms }
+  - { at: 1m5s622ms, fault: partition, between: [[n4], [n2]], for: 6s34ms }
   - { at: 1m20s47ms, fault: duplicate, rate: 0.0047, for: 1s600ms }
 expect:
   - { settles_within: 10m }

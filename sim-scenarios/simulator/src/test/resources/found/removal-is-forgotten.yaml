@@ -69,11 +69,11 @@ timeline:
   - { at: 23s145ms, fault: crash, node: n4, restart_after: 17s253ms }
   - { at: 29s646ms, fault: crash, node: n2 }
   - { at: 36s994ms, do: remove, node: n2, retry: 20s }
-  - { at: 48s341ms, fault: partition, groups: [[n2], [n1, n4, n3]], for: 6s923ms }
+  - { at: 48s341ms, fault: partition, between: [[n2], [n1, n4, n3]], for: 6s923ms }
   - { at: 49s554ms, do: cleanup, node: n3, retry: 20s }
   - { at: 1m7s124ms, fault: corrupt-message, rate: 0.19, for: 52s876ms }
-  - { at: 1m12s676ms, fault: partition, groups: [[n3], [n1, n2, n4]], for: 36s138ms }
-  - { at: 1m14s923ms, fault: partition, groups: [[n3], [n1, n2, n4]], for: 582ms }
+  - { at: 1m12s676ms, fault: partition, between: [[n3], [n1, n2, n4]], for: 36s138ms }
+  - { at: 1m14s923ms, fault: partition, between: [[n3], [n1, n2, n4]], for: 582ms }
   - { at: 1m19s978ms, fault: crash, node: n1, restart_after: 4s396ms }
   - { at: 1m20s55ms, fault: stuck-disk, node: n3, for: 119ms }
   - { at: 1m45s134ms, fault: crash, node: n4, restart_after: 290ms }

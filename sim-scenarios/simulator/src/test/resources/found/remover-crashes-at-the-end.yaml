@@ -42,7 +42,7 @@ timeline:
   - { at: 30s167ms, fault: crash, node: n1 }
   - { at: 1m1s345ms, do: remove, node: n1, retry: 20s }
   - { at: 1m12s100ms, fault: crash, node: n2, restart_after: 149ms }
-  - { at: 1m18s328ms, fault: corrupt-message, rate: 0.05, groups: [[n3], [n1, n2, n4]], for: 41s672ms }
+  - { at: 1m18s328ms, fault: corrupt-message, rate: 0.05, between: [[n3], [n1, n2, n4]], for: 41s672ms }
   - { at: 1m44s696ms, fault: wrong-clock, node: n3, behind: 4m20s, for: 304ms }
 expect:
   - { settles_within: 10m }

@@ -49,7 +49,7 @@ timeline:
   - { at: 34s924ms, fault: crash, node: n5, restart_after: 4s714ms }
   - { at: 37s416ms, fault: crash, node: n5, restart_after: 465ms }
   - { at: 1m6s324ms, fault: slow-disk, node: n1, read: 3813004B/s, write: 2859753B/s, for: 633ms }
-  - { at: 1m9s823ms, fault: reorder, rate: 0.0015, groups: [[n1, n3, n5], [n2]], one_way: true, for: 1s442ms }
+  - { at: 1m9s823ms, fault: reorder, rate: 0.0015, between: [[n1, n3, n5], [n2]], one_way: true, for: 1s442ms }
   - { at: 1m56s458ms, fault: reorder, rate: 0.0067, for: 102ms }
 expect:
   - { settles_within: 10m }

@@ -48,7 +48,7 @@ timeline:
   - { at: 35s802ms, fault: crash, node: n2, restart_after: 122ms }
   - { at: 36s409ms, do: replace, node: n5, dead: n3, retry: 20s }
   - { at: 45s497ms, do: cleanup, node: n2, retry: 20s }
-  - { at: 53s909ms, fault: reorder, rate: 0.035, groups: [[n4], [n5, n3, n2, n1]], for: 166ms }
+  - { at: 53s909ms, fault: reorder, rate: 0.035, between: [[n4], [n5, n3, n2, n1]], for: 166ms }
   - { at: 1m57s167ms, fault: corrupt-message, rate: 0.076, for: 2s833ms }
 expect:
   - { settles_within: 10m }

@@ -100,13 +100,13 @@ timeline:
   - { at: 23.004s, do: flush, node: n6, retry: 20s }
   - { at: 32.021s, do: restart, node: n6, down: 15.588s, retry: 20s }
   - { at: 4.379s, fault: crash, node: n1, restart_after: 4.242s }
-  - { when: "n4 reaches files-added after 4.662s before 52.175s", fault: reset, groups: [[n4], [n3, n1, n5, n2, n6]] }
+  - { when: "n4 reaches files-added after 4.662s before 52.175s", fault: reset, between: [[n4], [n3, n1, n5, n2, n6]] }
   - { at: 4.877s, fault: reorder, rate: 0.073, for: 6.689s }
   - { when: "n2 reaches memtable-switched after 4.977s before 37.904s", fault: kill, node: n2, restart_after: 17.096s }
-  - { at: 6.067s, fault: reset, groups: [[n2], [n4]] }
-  - { at: 15.516s, fault: reorder, rate: 0.0067, groups: [[n2, n3, n1], [n6]], for: 321ms }
+  - { at: 6.067s, fault: reset, between: [[n2], [n4]] }
+  - { at: 15.516s, fault: reorder, rate: 0.0067, between: [[n2, n3, n1], [n6]], for: 321ms }
   - { at: 19.284s, fault: delay, latency: 68ms, for: 1.24s }
-  - { when: "n1 reaches memtable-switched after 32.021s before 54.869s", fault: partition, groups: [[n1, n4, n2, n6], [n3, n5]], for: 131ms }
+  - { when: "n1 reaches memtable-switched after 32.021s before 54.869s", fault: partition, between: [[n1, n4, n2, n6], [n3, n5]], for: 131ms }
   - { at: 34.452s, fault: wrong-clock, node: n4, behind: 26s, for: 667ms }
   - { at: 46.684s, fault: wrong-clock, node: n1, ahead: 21s, for: 1.878s }
   - { at: 54.621s, fault: loss, rate: 0.013, for: 231ms }

@@ -106,7 +106,7 @@ timeline:
   - { when: "n1 reaches discard-resumed before 1m29.804s", fault: wrong-clock, node: n1, behind: 2s, for: 196ms }
   - { when: "n4 reaches discard-resumed before 1m29.802s", fault: crash, node: n4, restart_after: 198ms }
   - { when: "n5 reaches discard-resumed before 1m29.764s", fault: duplicate, message: CLUSTER_STATUS, for: 236ms }
-  - { at: 39.103s, fault: partition, groups: [[n1, n4, n2, n5], [n3]], for: 27.259s }
+  - { at: 39.103s, fault: partition, between: [[n1, n4, n2, n5], [n3]], for: 27.259s }
   - { when: "n1 reaches schema-awaited after 1m13.492s before 1m29.044s", fault: crash, node: n5, restart_after: 956ms }
   - { when: "n3 reaches schema-awaited after 1m13.492s before 1m29.158s", fault: duplicate, message: CLUSTER_JOIN, next: 5, for: 842ms }
   - { when: "n5 reaches schema-awaited after 1m13.492s before 1m28.693s", fault: kill, node: n5, restart_after: 1.307s }

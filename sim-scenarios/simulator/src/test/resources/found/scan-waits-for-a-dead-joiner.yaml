@@ -135,12 +135,12 @@ timeline:
   - { at: 34.309s, do: create, table: shop.random2, node: n3, retry: 2s }
   - { at: 2.503s, fault: loss, message: PAXOS_COMMIT, rate: 0.87, for: 35.171s }
   - { when: "n5 reaches reads-switched after 2.645s before 52.808s", fault: kill, node: n5, restart_after: 2.192s }
-  - { when: "n2 reaches memtable-switched after 4.166s before 54.809s", fault: reset, groups: [[n2, n4, n6, n1], [n5]] }
+  - { when: "n2 reaches memtable-switched after 4.166s before 54.809s", fault: reset, between: [[n2, n4, n6, n1], [n5]] }
   - { when: "n2 reaches repair-mismatch after 6.261s before 50.756s", fault: crash, node: [n2, n4, n5, n6, n3], restart_after: 4.244s }
   - { at: 6.837s, fault: wrong-clock, node: n1, ahead: 41s, for: 205ms }
   - { at: 8.173s, fault: wrong-clock, node: n5, behind: 4.9s, for: 250ms }
   - { when: "n2 reaches vote-cast after 8.258s before 54.884s", fault: crash, node: n2, restart_after: 116ms }
-  - { when: "n4 reaches barrier-failed after 9.697s before 52.02s", fault: partition, groups: [[n4, n3], [n2, n5, n1, n6]], one_way: true, for: 2.98s }
+  - { when: "n4 reaches barrier-failed after 9.697s before 52.02s", fault: partition, between: [[n4, n3], [n2, n5, n1, n6]], one_way: true, for: 2.98s }
   - { when: "n2 reaches cleanup-started after 10.72s before 54.695s", fault: slow-disk, node: n2, read: 1677722B/s, write: 1258291B/s, for: 305ms }
   - { when: "n1 reaches memtable-flushed after 13.561s before 54.898s", fault: kill, node: n1, restart_after: 102ms }
   - { when: "n3 reaches paxos-proposed after 14.235s before 53.135s", fault: crash, node: [n3, n1, n4, n6, n5], restart_after: 1.865s }

@@ -70,13 +70,13 @@ timeline:
   - { at: 32s630ms, fault: delay, latency: 9ms, for: 4s14ms }
   - { at: 36s471ms, do: cleanup, node: n3, retry: 20s }
   - { at: 37s81ms, fault: stuck-disk, node: n3, for: 695ms }
-  - { at: 46s728ms, fault: delay, latency: 310ms, groups: [[n1], [n2]], one_way: true, for: 235ms }
+  - { at: 46s728ms, fault: delay, latency: 310ms, between: [[n1], [n2]], one_way: true, for: 235ms }
   - { at: 48s851ms, do: bootstrap, node: n5, dc: dc1, rack: r1, tokens: [-4611515813265456702, -439832413596802709, 25551654178874158, 2963268056912083712], retry: 20s }
   - { at: 49s240ms, fault: disk-full, node: n3, for: 8s31ms }
   - { at: 50s500ms, fault: disk-full, node: n5, for: 1s605ms }
   - { at: 57s864ms, fault: slow-disk, node: n3, read: 46603B/s, write: 34953B/s, for: 378ms }
   - { at: 1m3s932ms, fault: duplicate, rate: 0.33, for: 300ms }
-  - { at: 1m5s584ms, fault: delay, latency: 100ms, groups: [[n3], [n2]], for: 292ms }
+  - { at: 1m5s584ms, fault: delay, latency: 100ms, between: [[n3], [n2]], for: 292ms }
 expect:
   - { settles_within: 10m }
 limits: { virtual: 1h, events: 5000000 }

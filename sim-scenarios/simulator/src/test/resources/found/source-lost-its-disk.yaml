@@ -72,7 +72,7 @@ timeline:
   - { at: 47s277ms, fault: crash, node: n1 }
   - { at: 52s383ms, do: replace, node: n1, dead: n1, retry: 20s }
   - { at: 53s182ms, fault: crash, node: n3, restart_after: 129ms }
-  - { at: 1m19s645ms, fault: partition, groups: [[n5], [n3, n2, n4, n1]], for: 227ms }
+  - { at: 1m19s645ms, fault: partition, between: [[n5], [n3, n2, n4, n1]], for: 227ms }
 expect:
   - { settles_within: 10m }
 limits: { virtual: 1h, events: 5000000 }

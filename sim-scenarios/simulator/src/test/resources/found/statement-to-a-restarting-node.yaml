@@ -96,16 +96,16 @@ timeline:
   - { at: 27.1s, do: restart, node: n5, down: 2.329s, retry: 20s }
   - { at: 30.917s, do: cleanup, node: n3, retry: 20s }
   - { at: 44.32s, do: replace, node: n7, dead: n2, retry: 20s }
-  - { when: "n5 reaches entry-learned after 3.405s before 37.85s", fault: partition, groups: [[n5, n6, n3, n1, n2, n4], [n7]], for: 17.15s }
+  - { when: "n5 reaches entry-learned after 3.405s before 37.85s", fault: partition, between: [[n5, n6, n3, n1, n2, n4], [n7]], for: 17.15s }
   - { at: 9.043s, fault: delay, message: BATCH_REMOVE, latency: 1.7s, to: n3, for: 11.599s }
   - { when: "n3 reaches barrier-resent after 9.426s before 54.273s", fault: loss, message: METADATA_COMMIT, for: 727ms }
-  - { when: "n2 reaches memtable-switched after 11.712s before 54.796s", fault: reorder, rate: 0.08, groups: [[n2], [n6]], one_way: true, for: 204ms }
-  - { when: "n4 reaches table-dropping after 12.338s before 49.766s", fault: partition, groups: [[n4], [n7]], one_way: true, for: 5.234s }
+  - { when: "n2 reaches memtable-switched after 11.712s before 54.796s", fault: reorder, rate: 0.08, between: [[n2], [n6]], one_way: true, for: 204ms }
+  - { when: "n4 reaches table-dropping after 12.338s before 49.766s", fault: partition, between: [[n4], [n7]], one_way: true, for: 5.234s }
   - { when: "n6 reaches vote-cast after 17.024s before 54.401s", fault: crash, node: n6, restart_after: 599ms }
   - { when: "n7 reaches memtable-flushed after 17.058s before 54.897s", fault: crash, node: [n7, n3, n6], restart_after: 103ms }
   - { when: "n1 reaches counter-applied after 17.585s before 50.812s", fault: crash, node: n1, restart_after: 4.188s }
   - { at: 18.864s, fault: stuck-disk-crash, node: n3, after_changes: 0, for: 932ms }
-  - { when: "n5 reaches compaction-started after 21.781s before 38.744s", fault: partition, groups: [[n5], [n4, n7, n3, n6, n1]], for: 16.256s }
+  - { when: "n5 reaches compaction-started after 21.781s before 38.744s", fault: partition, between: [[n5], [n4, n7, n3, n6, n1]], for: 16.256s }
   - { when: "n5 reaches vote-synced after 23.465s before 52.12s", fault: crash, node: n5, restart_after: 2.88s }
   - { at: 31.674s, fault: stuck-disk-crash, node: n4, after_changes: 17, for: 731ms }
   - { at: 48.414s, fault: loss, message: CLUSTER_GOSSIP, to: n7, for: 833ms }

@@ -50,7 +50,7 @@ workload:
 timeline:
   - { at: 10.546s, do: decommission, node: n2, retry: 20s }
   - { at: 16.942s, do: bootstrap, node: n5, dc: dc1, rack: r2, tokens: [-3124555762036542192, 1984269961540710495, 2102089406769342258, 3964152661583839065], retry: 20s }
-  - { at: 20.371s, fault: hold, groups: [[n1, n3, n5], [n4, n2]], one_way: true, for: 110ms }
+  - { at: 20.371s, fault: hold, between: [[n1, n3, n5], [n4, n2]], one_way: true, for: 110ms }
   - { at: 23.268s, fault: duplicate, rate: 0.024, for: 699ms }
   - { at: 26.246s, do: decommission, node: n1, retry: 20s }
   - { at: 27.234s, fault: slow-disk, node: n2, read: 2467238B/s, write: 1850428B/s, for: 114ms }

@@ -43,11 +43,11 @@ timeline:
   - { at: 18s757ms, fault: slow-disk, node: n2, read: 349525B/s, write: 256KiB/s, for: 6s388ms }
   - { at: 34s398ms, do: bootstrap, node: n5, dc: dc1, rack: r2, tokens: [-8728299044055811575, -7574526517738893018, 4261350076001672516, 5532500856232819495], retry: 20s }
   - { at: 38s61ms, do: bootstrap, node: n6, dc: dc1, rack: r3, tokens: [-6149499248830641577, -2976231939444165877, 3617778631667993960, 7254472618043627033], retry: 20s }
-  - { at: 51s303ms, fault: partition, groups: [[n5, n3, n6, n2, n4], [n1]], one_way: true, for: 43s711ms }
-  - { at: 52s342ms, fault: partition, groups: [[n1], [n4, n2, n6, n5, n3]], for: 3s838ms }
+  - { at: 51s303ms, fault: partition, between: [[n5, n3, n6, n2, n4], [n1]], one_way: true, for: 43s711ms }
+  - { at: 52s342ms, fault: partition, between: [[n1], [n4, n2, n6, n5, n3]], for: 3s838ms }
   - { at: 56s75ms, do: cleanup, node: n2, retry: 20s }
   - { at: 59s101ms, fault: crash, node: n2, restart_after: 7s712ms }
-  - { at: 1m2s948ms, fault: partition, groups: [[n1], [n4]], for: 19s659ms }
+  - { at: 1m2s948ms, fault: partition, between: [[n1], [n4]], for: 19s659ms }
   - { at: 1m3s184ms, fault: slow-disk, node: n3, read: 19972876B/s, write: 14979657B/s, for: 10s694ms }
 expect:
   - { settles_within: 10m }

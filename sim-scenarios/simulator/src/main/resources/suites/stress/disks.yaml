@@ -2,6 +2,7 @@
 ringsim: 1
 name: stress-disks
 description: Disks are full, stuck or hung, and nodes crash repeatedly. Every replica must keep the writes that it acknowledged.
+drawn: storage
 ring:
   partitioner: Murmur3Partitioner
   datacenters:
@@ -13,7 +14,6 @@ keyspaces:
       orders: { rows: 30, row: 50B }
 model:
   commitlog_sync: batch # with periodic, the frequent crashes would excuse most lost writes
-  storage: drawn
 workload:
   clients: 4
   rate: 10/s

@@ -2,6 +2,7 @@
 ringsim: 1
 name: stress-hints
 description: Nodes crash repeatedly, including nodes that store hints, while a node joins.
+drawn: storage
 ring:
   partitioner: Murmur3Partitioner
   datacenters:
@@ -13,7 +14,6 @@ keyspaces:
       orders: { rows: 60, row: 100B }
 model:
   commitlog_sync: batch # with periodic, the frequent crashes would excuse most lost writes
-  storage: drawn
   streaming_socket_timeout: 15s
 workload:
   clients: 3

@@ -2,7 +2,7 @@
 ringsim: 1
 name: stress-repairs
 description: Nodes crash and are partitioned while clients write at ONE without hints. Then one node is repaired while the faults continue.
-drawn: [commitlog_sync]
+drawn: [commitlog_sync, storage]
 ring:
   partitioner: Murmur3Partitioner
   datacenters:
@@ -16,7 +16,6 @@ model:
   max_hint_window: 0s
   stream_throughput_outbound: 2KiB/s
   streaming_socket_timeout: 15s
-  storage: drawn
 workload:
   clients: 6
   rate: 6/s

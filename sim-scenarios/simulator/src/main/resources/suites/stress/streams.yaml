@@ -2,7 +2,7 @@
 ringsim: 1
 name: stress-streams
 description: One node joins and another leaves, while disks are full or hung and nodes crash. All data must arrive.
-drawn: [commitlog_sync]
+drawn: [commitlog_sync, storage]
 ring:
   partitioner: Murmur3Partitioner
   datacenters:
@@ -15,7 +15,6 @@ keyspaces:
 model:
   stream_throughput_outbound: 256B/s
   streaming_socket_timeout: 15s
-  storage: drawn
 workload:
   clients: 2
   rate: 4/s

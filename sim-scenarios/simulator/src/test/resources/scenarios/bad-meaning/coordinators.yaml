@@ -6,6 +6,6 @@ workloads:
   unknown: { coordinators: [n1, n9, n4] }
   twice: { coordinators: [n1, n1] }
   group: { coordinators: dc1 }
-  remote: { datacenter: dc1, coordinators: [n1, n3] }
+  remote: { dc: dc1, coordinators: [n1, n3] }
 timeline:
   - { at: 1s, do: bootstrap, node: n4, dc: dc1 }

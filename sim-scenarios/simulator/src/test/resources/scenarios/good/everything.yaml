@@ -39,7 +39,7 @@ model:
   streaming_socket_timeout: 1h
   consistent_range_movement: false
   network:
-    latency: { min: 100us, max: 1ms }
+    latency: uniform(min=100us, max=1ms)
     inter_dc_latency: 40ms
     bandwidth: 1Gbit/s
     loss: 0.01%
@@ -47,11 +47,11 @@ model:
 timeline:
   - { at: 0s, do: bootstrap, node: x7, dc: dc1 }
   - { at: 1s, do: bootstrap, node: x8, dc: dc2, rack: ra, tokens: [7, 8] }
-  - { at: 1s, do: bootstrap, node: x9, dc: dc3, num_tokens: 3, resume: false }
+  - { at: 1s, do: bootstrap, node: x9, dc: dc3, num_tokens: 3 }
   - { when: x7 streams, fault: crash, node: n3, restart_after: 5m }
-  - { when: "x7 is streaming", fault: crash, node: n4 }
+  - { when: "x7 streams", fault: crash, node: n4 }
   - { at: 1h, do: start, node: n4 }
-  - { when: "x7 has received 30%", fault: partition, groups: [[n1, n2], [n3], n5], for: 1m30s }
+  - { when: "x7 has received 30%", fault: partition, between: [[n1, n2], [n3], n5], for: 1m30s }
   - { at: 1h, fault: partition, between: [[n1, n2], n3], one_way: true }
   - { at: 2h, fault: hold, between: [n1, n2], for: 1s }
   - { at: 2h, fault: loss, rate: 0.5 }
@@ -64,10 +64,10 @@ timeline:
   - { at: 3h, fault: slow-disk, node: n2, read: 5MiB/s }
   - { at: 3h, fault: disk-full, node: x7, for: 1m }
   - { at: 3h, do: replace, node: x10, dead: n4 }
-  - { at: 3h, do: replace, dead: n3, resume: false }
-  - { at: 4h, do: replace, node: x10, resume: true }
+  - { at: 3h, do: replace, dead: n3 }
+  - { at: 4h, do: resume, node: x10 }
   - { at: 4h, do: resume, node: x7 }
-  - { at: 4h, do: bootstrap, node: x8, resume: true }
+  - { at: 4h, do: resume, node: x8 }
   - { when: "x7 is NORMAL", do: decommission, node: x7, force: true }
   - { when: "x7 is LEFT", do: decommission, node: n1 }
   - { at: 5h, do: remove, node: n4, by: n2 }

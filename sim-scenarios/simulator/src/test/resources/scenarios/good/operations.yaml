@@ -14,6 +14,6 @@ timeline:
   - { at: 7h, do: assassinate, node: n3 }
   - { at: 8h, do: bootstrap, node: n6, auto_bootstrap: false }
   - { at: 9h, do: decommission, node: n4, force: true }
-  - { at: 10h, do: decommission, node: n4, resume: true }
+  - { at: 10h, do: resume, node: n4 }
 expect:
   - { operation: move n1, outcome: completed }

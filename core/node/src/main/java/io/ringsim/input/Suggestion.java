@@ -77,7 +77,8 @@ public final class Suggestion {
                 .or(() -> advice(given).isPresent() ? Optional.empty() : nearest(withoutUnit(given), known));
     }
 
-    private static Optional<String> advice(String given) {
+    /** Returns the advice for a word that belongs elsewhere, if the table has any. */
+    public static Optional<String> advice(String given) {
         return synonyms(given)
                 .map(Synonyms::advice)
                 .filter(text -> !text.isEmpty())

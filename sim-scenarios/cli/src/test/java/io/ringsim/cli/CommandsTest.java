@@ -117,6 +117,8 @@ class CommandsTest {
         "plan decomission --ring x, decommission",
         "run bootstrap --sed=1, --seed",
         "replicas --rnig x a, --ring",
+        "up --vnodes 4, --num-tokens",
+        "plan add --ring x --racks a, --rack",
         "node --confg x, --config",
         "admin stpo --live 127.0.0.1:1, stop",
         "run cassandra-pitfals, cassandra-pitfalls",

@@ -38,7 +38,8 @@ public final class Keys {
         if (value instanceof Yaml.Mapping mapping) {
             return Optional.of(new Keys(mapping, path, problems));
         }
-        error(problems, value.place(), path + " must be a mapping", "use key: value pairs");
+        var advice = value instanceof Yaml.Scalar word ? Suggestion.advice(word.text()) : Optional.<String>empty();
+        error(problems, value.place(), path + " must be a mapping", advice.orElse("use key: value pairs"));
         return Optional.empty();
     }
 

@@ -61,11 +61,6 @@ public record MappingSchema(Map<String, String> keys, List<String> required, Lis
         return "{ \"anyOf\": " + present(keys) + " }";
     }
 
-    /** Returns a constraint that allows at most one of the two keys. */
-    public static String notBoth(String one, String other) {
-        return "{ \"not\": { \"required\": " + texts(List.of(one, other)) + " } }";
-    }
-
     private static String present(String... keys) {
         return list(Stream.of(keys).map(key -> "{ \"required\": " + texts(List.of(key)) + " }"));
     }

@@ -1160,7 +1160,7 @@ public final class SimulatedRing implements AutoCloseable {
                     "a partition needs two disjoint groups of at least one node, but got " + one + " and " + other);
         }
         var links = LinkSet.between(ids(one), ids(other));
-        return route(run -> run.step("fault: partition, groups: [" + quoted(one) + ", " + quoted(other) + "]"), () -> {
+        return route(run -> run.step("fault: partition, between: [" + quoted(one) + ", " + quoted(other) + "]"), () -> {
             flushStreams();
             return endingWith(network.partition(links)::heal);
         });

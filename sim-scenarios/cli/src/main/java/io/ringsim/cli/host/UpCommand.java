@@ -46,7 +46,7 @@ import picocli.CommandLine.Option;
             "Examples:",
             "  ringsim up",
             "  ringsim up --nodes 1 --port 19042 --directory data",
-            "  ringsim up --datacenters dc1,dc2 --racks 3 --vnodes 16"
+            "  ringsim up --datacenters dc1,dc2 --racks 3 --num-tokens 16"
         })
 public final class UpCommand implements Callable<Integer> {
     private static final int CQL_PORT = 9042;
@@ -77,7 +77,7 @@ public final class UpCommand implements Callable<Integer> {
     @Option(names = "--racks", paramLabel = "N", description = "The number of racks in each datacenter (default: 1).")
     private int racks = 1;
 
-    @Option(names = "--vnodes", paramLabel = "N", description = "The number of tokens of each node (default: 1).")
+    @Option(names = "--num-tokens", paramLabel = "N", description = "The number of tokens of each node (default: 1).")
     private int vnodes = 1;
 
     @Option(
@@ -189,7 +189,7 @@ public final class UpCommand implements Callable<Integer> {
         int count = nodes == null ? NODES_PER_DATACENTER * datacenters.size() : nodes;
         checkRange("--nodes", count, 1, NODES_MAX);
         checkRange("--racks", racks, 1, NODES_MAX);
-        checkRange("--vnodes", vnodes, 1, VNODES_MAX);
+        checkRange("--num-tokens", vnodes, 1, VNODES_MAX);
         for (var name : datacenters) {
             if (!name.matches("[^\\s:=]+")) {
                 throw BadInput.in(

@@ -23,7 +23,7 @@ import picocli.CommandLine.Option;
 /** The options that place new nodes and choose their tokens. */
 final class NewNodeOptions {
     @Option(
-            names = {"--rack", "--racks"},
+            names = "--rack",
             split = ",",
             paramLabel = "NAME",
             description =

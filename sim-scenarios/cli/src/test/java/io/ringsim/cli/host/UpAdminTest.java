@@ -56,7 +56,7 @@ class UpAdminTest {
                         "up",
                         "--nodes=2",
                         "--datacenters=a,b",
-                        "--vnodes=4",
+                        "--num-tokens=4",
                         "--port=0",
                         "--format=json",
                         "--schema=" + keyspace,

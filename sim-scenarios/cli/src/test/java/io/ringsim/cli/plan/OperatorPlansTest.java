@@ -214,7 +214,7 @@ class OperatorPlansTest {
             strings = {
                 "add --count 3 --free 1GiB" + ZONES,
                 "shrink --count 2 --down 10.0.0.2" + SIX,
-                "add-datacenter --dc dc2 --racks a,b,c" + ZONES,
+                "add-datacenter --dc dc2 --rack a,b,c" + ZONES,
                 "remove-datacenter --dc us-west-2" + NEW_DC + SHOP,
                 "replace --node n --replaced 10.0.0.2 --down 10.0.0.2" + SIX
             })

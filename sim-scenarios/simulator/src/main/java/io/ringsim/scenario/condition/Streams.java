@@ -9,9 +9,7 @@ import java.util.function.Function;
 /** True once the node has sent or received its first byte of streamed data. */
 public record Streams(NodeId node) implements Condition {
     static Optional<Function<NodeId, Condition>> read(String description) {
-        return description.equals("streams") || description.equals("is streaming")
-                ? Optional.of(Streams::new)
-                : Optional.empty();
+        return description.equals("streams") ? Optional.of(Streams::new) : Optional.empty();
     }
 
     @Override

@@ -15,7 +15,7 @@ import java.util.function.Function;
  */
 public record UpOrDownMark(NodeId node, boolean up, List<NodeId> group) implements Condition {
     static Optional<Function<NodeId, Condition>> read(String description, List<NodeId> group) {
-        boolean up = description.matches("(?i)is up( again)?");
+        boolean up = description.equalsIgnoreCase("is up");
         return up || description.equalsIgnoreCase("is down")
                 ? Optional.of(node -> new UpOrDownMark(node, up, group))
                 : Optional.empty();

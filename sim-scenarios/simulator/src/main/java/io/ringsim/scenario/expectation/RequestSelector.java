@@ -47,9 +47,18 @@ public record RequestSelector(SortedMap<Dimension, String> groups) {
     static MappingSchema shape() {
         var shape = MappingSchema.EMPTY;
         for (var by : DIMENSIONS) {
-            shape = shape.optionalKey(by.word(), "{ \"type\": \"string\" }");
+            shape = shape.optionalKey(key(by), "{ \"type\": \"string\" }");
         }
         return shape;
+    }
+
+    /** Returns the key of a selector, which is the same as in a workload. */
+    private static String key(Dimension by) {
+        return switch (by) {
+            case LEVEL -> "consistency";
+            case DATACENTER -> "dc";
+            default -> by.word();
+        };
     }
 
     /** Reads the selector, and reports an error if no request of the scenario can match it. */
@@ -60,7 +69,7 @@ public record RequestSelector(SortedMap<Dimension, String> groups) {
         for (var by : DIMENSIONS) {
             entry.keys()
                     .read(
-                            by.word(),
+                            key(by),
                             name -> by.isPhase()
                                     ? entry.known().isInInvalidStep(name)
                                             ? name
@@ -173,7 +182,7 @@ public record RequestSelector(SortedMap<Dimension, String> groups) {
     }
 
     void write(InlineYaml yaml) {
-        groups.forEach((by, name) -> yaml.text(by.word(), name));
+        groups.forEach((by, name) -> yaml.text(key(by), name));
     }
 
     /** Returns a suffix such as {@code " (level QUORUM, during partition)"}, which is empty for all requests. */

@@ -20,6 +20,8 @@ import java.util.function.Function;
 record FaultKeys(Keys keys, ScenarioSymbols known, Model model) {
     private static final int COUNT_MAX = 1_000_000;
 
+    private static final String BETWEEN = "use between: [n2, n7] or between: [[n1, n2], [n3, n4]]";
+
     /** Parses {@code node:} as a single node. */
     Optional<NodeId> node() {
         return keys.require("node", "use node: n3")
@@ -90,13 +92,12 @@ record FaultKeys(Keys keys, ScenarioSymbols known, Model model) {
         Keys.error(known.problems(), keys.place(), message, remedy);
     }
 
-    /** Parses {@code between:}, {@code groups:}, or {@code from:} and {@code to:}. Returns all links if none is given. */
+    /** Parses {@code between:}, or {@code from:} and {@code to:}. Returns all links if none is given. */
     Optional<Links> linksOrAll() {
-        var sides = keys.present(List.of("between", "groups", "one_way"));
+        var sides = keys.present(List.of("between", "one_way"));
         var ends = keys.present(List.of("from", "to"));
         if (ends.isEmpty()) {
-            boolean isAll = keys.present(List.of("between", "groups")).isEmpty()
-                    && !keys.bool("one_way").orElse(false);
+            boolean isAll = !keys.has("between") && !keys.bool("one_way").orElse(false);
             return isAll ? Optional.of(Links.ALL) : links();
         }
         if (!sides.isEmpty()) {
@@ -128,9 +129,12 @@ record FaultKeys(Keys keys, ScenarioSymbols known, Model model) {
         return split.isEmpty();
     }
 
-    /** Parses {@code node:}, {@code between:} or {@code groups:}, one of which is required. */
+    /** Parses {@code node:} or {@code between:}, one of which is required. */
     Optional<Links> nodeOrLinks() {
-        var sides = keys.present(List.of("between", "groups", "one_way"));
+        var sides = keys.present(List.of("between", "one_way"));
+        if (!keys.has("node") && keys.misspelled(List.of("between")).isPresent()) {
+            return Optional.empty(); // reported as an unknown key
+        }
         if (keys.has("node") == !sides.isEmpty()) {
             error(
                     sides.isEmpty()
@@ -144,30 +148,17 @@ record FaultKeys(Keys keys, ScenarioSymbols known, Model model) {
                 : links();
     }
 
-    /** Parses {@code between:} or {@code groups:}, one of which is required. */
+    /** Parses {@code between:}, which is required. */
     Optional<Links> links() {
-        var ways = keys.present(List.of("between", "groups"));
         boolean oneWay = keys.bool("one_way").orElse(false);
-        if (ways.size() != 1) {
-            error(
-                    ways.isEmpty()
-                            ? "the step does not specify the affected links"
-                            : "between and groups are mutually exclusive",
-                    "use between: [n2, n7] or groups: [[n1, n2], [n3, n4]]");
-            return Optional.empty();
-        }
-        return groups(ways.get(0)).flatMap(groups -> links(ways.get(0), groups, oneWay));
+        return keys.require("between", BETWEEN)
+                ? groups("between").flatMap(groups -> links("between", groups, oneWay))
+                : Optional.empty();
     }
 
     private Optional<Links> links(String key, List<List<NodeId>> groups, boolean oneWay) {
-        boolean isPair = key.equals("between");
-        if (groups.size() < 2
-                || (isPair && groups.size() != 2)
-                || groups.stream().anyMatch(List::isEmpty)) {
-            keys.error(
-                    key,
-                    isPair ? "between needs two sides" : "groups needs two or more groups",
-                    isPair ? "use between: [n2, n7] or [[n1, n2], [n7]]" : "use groups: [[n1, n2], [n3, n4]]");
+        if (groups.size() < 2 || groups.stream().anyMatch(List::isEmpty)) {
+            keys.error(key, "between needs two or more sides", BETWEEN);
             return Optional.empty();
         }
         if (!areWholeHosts(key, groups)) {

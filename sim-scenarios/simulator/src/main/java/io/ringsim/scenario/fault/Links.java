@@ -20,27 +20,23 @@ import java.util.stream.Collectors;
 public record Links(List<List<NodeId>> groups, boolean oneWay) {
     public static final Links ALL = new Links(List.of(), false);
 
-    private static final MappingSchema KEYS = MappingSchema.EMPTY
-            .optionalKey("between", "two_groups")
-            .optionalKey("groups", "groups")
-            .optionalKey("one_way", "flag");
+    private static final MappingSchema KEYS =
+            MappingSchema.EMPTY.optionalKey("between", "groups").optionalKey("one_way", "flag");
 
     /** The key schema of a fault that requires its links to be specified. */
-    static final MappingSchema SOME = KEYS.where(MappingSchema.exactlyOne("between", "groups"));
+    static final MappingSchema SOME = KEYS.requiredKey("between", "groups");
 
     /** The key schema of a fault that requires its links or a node to be specified. */
     static final MappingSchema OF_NODE_OR_SOME = MappingSchema.EMPTY
             .optionalKey("node", "nodes")
-            .optionalKey("between", "two_groups")
-            .optionalKey("groups", "groups")
-            .where(MappingSchema.exactlyOne("node", "between", "groups"));
+            .optionalKey("between", "groups")
+            .where(MappingSchema.exactlyOne("node", "between"));
 
     /** The key schema of a fault that defaults to all links. */
     static final MappingSchema ANY = KEYS.optionalKey("from", "nodes")
             .optionalKey("to", "nodes")
-            .where(MappingSchema.notBoth("between", "groups"))
             .where("{ \"not\": { \"allOf\": [ %s, %s ] } }"
-                    .formatted(MappingSchema.anyOf("from", "to"), MappingSchema.anyOf("between", "groups", "one_way")));
+                    .formatted(MappingSchema.anyOf("from", "to"), MappingSchema.anyOf("between", "one_way")));
 
     public Links {
         groups = groups.stream().map(List::copyOf).toList();
@@ -75,7 +71,7 @@ public record Links(List<List<NodeId>> groups, boolean oneWay) {
                                     .map(node -> YamlText.quoted(node.value()))
                                     .toList()))
                     .toList();
-            step.put("groups", YamlText.list(2, lists));
+            step.put("between", YamlText.list(2, lists));
         }
         if (oneWay) {
             step.put("one_way", "true");

@@ -22,7 +22,6 @@ import java.util.stream.Stream;
 
 /** Reads {@code drawn:}, the keys whose values the seed chooses. A key that the file or {@code --set} gives is never drawn. */
 final class DrawnReader {
-    private static final String STORAGE = "storage";
 
     private final Optional<Yaml> keyspaces;
     private final Optional<Yaml> ring;
@@ -39,16 +38,14 @@ final class DrawnReader {
         this.steps = at(root.peek("timeline").stream(), "*").toList();
     }
 
-    /** Returns the keys that are requested and have no value. {@code storage: drawn} requests the storage settings, and random faults the scheduling. */
+    /** Returns the keys that are requested and have no value. Random faults request the scheduling. */
     static List<String> read(Keys root, Problems problems) {
         var reader = new DrawnReader(root);
         var requested = new ArrayList<String>();
         for (var item : root.list("drawn")) {
             Keys.read(item, "drawn", DrawnReader::expand, problems).ifPresent(requested::addAll);
         }
-        if (at(reader.model.stream(), STORAGE).anyMatch(Yaml.Scalar.class::isInstance)) {
-            requested.addAll(expand(STORAGE));
-        }
+
         if (root.peek("faults").isPresent()) {
             requested.add(ConfigurationGenerator.SCHEDULING);
         }

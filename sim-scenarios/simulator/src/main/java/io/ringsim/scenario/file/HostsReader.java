@@ -6,7 +6,6 @@ import com.typesafe.config.ConfigFactory;
 import io.ringsim.host.Profile;
 import io.ringsim.input.BadInput;
 import io.ringsim.input.MalformedText;
-import io.ringsim.input.Problems;
 import io.ringsim.input.Suggestion;
 import io.ringsim.input.Units;
 import io.ringsim.scenario.HostsSpec;
@@ -34,14 +33,6 @@ final class HostsReader {
     static final String KEYSPACES = "{ shop: { replication: { class: NetworkTopologyStrategy, " + HostsSpec.DATACENTER
             + ": 3 }, tables: {} } }";
 
-    /** The former keys of the section, each with what has replaced it. */
-    private static final List<Map.Entry<String, String>> MOVED = List.of(
-            Map.entry("token_allocator", "model: { token_allocator: random }"),
-            Map.entry("ring_delay", "model: { ring_delay: 10s }"),
-            Map.entry("stream_throughput_outbound", "model: { stream_throughput_outbound: 24MiB/s }"),
-            Map.entry("clients", "workload: { transport: cql }, with a table of rows in keyspaces:"),
-            Map.entry("random", "operations: { mix: [all, schema], until: 1m } and faults: { mix: all, until: 2m }"));
-
     /** The keys of {@code ringsim.host} that no other part of a scenario decides. */
     private static final List<String> HOST_KEYS = List.of("bootstrap-retry", "cluster-name");
 
@@ -64,7 +55,7 @@ final class HostsReader {
         return "{ \"type\": \"integer\", \"minimum\": " + least + ", \"maximum\": " + most + " }";
     }
 
-    static HostsSpec read(Keys keys, Problems problems) {
+    static HostsSpec read(Keys keys) {
         keys.require("count", "use count: 3");
         int count = keys.read("count", between(1, HOSTS_MAX)).orElse(HOSTS_MAX);
         var hosts = new HostsSpec(
@@ -73,13 +64,6 @@ final class HostsReader {
                 keys.read("nodes", between(1, NODES_MAX)).orElse(2),
                 keys.read("num_tokens", between(1, TOKENS_MAX)).orElse(16),
                 keys.read("config", HostsReader::config).orElse(""));
-        MOVED.forEach(moved -> {
-            var key = moved.getKey();
-            var replacement = moved.getValue();
-            if (keys.peek(key).isPresent() && keys.value(key).isPresent()) {
-                problems.error(keys.placeOf(key), key + " is no longer a key of hosts", "use " + replacement);
-            }
-        });
         keys.finish();
         return hosts;
     }

@@ -7,7 +7,6 @@ import io.ringsim.network.simulated.Latency;
 import io.ringsim.yaml.Keys;
 import io.ringsim.yaml.Yaml;
 import java.time.Duration;
-import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -20,31 +19,11 @@ record Latencies(Problems problems) {
             "use 300us, lognormal(p50=300us, p99=4ms), uniform(min=1ms, max=2ms) or exponential(mean=1ms)";
 
     Latency read(Keys keys, String key, Latency fallback) {
-        Optional<Yaml> value = keys.value(key);
-        if (value.isPresent() && value.get() instanceof Yaml.Mapping) {
-            return keys.map(key).map(map -> latencyMap(map, fallback)).orElse(fallback);
+        if (keys.value(key).orElse(null) instanceof Yaml.Mapping) {
+            keys.error(key, key + " must be a single value", LATENCIES);
+            return fallback;
         }
         return keys.read(key, Latencies::read).orElse(fallback);
-    }
-
-    private Latency latencyMap(Keys keys, Latency fallback) {
-        Optional<Duration> p50 = keys.read("p50", Units::time);
-        Optional<Duration> p99 = keys.read("p99", Units::time);
-        Optional<Duration> min = keys.read("min", Units::time);
-        Optional<Duration> max = keys.read("max", Units::time);
-        keys.finish();
-        try {
-            if (p50.isPresent() && p99.isPresent() && min.isEmpty() && max.isEmpty()) {
-                return logNormal(p50.get(), p99.get());
-            }
-            if (min.isPresent() && max.isPresent() && p50.isEmpty() && p99.isEmpty()) {
-                return uniform(min.get(), max.get());
-            }
-            Keys.error(problems, keys.place(), "latency is incomplete", LATENCIES);
-        } catch (MalformedText invalid) {
-            Keys.error(problems, keys.place(), invalid.description(), invalid.remedy());
-        }
-        return fallback;
     }
 
     static Latency read(String text) {

@@ -97,7 +97,7 @@ final class ModelReader {
                             .optionalKey("per_rewritten_mib", "time")
                             .json())
             .optionalKey("scheduling", "{ \"enum\": [ \"seeded\", \"priorities\" ] }")
-            .optionalKey("storage", "{ \"anyOf\": [ { \"const\": \"drawn\" }, " + STORAGE.json() + " ] }"));
+            .optionalKey("storage", STORAGE.json()));
 
     private final Latencies latencies;
     private final Problems problems;
@@ -135,10 +135,7 @@ final class ModelReader {
         var model = Model.defaults(profile);
         var tuning = tuning(keys, SETTINGS, model.tuning(), profile);
         var hardware = hardware(keys, model);
-        Optional<Keys> storage = mapping(keys, "storage");
-        if (storage.isEmpty()) {
-            keys.read("storage", ModelReader::drawn);
-        }
+        Optional<Keys> storage = keys.map("storage");
         var read = new Model(
                 storage.map(map -> tuning(map, STORAGE_SETTINGS, tuning, profile))
                         .orElse(tuning),
@@ -313,13 +310,6 @@ final class ModelReader {
                 capacities);
         keys.finish();
         return read;
-    }
-
-    private static String drawn(String text) {
-        if (text.strip().equals("drawn")) {
-            return text;
-        }
-        throw new MalformedText("'" + text + "' is not a valid storage setting", "use drawn, or { memtable: 64MiB }");
     }
 
     private static SchedulingPolicy scheduling(String text) {

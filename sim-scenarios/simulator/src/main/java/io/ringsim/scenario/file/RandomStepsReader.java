@@ -6,7 +6,6 @@ import io.ringsim.input.Units;
 import io.ringsim.scenario.RandomSteps;
 import io.ringsim.scenario.ScenarioSymbols;
 import io.ringsim.scenario.fault.Faults;
-import io.ringsim.scenario.fault.OldSpellings;
 import io.ringsim.scenario.generate.OperationGenerator;
 import io.ringsim.scenario.generate.StatementGenerator;
 import io.ringsim.yaml.Keys;
@@ -70,7 +69,7 @@ final class RandomStepsReader {
         if (keys.require("mix", "use mix: all, or mix: [" + String.join(", ", kinds) + "]")) {
             for (Yaml value : keys.list("mix")) {
                 Keys.read(
-                                OldSpellings.randomKind(value, known.problems()),
+                                value,
                                 "mix",
                                 text -> extras.contains(text) ? List.of(text) : kinds(text, kinds),
                                 known.problems())

@@ -278,7 +278,7 @@ public final class ScenarioReader {
             known.ring(ImportReader.ring(ring));
         });
         keys.map("ring").ifPresent(map -> known.ring(rings.read(map)));
-        keys.map("hosts").map(map -> HostsReader.read(map, problems).ring()).ifPresent(ring -> {
+        keys.map("hosts").map(map -> HostsReader.read(map).ring()).ifPresent(ring -> {
             ring.nodes().forEach(node -> known.addNode(node.node(), keys.placeOf("hosts")));
             known.ring(ring);
         });

@@ -38,4 +38,9 @@ final class StepNames {
                         "use fault: " + fault + (fault.equals("kill") ? ", or fault: crash for a power loss" : ""))
                 .orElseGet(() -> Suggestion.remedy(name, TimelineReader.OPERATIONS));
     }
+
+    /** Returns the remedy for an operation that is given as a fault. */
+    static String remedyForFault(String operation) {
+        return "use do: " + operation + (operation.equals("restart") ? ", or do: start for a node that is down" : "");
+    }
 }

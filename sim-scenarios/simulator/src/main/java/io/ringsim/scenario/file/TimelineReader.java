@@ -23,7 +23,6 @@ import io.ringsim.scenario.Statement;
 import io.ringsim.scenario.Step;
 import io.ringsim.scenario.condition.Conditions;
 import io.ringsim.scenario.fault.Faults;
-import io.ringsim.scenario.fault.OldSpellings;
 import io.ringsim.scenario.fault.Start;
 import io.ringsim.sim.MembershipKind;
 import io.ringsim.workload.Workload;
@@ -74,15 +73,15 @@ final class TimelineReader {
 
     List<Step> read(List<Yaml> items) {
         var keys = new ArrayList<Keys>();
-        items.forEach(item -> Keys.of(OldSpellings.translate(item, known.problems()), "timeline", known.problems())
+        items.forEach(item -> Keys.of(item, "timeline", known.problems())
                 .map(StepNames::normalized)
                 .ifPresent(keys::add));
         var joining = new LinkedHashMap<Keys, List<List<Step.Action>>>();
         for (Keys step : known.ring().hosts().isEmpty() ? keys : List.<Keys>of()) {
-            if (begins(step, "bootstrap")) {
+            if (is(step, "do", "bootstrap")) {
                 joining.put(
                         step, batches(NodeCount.joiners(step, known).stream().map(this::bootstrap)));
-            } else if (begins(step, "replace")) {
+            } else if (is(step, "do", "replace")) {
                 joining.put(step, batches(Stream.of(replace(step))));
             }
         }
@@ -230,11 +229,6 @@ final class TimelineReader {
         return after;
     }
 
-    /** Returns whether the step starts the given operation rather than resuming it. Only such a step can add a node. */
-    private static boolean begins(Keys step, String operation) {
-        return is(step, "do", operation) && !is(step, "resume", "true");
-    }
-
     static boolean is(Keys step, String key, String text) {
         return step.value(key)
                 .filter(value ->
@@ -243,7 +237,6 @@ final class TimelineReader {
     }
 
     private Optional<OperatorAction.Bootstrap> bootstrap(Keys step) {
-        step.bool("resume");
         boolean streams = step.bool("auto_bootstrap").orElse(true);
         if (!step.require("node", "use node: n7, or count: 3")) {
             return Optional.empty();
@@ -277,7 +270,6 @@ final class TimelineReader {
 
     /** Reads a replace step. If {@code node} is omitted, the replacement takes the name of the dead node. */
     private Optional<OperatorAction.Replace> replace(Keys step) {
-        step.bool("resume");
         if (!step.require("dead", "use dead: n3")) {
             return Optional.empty();
         }
@@ -420,7 +412,7 @@ final class TimelineReader {
             }
             return Faults.read(name, step, known, model);
         }
-        return known.ring().hosts().isPresent() && (begins(step, "bootstrap") || begins(step, "replace"))
+        return known.ring().hosts().isPresent() && (is(step, "do", "bootstrap") || is(step, "do", "replace"))
                 ? joinOfHost(step)
                 : operation(step);
     }
@@ -429,15 +421,7 @@ final class TimelineReader {
         Optional<String> name = step.text("fault");
         var operation = name.flatMap(StepNames::operationFor);
         if (name.isPresent() && operation.isPresent()) {
-            step.error("fault", "fault '" + name.get() + "' is not known", "use do: " + operation.get());
-            step.forEach((key, value) -> {});
-            return Optional.empty();
-        }
-        if (name.equals(Optional.of("corrupt-transfer"))) {
-            step.error(
-                    "fault",
-                    "corrupt-transfer has been merged into corrupt-message",
-                    "use fault: corrupt-message, rate: 10%, for: 30s");
+            step.error("fault", "fault '" + name.get() + "' is not known", StepNames.remedyForFault(operation.get()));
             step.forEach((key, value) -> {});
             return Optional.empty();
         }
@@ -461,15 +445,13 @@ final class TimelineReader {
         if (name.get().equals("remove") && step.bool("force").orElse(false)) {
             return node(step).map(OperatorAction.ForceRemoval::new);
         }
-        boolean canResume = !name.get().equals("resume") && OperatorAction.Resume.RESUMABLE.contains(name.get());
-        boolean resumes = canResume && step.bool("resume").orElse(false);
-        var form = RequestForms.named(name.get()).filter(any -> !resumes);
+        var form = RequestForms.named(name.get());
         return form.isPresent() ? readRequest(step, form.get()) : resume(step);
     }
 
     private Optional<OperatorAction> resume(Keys step) {
         var key = "reset_bootstrap_progress";
-        var reset = is(step, "do", "resume") ? step.bool(key) : Optional.<Boolean>empty();
+        var reset = step.bool(key);
         if (reset.isPresent() && known.hasHosts()) {
             step.error(key, "a host discards the progress of a join at every start", "remove " + key);
         } else if (reset.isPresent() && !model.tuning().operations().resumable()) {

@@ -105,7 +105,7 @@ final class WorkloadReader {
         var keyChoice = keys.map("keys").map(map -> keyChoice(map, base.keys())).orElse(base.keys());
         var mix = keys.map("mix").flatMap(this::mix).orElse(base.mix());
         var levels = levels(keys, base);
-        var home = keys.read("datacenter", text -> constant(text, "datacenter", datacenters, name -> name));
+        var home = keys.read("dc", text -> constant(text, "datacenter", datacenters, name -> name));
         var rate = rate(keys).orElse(base.rate());
         var read = new Workload(
                 base.table(),
@@ -424,6 +424,6 @@ final class WorkloadReader {
         if (workload.transport() != Workload.Transport.DIRECT) {
             yaml.line(depth, "transport", word(workload.transport()));
         }
-        workload.datacenter().ifPresent(home -> yaml.line(depth, "datacenter", YamlText.quoted(home)));
+        workload.datacenter().ifPresent(home -> yaml.line(depth, "dc", YamlText.quoted(home)));
     }
 }

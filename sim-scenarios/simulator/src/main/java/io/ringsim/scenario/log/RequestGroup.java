@@ -40,7 +40,7 @@ public record RequestGroup(Dimension by, String name, RequestStats stats, List<O
         DURING,
         AFTER;
 
-        /** Returns the name in scenario files and reports. */
+        /** Returns the name in reports. */
         public String word() {
             return name().toLowerCase(Locale.ROOT);
         }

@@ -53,7 +53,7 @@ const STEPS = {
   crash: (run, nodes) => `fault: crash, node: ${quoted(nodes.filter(id => !isDown(run, id, run.end)))}`,
   restart: (run, nodes) => `do: start, node: ${quoted(nodes.filter(id => isDown(run, id, run.end)))}`,
   slow: (run, nodes) => `fault: slow-disk, node: ${quoted(nodes)}, factor: 100`,
-  cut: (run, nodes, others) => `fault: partition, groups: ${quoted([nodes, (others.length ? others : run.nodes.map(node => node.id)).filter(id => !nodes.includes(id))])}`,
+  cut: (run, nodes, others) => `fault: partition, between: ${quoted([nodes, (others.length ? others : run.nodes.map(node => node.id)).filter(id => !nodes.includes(id))])}`,
   heal: () => 'fault: heal',
 };
 

@@ -60,7 +60,6 @@ class HostsReaderTest {
             `  - { at: 5s, fault: partition, between: [host1-1, all] }`     | name whole hosts
             `  - { at: 5s, fault: duplicate, rate: 1% }`                    | use membership: cluster or gossip
             `  - { at: 5s, fault: loss, message: CLUSTER_GOSSIP }`  | use membership: cluster
-            `  - { at: 5s, fault: corrupt-transfer, node: host1 }`          | use fault: corrupt-message
             membership: gossip                                              | hosts always have membership akka-cluster
             `model: { allocate_tokens_for_keyspace: shop }`                 | use ring: with membership: akka-cluster
             """, quoteCharacter = '`')
@@ -84,7 +83,7 @@ class HostsReaderTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            ring_delay: 2s                            | use model: { ring_delay: 10s }
+            ring_delay: 2s                            | use model.ring_delay
             clients: { for: 1m }                      | transport: cql
             config: ringsim.host.max-hint-window = 1h | config cannot set ringsim.host.max-hint-window
             config: "a { b"                           | invalid config
@@ -111,28 +110,6 @@ class HostsReaderTest {
 
         assertThatThrownBy(() -> read(text)).hasMessageContainingAll("hosts.yaml:4:", "use membership: akka-cluster");
         assertThat(read(text + "\nmembership: akka-cluster").hasHosts()).isTrue();
-    }
-
-    @ParameterizedTest
-    @CsvSource(delimiter = '|', textBlock = """
-            fault: restart, node: host3      | do: start, node: host3
-            fault: pause, host: host1        | fault: pause, node: host1
-            fault: partition, host: host1    | fault: partition, between: [host1, all]
-            fault: delay-message, message: READ, latency: 1s | fault: delay, message: READ, latency: 1s
-            fault: hung-disk, node: host1, for: 1s | fault: stuck-disk-crash, node: host1, for: 1s
-            do: rolling-restart, pause: 5s   | do: rolling-restart, gap: 5s
-            do: replace, host: host3         | do: replace, dead: host3
-            do: create, table: t, via: host1 | do: create, table: t, node: host1
-            """)
-    void anOldSpellingKeepsWorkingWithAWarning(String old, String current) {
-        var text = "ringsim: 1\nhosts: { count: 3 }\ntimeline: [{ at: 9s, fault: kill, node: host3 }, { at: 20s, %s }]";
-        var problems = new Problems();
-
-        var scenario =
-                ScenarioReader.read(Source.of("hosts.yaml", text.formatted(old)), Path.of("."), List.of(), problems);
-
-        assertThat(scenario).isEqualTo(read(text.formatted(current)));
-        assertThat(problems.warnings()).hasSize(1);
     }
 
     @Test

@@ -223,7 +223,7 @@ class CassandraRulesTest {
             model: { stream_throughput_outbound: 200KiB/s }
             timeline:
               - { at: 10s, do: bootstrap, node: n5, rack: r2 }
-              - { at: 90s, fault: hold, groups: [[n5], [n1, n2, n3, n4]], for: 90s }
+              - { at: 90s, fault: hold, between: [[n5], [n1, n2, n3, n4]], for: 90s }
             """, "profile=2.1"));
     }
 

@@ -127,9 +127,9 @@ class ClientMetricsTest {
     void onlyAClosedLoopSlowsDownWhileItsCoordinatorIsPaused() {
         var scenario = read(RING + """
             workloads:
-              fixed: { datacenter: dc2, timeout: 3s, for: 10s, mix: { writes: 50%, batches: 20%, adds: 50%, queues: 50% } }
-              poisson: { datacenter: dc2, for: 10s, arrivals: poisson }
-              closed: { datacenter: dc2, for: 10s, arrivals: closed }
+              fixed: { dc: dc2, timeout: 3s, for: 10s, mix: { writes: 50%, batches: 20%, adds: 50%, queues: 50% } }
+              poisson: { dc: dc2, for: 10s, arrivals: poisson }
+              closed: { dc: dc2, for: 10s, arrivals: closed }
             timeline: [{ at: 1s, fault: pause, node: n3, for: 8s }]
             expect: [{ p50: { min: 2s }, workload: poisson }, { p50: 500ms, workload: closed }]
             """);
@@ -150,8 +150,8 @@ class ClientMetricsTest {
     void aRequestWithoutACoordinatorFails() {
         var clients = pass(read(RING + """
             workloads:
-              east: { datacenter: dc1, consistency: LOCAL_ONE, for: 10s }
-              west: { datacenter: dc2, consistency: LOCAL_ONE, for: 10s }
+              east: { dc: dc1, consistency: LOCAL_ONE, for: 10s }
+              west: { dc: dc2, consistency: LOCAL_ONE, for: 10s }
             timeline: [{ at: 2s, fault: crash, node: n3, restart_after: 8s }]
             """));
 
@@ -179,8 +179,8 @@ class ClientMetricsTest {
             delimiter = '|',
             value = {
                 "workload: wbe | no request has workload wbe",
-                "workload: web, level: ONE | no request (workload web) has level ONE",
-                "level: QUORUM, datacenter: dc2 | has datacenter dc2",
+                "workload: web, consistency: ONE | no request (workload web) has level ONE",
+                "consistency: QUORUM, dc: dc2 | has datacenter dc2",
                 "type: scan | no request has type scan",
                 "during: repair | the timeline has no step",
                 "before: pause n3 | which starts at 0s",
@@ -190,7 +190,7 @@ class ClientMetricsTest {
             })
     void aSelectorThatCannotMatchIsAnInputError(String selector, String error) {
         var text = RING + """
-            workloads: { web: { datacenter: dc1 }, jobs: { consistency: ONE } }
+            workloads: { web: { dc: dc1 }, jobs: { consistency: ONE } }
             timeline:
               - { at: 0s, fault: pause, node: n3, for: 1s }
               - { name: second, at: 2s, fault: pause, node: n1, for: 1s }

@@ -23,7 +23,7 @@ class InterruptedRunTest {
     model: { network: { latency: 400ms } }
     workload: { rate: 10/s, for: 40s }
     timeline:
-      - { at: 1s, fault: partition, groups: [[n1, n2], [n3]], for: 40s }
+      - { at: 1s, fault: partition, between: [[n1, n2], [n3]], for: 40s }
     """;
 
     @Test

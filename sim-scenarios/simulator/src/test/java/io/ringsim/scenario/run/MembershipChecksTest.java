@@ -83,8 +83,8 @@ class MembershipChecksTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-        gossip  | partition, groups: [[n1, n2], [n3, n4]], for: 1m
-        gossip  | partition, groups: [[n1], [n2, n3, n4]], one_way: true, for: 1m
+        gossip  | partition, between: [[n1, n2], [n3, n4]], for: 1m
+        gossip  | partition, between: [[n1], [n2, n3, n4]], one_way: true, for: 1m
         gossip  | pause, node: n3, for: 1m
         cluster | partition, between: [n1, n2], one_way: true, for: 10s
         cluster | hold, between: [n1, n2], for: 10s
@@ -102,7 +102,7 @@ class MembershipChecksTest {
     void aPeerThatStaysDownIsFoundWhileAnotherNodeIsPartitioned(String membership) {
         var scenario = scenario(membership, """
             { at: 1s, fault: crash, node: n2, restart_after: 40s },
-            { at: 1s, fault: partition, groups: [[n4], [n1, n2, n3]], for: 3m }""".replace("\n", " "));
+            { at: 1s, fault: partition, between: [[n4], [n1, n2, n3]], for: 3m }""".replace("\n", " "));
 
         pass(scenario);
         assertThat(failure(Bug.NEVER_FORGIVES, scenario))

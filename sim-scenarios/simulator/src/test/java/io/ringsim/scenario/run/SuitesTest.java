@@ -125,7 +125,6 @@ class SuitesTest {
     @ParameterizedTest
     @CsvSource({
         "all nodes have the same ring view, the check passed",
-        "every node sees the same ring, the check passed", // the former name of that invariant
         "logged batches are atomic, the check examined nothing"
     })
     void aMissingExpectedViolationFailsTheRun(String invariant, String reason) {
