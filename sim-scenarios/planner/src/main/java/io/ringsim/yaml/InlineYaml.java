@@ -18,6 +18,10 @@ public final class InlineYaml {
         return put(key, YamlText.quoted(text));
     }
 
+    List<String> entries() {
+        return entries;
+    }
+
     @Override
     public String toString() {
         return "{ " + String.join(", ", entries) + " }";

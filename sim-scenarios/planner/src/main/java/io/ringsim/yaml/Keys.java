@@ -165,6 +165,11 @@ public final class Keys {
         error(problems, placeOfValue(key), what, remedy);
     }
 
+    /** Reports an error at the position of the whole mapping. */
+    public void error(String what, String remedy) {
+        problems.error(place(), what, remedy);
+    }
+
     /** Reports every key that was never requested as unknown. A misspelled key is not also reported as missing. */
     public void finish() {
         unread().forEach(key -> reportUnknown(key, requested));

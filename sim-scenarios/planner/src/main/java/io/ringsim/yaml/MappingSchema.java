@@ -70,6 +70,16 @@ public record MappingSchema(Map<String, String> keys, List<String> required, Lis
         return "{ \"enum\": " + texts(words) + " }";
     }
 
+    /** Returns a type that accepts the values of both types. */
+    public static String either(String type, String other) {
+        return "{ \"anyOf\": " + list(Stream.of(type(type), type(other))) + " }";
+    }
+
+    /** Returns a type that accepts one value of the given type, or a list of at least one. */
+    public static String oneOrMore(String type) {
+        return either(type, "{ \"type\": \"array\", \"minItems\": 1, \"items\": " + type(type) + " }");
+    }
+
     private static String texts(List<String> texts) {
         return list(texts.stream().map(text -> "\"" + text + "\""));
     }

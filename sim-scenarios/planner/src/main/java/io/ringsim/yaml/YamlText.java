@@ -22,6 +22,15 @@ public final class YamlText {
         return this;
     }
 
+    /** Appends a mapping under a key, with one line for each entry. */
+    public YamlText block(int depth, String key, InlineYaml mapping) {
+        line(depth, key, "");
+        mapping.entries()
+                .forEach(entry ->
+                        text.append("  ".repeat(depth + 1)).append(entry).append('\n'));
+        return this;
+    }
+
     /** Appends a list item. The value is not quoted. */
     public YamlText item(int depth, String value) {
         text.append("  ".repeat(depth)).append("- ").append(value).append('\n');

@@ -2,18 +2,15 @@ package io.ringsim.scenario;
 
 import io.ringsim.check.DataLocation;
 import io.ringsim.ring.NodeId;
-import io.ringsim.yaml.InlineYaml;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Optional;
 
 /**
  * An assertion about a run, from the {@code expect:} list of a scenario. Each implementation is a record that
- * evaluates, parses and writes the assertion; {@link io.ringsim.scenario.expectation.Expectations} lists them.
+ * evaluates the assertion and declares its keys; {@link io.ringsim.scenario.expectation.Expectations} lists them.
  */
 public interface Expectation {
-    /** Writes the YAML keys of this expectation. */
-    void write(InlineYaml expectation);
 
     /** Evaluates the expectation against the run so far. */
     Finding evaluate(Observations run);

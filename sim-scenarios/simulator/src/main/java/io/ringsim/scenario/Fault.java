@@ -3,14 +3,13 @@ package io.ringsim.scenario;
 import io.ringsim.network.simulated.LinkSet;
 import io.ringsim.ring.NodeId;
 import io.ringsim.sim.MembershipKind;
-import io.ringsim.yaml.InlineYaml;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * A node or network fault. Each implementation is a record that injects, parses and writes the fault;
+ * A node or network fault. Each implementation is a record that injects the fault and declares its keys;
  * {@link io.ringsim.scenario.fault.Faults} lists the kinds.
  */
 public non-sealed interface Fault extends Step.Action, FaultPlugin {
@@ -25,9 +24,6 @@ public non-sealed interface Fault extends Step.Action, FaultPlugin {
         /** A fault on a type of message has ended without matching one. */
         NO_MATCH
     }
-
-    /** Writes the YAML keys of this fault, except {@code fault:}. */
-    void write(InlineYaml step);
 
     /** Returns the nodes or links into which the fault is injected. */
     FaultTarget target();

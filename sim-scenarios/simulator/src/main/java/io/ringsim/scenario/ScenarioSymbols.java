@@ -22,12 +22,14 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The symbol table of the scenario parser: the nodes, tokens and keyspaces declared so far. Later references are
@@ -51,6 +53,9 @@ public final class ScenarioSymbols {
     private boolean hasClients;
     private List<Workload> workloads = List.of();
     private List<String> drawn = List.of();
+    private @Nullable Model model;
+    private List<Step> timeline = List.of();
+    private final List<Runnable> laterChecks = new ArrayList<>();
 
     public ScenarioSymbols(Problems problems) {
         this.problems = problems;
@@ -75,6 +80,34 @@ public final class ScenarioSymbols {
 
     public void ring(RingSpec newRing) {
         ring = newRing;
+    }
+
+    /** Returns the model, which is read before the timeline. */
+    public Model model() {
+        return Objects.requireNonNull(model);
+    }
+
+    public void model(Model read) {
+        model = read;
+    }
+
+    /** Returns the steps, which are read before the expectations. */
+    public List<Step> timeline() {
+        return timeline;
+    }
+
+    public void timeline(List<Step> steps) {
+        timeline = List.copyOf(steps);
+    }
+
+    /** Defers a check of a reference to a node, because a later step may declare that node. */
+    public void checkLater(Runnable check) {
+        laterChecks.add(check);
+    }
+
+    /** Runs the deferred checks, once all nodes are declared. */
+    public void finish() {
+        laterChecks.forEach(Runnable::run);
     }
 
     public void keyspaces(List<KeyspaceSpec> specs, Profile profile) {

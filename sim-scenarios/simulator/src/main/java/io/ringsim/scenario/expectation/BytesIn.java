@@ -1,35 +1,22 @@
 package io.ringsim.scenario.expectation;
 
-import io.ringsim.input.Units;
+import static io.ringsim.scenario.expectation.ExpectationKind.key;
+
 import io.ringsim.ring.NodeId;
 import io.ringsim.scenario.Expectation;
 import io.ringsim.scenario.Observations;
-import io.ringsim.yaml.InlineYaml;
-import io.ringsim.yaml.MappingSchema;
-import java.util.Optional;
+import io.ringsim.scenario.syntax.Form;
+import io.ringsim.scenario.syntax.KeyType;
 
 /** Expects the bytes that a node received by streaming to be within bounds. */
 public record BytesIn(NodeId node, Bounds bounds) implements Expectation {
     static final String KEY = "bytes_in";
-    static final ExpectationKind KIND = new ExpectationKind(
-            KEY,
-            MappingSchema.EMPTY
-                    .requiredKey(KEY, "word")
-                    .optionalKey("min", "size")
-                    .optionalKey("max", "size")
-                    .where(MappingSchema.anyOf("min", "max")),
-            BytesIn::read);
-
-    static Optional<BytesIn> read(ExpectationKeys keys) {
-        var node = keys.node(KEY);
-        var bounds = keys.bounds(Units::size, "use max: 500GiB");
-        return node.flatMap(id -> bounds.map(between -> new BytesIn(id, between)));
-    }
-
-    @Override
-    public void write(InlineYaml expectation) {
-        bounds.write(expectation.text(KEY, node.value()), Units::formatSize);
-    }
+    static final ExpectationKind<BytesIn> KIND = new ExpectationKind<>(
+            BytesIn.class,
+            Form.of(
+                    BytesIn::new,
+                    key(KEY, KeyType.NODE).from(BytesIn::node),
+                    Bounds.form(KeyType.SIZE, "use max: 500GiB").from(BytesIn::bounds)));
 
     @Override
     public Premise premise() {

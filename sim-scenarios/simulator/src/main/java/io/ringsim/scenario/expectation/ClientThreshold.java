@@ -1,18 +1,17 @@
 package io.ringsim.scenario.expectation;
 
 import io.ringsim.data.Amounts;
-import io.ringsim.input.Units;
 import io.ringsim.scenario.Expectation;
 import io.ringsim.scenario.Observations;
 import io.ringsim.scenario.Observations.StepTimes;
+import io.ringsim.scenario.ScenarioSymbols;
 import io.ringsim.scenario.Statement;
+import io.ringsim.scenario.syntax.Form;
+import io.ringsim.scenario.syntax.KeyType;
 import io.ringsim.sim.RingClients;
 import io.ringsim.workload.MeasuredRequest;
 import io.ringsim.workload.RequestStats;
-import io.ringsim.yaml.InlineYaml;
 import io.ringsim.yaml.Keys;
-import io.ringsim.yaml.MappingSchema;
-import io.ringsim.yaml.Yaml;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -24,10 +23,8 @@ public record ClientThreshold(Metric metric, Bounds bounds, RequestSelector sele
     /** Fractions are compared as parts per billion. */
     private static final double BILLION = 1e9;
 
-    static final List<ExpectationKind> KINDS = Stream.of(Metric.values())
-            .map(metric -> new ExpectationKind(
-                    metric.key(), metric.shape().and(RequestSelector.shape()), keys -> read(metric, keys)))
-            .toList();
+    static final List<ExpectationKind<ClientThreshold>> KINDS =
+            Stream.of(Metric.values()).map(Metric::kind).toList();
 
     /** The metrics that have a threshold. */
     enum Metric {
@@ -63,64 +60,40 @@ public record ClientThreshold(Metric metric, Bounds bounds, RequestSelector sele
             };
         }
 
-        private long parse(String text) {
+        private KeyType<Long> type() {
             if (isLatency()) {
-                return Units.time(text).toNanos();
+                return KeyType.TIME.map(Duration::toNanos, Duration::ofNanos);
             }
-            return this == FAILED_REQUESTS ? Units.count(text) : Math.round(BILLION * Units.fraction(text));
+            return this == FAILED_REQUESTS
+                    ? KeyType.COUNT
+                    : KeyType.SHARE.map(share -> Math.round(BILLION * share), parts -> parts / BILLION);
         }
 
-        private String format(long value) {
-            if (isLatency()) {
-                return Units.formatDuration(Duration.ofNanos(value));
-            }
-            return this == FAILED_REQUESTS ? Long.toString(value) : Units.formatFraction(value / BILLION);
+        private Bounds single(long limit) {
+            return this == AVAILABILITY ? new Bounds(limit, Long.MAX_VALUE) : Bounds.atMost(limit);
         }
 
-        private MappingSchema shape() {
-            var type = isLatency() ? "time" : this == FAILED_REQUESTS ? "count" : "share";
-            var range = MappingSchema.EMPTY
-                    .optionalKey("min", type)
-                    .optionalKey("max", type)
-                    .where(MappingSchema.anyOf("min", "max"));
-            return MappingSchema.EMPTY.requiredKey(
-                    key(), "{ \"anyOf\": [ { \"$ref\": \"#/$defs/" + type + "\" }, " + range.json() + " ] }");
+        private ExpectationKind<ClientThreshold> kind() {
+            var limits = Bounds.orSingle(type(), this::single, "use min, max, or a single value")
+                    .checked(ClientThreshold::requireClients);
+            var form = Form.of(
+                    (bounds, selector) -> new ClientThreshold(this, bounds, selector),
+                    ExpectationKind.key(key(), limits).from(ClientThreshold::bounds),
+                    RequestSelector.FORM.from(ClientThreshold::selector));
+            return new ExpectationKind<>(ClientThreshold.class, form, threshold -> threshold.metric == this);
         }
     }
 
     /** Returns whether an entry of {@code expect:} is a threshold. */
     public static boolean isIn(Keys entry) {
-        return !entry.present(KINDS.stream().map(ExpectationKind::key).toList()).isEmpty();
+        return !entry.present(KINDS.stream().map(kind -> kind.key()).toList()).isEmpty();
     }
 
-    private static Optional<ClientThreshold> read(Metric metric, ExpectationKeys entry) {
-        var keys = entry.keys();
-        var bounds =
-                keys.value(metric.key()).filter(Yaml.Mapping.class::isInstance).isPresent()
-                        ? keys.map(metric.key()).flatMap(limits -> {
-                            var range = entry.bounds(limits, metric::parse, "use min, max, or a single value");
-                            limits.finish();
-                            return range;
-                        })
-                        : keys.read(metric.key(), metric::parse)
-                                .map(limit -> metric == Metric.AVAILABILITY
-                                        ? new Bounds(limit, Long.MAX_VALUE)
-                                        : new Bounds(0, limit));
-        if (!entry.known().hasClients() && Statement.of(entry.timeline()).isEmpty()) {
-            keys.error(
-                    metric.key(),
-                    "the scenario has no clients, so no request can be measured",
-                    "add a workload, or remove the expectation");
-        }
-        var selector = RequestSelector.read(entry);
-        return bounds.map(range -> new ClientThreshold(metric, range, selector));
-    }
-
-    @Override
-    public void write(InlineYaml expectation) {
-        var limits = new InlineYaml();
-        bounds.write(limits, metric::format);
-        selector.write(expectation.put(metric.key(), limits.toString()));
+    private static void requireClients(Bounds bounds, ScenarioSymbols known) {
+        KeyType.require(
+                known.hasClients() || !Statement.of(known.timeline()).isEmpty(),
+                "the scenario has no clients, so no request can be measured",
+                "add a workload, or remove the expectation");
     }
 
     @Override
@@ -136,8 +109,8 @@ public record ClientThreshold(Metric metric, Bounds bounds, RequestSelector sele
     Finding evaluate(List<MeasuredRequest> requests, List<? extends StepTimes> steps, boolean isComplete) {
         var stats = RequestStats.of(requests, selector.filter(steps));
         long value = metric.of(stats);
-        var found =
-                bounds.evaluate(metric.key().replace('_', ' ') + selector, value, metric::format, detail(stats, value));
+        var found = bounds.evaluate(
+                metric.key().replace('_', ' ') + selector, value, metric.type()::format, detail(stats, value));
         boolean onlyGrows = metric == Metric.FAILED_REQUESTS || metric == Metric.MAX_LATENCY;
         var bound = Duration.ofNanos(value < bounds.min() ? bounds.min() : bounds.max());
         var missed = new MissedThreshold(metric.key(), Optional.of(bound).filter(any -> metric.isLatency()));

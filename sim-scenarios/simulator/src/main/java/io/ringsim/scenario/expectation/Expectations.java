@@ -3,7 +3,6 @@ package io.ringsim.scenario.expectation;
 import io.ringsim.scenario.Expectation;
 import io.ringsim.scenario.OperatorAction;
 import io.ringsim.scenario.ScenarioSymbols;
-import io.ringsim.scenario.Step;
 import io.ringsim.yaml.Keys;
 import io.ringsim.yaml.MappingSchema;
 import io.ringsim.yaml.Yaml;
@@ -11,11 +10,12 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 
 /** The registry and parser of all expectation kinds, each identified by a YAML key. */
 public final class Expectations {
-    private static final Map<String, ExpectationKind> KINDS = new LinkedHashMap<>();
+    private static final Map<String, ExpectationKind<?>> KINDS = new LinkedHashMap<>();
 
     static {
         List.of(
@@ -38,22 +38,31 @@ public final class Expectations {
 
     /** Returns the key schema of each kind. */
     public static List<MappingSchema> shapes() {
-        return KINDS.values().stream().map(ExpectationKind::keys).toList();
+        return KINDS.values().stream().map(kind -> kind.form().schema()).toList();
+    }
+
+    /** Returns an expectation as an entry of {@code expect:}. */
+    public static String text(Expectation expectation) {
+        return KINDS.values().stream()
+                .flatMap(kind -> kind.write(expectation).stream())
+                .findFirst()
+                .orElseThrow()
+                .toString();
     }
 
     /** Parses an entry of {@code expect:}. One that names a group of nodes yields an expectation for each node. */
-    public static List<Expectation> readAll(Keys keys, ScenarioSymbols known, List<Step> timeline) {
+    public static List<Expectation> readAll(Keys keys, ScenarioSymbols known) {
         var all = new ArrayList<Expectation>();
         int errors = known.problems().errors().size();
-        for (var entry : perNode(keys, known, timeline)) {
+        for (var entry : perNode(keys, known)) {
             if (known.problems().errors().size() == errors) {
-                read(entry, known, timeline).ifPresent(all::add);
+                read(entry, known).ifPresent(all::add);
             }
         }
         return all;
     }
 
-    private static List<Keys> perNode(Keys keys, ScenarioSymbols known, List<Step> timeline) {
+    private static List<Keys> perNode(Keys keys, ScenarioSymbols known) {
         for (var key : keys.present(List.of(ReachesState.KEY, OperationEnds.KEY, BytesOut.KEY, BytesIn.KEY))) {
             var text = keys.value(key).orElseThrow() instanceof Yaml.Scalar scalar
                     ? scalar.text().strip()
@@ -64,7 +73,7 @@ public final class Expectations {
                         text.substring(0, text.length() - target.length()).replace("rolling-", "");
                 var nodes = known.target(keys.with(key, target).value(key).orElseThrow(), key);
                 var operated = nodes.stream()
-                        .filter(node -> timeline.stream()
+                        .filter(node -> known.timeline().stream()
                                 .anyMatch(step -> OperatorAction.matches(step, operation.strip(), node)))
                         .toList();
                 return (operated.isEmpty() ? nodes : operated)
@@ -75,7 +84,7 @@ public final class Expectations {
     }
 
     /** Parses an expectation. Reports errors and returns empty if it is invalid or can never match. */
-    public static Optional<? extends Expectation> read(Keys keys, ScenarioSymbols known, List<Step> timeline) {
+    private static Optional<? extends Expectation> read(Keys keys, ScenarioSymbols known) {
         var kinds = keys.present(List.copyOf(KINDS.keySet()));
         var misspelled = keys.misspelled(KINDS.keySet());
         if (kinds.isEmpty() && misspelled.isPresent()) {
@@ -83,21 +92,13 @@ public final class Expectations {
             return Optional.empty();
         }
         if (kinds.size() != 1) {
-            Keys.error(
-                    known.problems(),
-                    keys.place(),
+            keys.error(
                     kinds.isEmpty()
                             ? "the entry contains no expectation"
                             : String.join(" and ", kinds) + " are separate expectations",
                     kinds.isEmpty() ? "use one of " + String.join(", ", KINDS.keySet()) : "use one entry for each");
             return Optional.empty();
         }
-        var kind = KINDS.get(kinds.get(0));
-        if (kind == null) {
-            throw new IllegalStateException("unknown expectation " + kinds.get(0));
-        }
-        var read = kind.reader().apply(new ExpectationKeys(keys, known, timeline));
-        keys.finish();
-        return read;
+        return Objects.requireNonNull(KINDS.get(kinds.get(0))).form().readAll(keys, known);
     }
 }

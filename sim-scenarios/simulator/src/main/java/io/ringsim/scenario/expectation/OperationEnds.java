@@ -1,15 +1,21 @@
 package io.ringsim.scenario.expectation;
 
+import static io.ringsim.scenario.expectation.ExpectationKind.key;
+
 import io.ringsim.input.MalformedText;
 import io.ringsim.input.Suggestion;
 import io.ringsim.ring.NodeId;
 import io.ringsim.scenario.Expectation;
 import io.ringsim.scenario.Observations;
 import io.ringsim.scenario.OperatorAction;
+import io.ringsim.scenario.ScenarioSymbols;
+import io.ringsim.scenario.syntax.Form;
+import io.ringsim.scenario.syntax.Key;
+import io.ringsim.scenario.syntax.KeyType;
 import io.ringsim.sim.RunningOperation;
-import io.ringsim.yaml.InlineYaml;
-import io.ringsim.yaml.MappingSchema;
+import io.ringsim.yaml.Keys;
 import io.ringsim.yaml.Yaml;
+import io.ringsim.yaml.YamlText;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -24,52 +30,42 @@ public record OperationEnds(String operation, NodeId node, Outcome outcome, Opti
         implements Expectation {
     static final String KEY = "operation";
 
-    private static final List<Outcome> POSSIBLE = List.of(Outcome.values());
-    static final ExpectationKind KIND = new ExpectationKind(
-            KEY,
-            MappingSchema.EMPTY
-                    .requiredKey(KEY, "operation")
-                    .requiredKey(
-                            "outcome",
-                            MappingSchema.enumOf(
-                                    POSSIBLE.stream().map(Outcome::word).toList()))
-                    .optionalKey("within", "time"),
-            OperationEnds::read);
+    private static final KeyType<Subject> SUBJECT = new KeyType<>(
+                    "operation", Subject::read, subject -> YamlText.quoted(subject.toString()))
+            .checked(Subject::requireStep);
+    private static final KeyType<Outcome> OUTCOME = KeyType.oneOf("outcome", List.of(Outcome.values()), Outcome::word);
+    private static final Form<OperationEnds> FORM = Form.of(
+            (subject, outcome, within) -> new OperationEnds(subject.operation, subject.node, outcome, within),
+            key(KEY, SUBJECT).from(ends -> new Subject(ends.operation, ends.node)),
+            Key.required("outcome", OUTCOME, "use outcome: completed").from(OperationEnds::outcome),
+            TimeLimits.WITHIN.from(OperationEnds::within));
+    static final ExpectationKind<OperationEnds> KIND =
+            new ExpectationKind<>(OperationEnds.class, FORM.checking(OperationEnds::rejectLimitOfHang));
 
-    static Optional<OperationEnds> read(ExpectationKeys keys) {
-        var within = keys.within();
-        Optional<Outcome> outcome = keys.keys().require("outcome", "use outcome: completed")
-                ? keys.keys().read("outcome", OperationEnds::outcome)
-                : Optional.empty();
-        var words = keys.keys().read(KEY, OperationEnds::operation);
-        if (words.isEmpty() || outcome.isEmpty()) {
-            return Optional.empty();
+    /** An operation and its node: {@code bootstrap n7}. */
+    private record Subject(String operation, NodeId node) {
+        static Optional<Subject> read(Keys keys, String key, ScenarioSymbols known) {
+            return keys.read(key, OperationEnds::words).flatMap(words -> {
+                var name = new Yaml.Scalar(keys.placeOfValue(key), words[1], false, false, false);
+                return known.node(name, key).map(node -> new Subject(words[0], node));
+            });
         }
-        if (outcome.get() == Outcome.UNFINISHED && within.isPresent()) {
-            keys.keys()
-                    .error(
-                            "within",
-                            "an unfinished operation has no end to limit",
-                            "use outcome: unfinished without within");
-            return Optional.empty();
+
+        void requireStep(ScenarioSymbols known) {
+            boolean isRun = known.timeline().stream().anyMatch(step -> OperatorAction.matches(step, operation, node));
+            KeyType.require(
+                    isRun || known.isInInvalidStep(node.value()),
+                    "no step runs " + this,
+                    "add the operation to the timeline, or change the expectation");
         }
-        var name = words.get()[0];
-        var subject = new Yaml.Scalar(keys.keys().placeOfValue(KEY), words.get()[1], false, false, false);
-        var node = keys.known().node(subject, KEY);
-        if (node.isPresent()
-                && !keys.known().isInInvalidStep(node.get().value())
-                && keys.timeline().stream().noneMatch(step -> OperatorAction.matches(step, name, node.get()))) {
-            keys.keys()
-                    .error(
-                            KEY,
-                            "no step runs " + name + " " + node.get(),
-                            "add the operation to the timeline, or change the expectation");
-            return Optional.empty();
+
+        @Override
+        public String toString() {
+            return operation + " " + node;
         }
-        return node.map(id -> new OperationEnds(name, id, outcome.get(), within));
     }
 
-    private static String[] operation(String text) {
+    private static String[] words(String text) {
         var words = text.strip().split("\\s+", -1);
         if (words.length != 2 || !OperatorAction.NAMES.contains(words[0])) {
             throw new MalformedText(
@@ -81,20 +77,14 @@ public record OperationEnds(String operation, NodeId node, Outcome outcome, Opti
         return words;
     }
 
-    private static Outcome outcome(String text) {
-        return POSSIBLE.stream()
-                .filter(outcome -> outcome.word().equalsIgnoreCase(text))
-                .findFirst()
-                .orElseThrow(() -> new MalformedText(
-                        "'" + text + "' is not a valid outcome",
-                        Suggestion.remedy(
-                                text, POSSIBLE.stream().map(Outcome::word).toList())));
-    }
-
-    @Override
-    public void write(InlineYaml expectation) {
-        expectation.text(KEY, operation + " " + node).put("outcome", outcome.word());
-        TimeLimits.write(expectation, within);
+    private static void rejectLimitOfHang(Keys keys) {
+        if (keys.has("within")
+                && keys.peekText("outcome")
+                        .filter("unfinished"::equalsIgnoreCase)
+                        .isPresent()) {
+            keys.error(
+                    "within", "an unfinished operation has no end to limit", "use outcome: unfinished without within");
+        }
     }
 
     @Override

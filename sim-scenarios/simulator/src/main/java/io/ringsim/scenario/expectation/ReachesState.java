@@ -1,12 +1,17 @@
 package io.ringsim.scenario.expectation;
 
+import static io.ringsim.scenario.expectation.ExpectationKind.key;
+
 import io.ringsim.ring.NodeId;
 import io.ringsim.scenario.Expectation;
 import io.ringsim.scenario.NodeState;
 import io.ringsim.scenario.Observations;
 import io.ringsim.scenario.OperatorAction;
+import io.ringsim.scenario.ScenarioSymbols;
+import io.ringsim.scenario.syntax.Form;
+import io.ringsim.scenario.syntax.Key;
+import io.ringsim.scenario.syntax.KeyType;
 import io.ringsim.sim.RunningOperation;
-import io.ringsim.yaml.InlineYaml;
 import io.ringsim.yaml.MappingSchema;
 import java.time.Duration;
 import java.util.Optional;
@@ -18,38 +23,26 @@ import java.util.stream.Stream;
  */
 public record ReachesState(NodeId node, NodeState state, Optional<Duration> within) implements Expectation {
     static final String KEY = "node";
-    static final ExpectationKind KIND = new ExpectationKind(
-            KEY,
-            MappingSchema.EMPTY
-                    .requiredKey(KEY, "word")
-                    .requiredKey(
-                            "state",
-                            MappingSchema.enumOf(Stream.of(NodeState.values())
-                                    .map(NodeState::toString)
-                                    .toList()))
-                    .optionalKey("within", "time"),
-            ReachesState::read);
+    private static final KeyType<NodeState> STATE = KeyType.of(
+                    MappingSchema.enumOf(Stream.of(NodeState.values())
+                            .map(NodeState::toString)
+                            .toList()),
+                    NodeState::read,
+                    NodeState::toString)
+            .checked(ReachesState::requirePossible);
+    static final ExpectationKind<ReachesState> KIND = new ExpectationKind<>(
+            ReachesState.class,
+            Form.of(
+                    ReachesState::new,
+                    key(KEY, KeyType.NODE).from(ReachesState::node),
+                    Key.required("state", STATE, "use state: NORMAL").from(ReachesState::state),
+                    TimeLimits.WITHIN.from(ReachesState::within)));
 
-    static Optional<ReachesState> read(ExpectationKeys keys) {
-        var node = keys.node(KEY);
-        var within = keys.within();
-        Optional<NodeState> state = keys.keys().require("state", "use state: NORMAL")
-                ? keys.keys().read("state", NodeState::read)
-                : Optional.empty();
-        boolean isMoved = keys.timeline().stream()
+    private static void requirePossible(NodeState state, ScenarioSymbols known) {
+        boolean isMoved = known.timeline().stream()
                 .anyMatch(step ->
                         step.action() instanceof OperatorAction operation && operation.leadsTo(NodeState.MOVING));
-        if (state.filter(NodeState.MOVING::equals).isPresent() && !isMoved) {
-            keys.keys().error("state", "no step makes a node MOVING", "expect another state");
-            return Optional.empty();
-        }
-        return node.flatMap(id -> state.map(reached -> new ReachesState(id, reached, within)));
-    }
-
-    @Override
-    public void write(InlineYaml expectation) {
-        expectation.text(KEY, node.value()).put("state", state.toString());
-        TimeLimits.write(expectation, within);
+        KeyType.require(state != NodeState.MOVING || isMoved, "no step makes a node MOVING", "expect another state");
     }
 
     @Override

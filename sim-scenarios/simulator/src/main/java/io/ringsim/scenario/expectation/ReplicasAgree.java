@@ -1,12 +1,11 @@
 package io.ringsim.scenario.expectation;
 
+import static io.ringsim.scenario.expectation.ExpectationKind.key;
+
 import io.ringsim.check.Violation;
 import io.ringsim.scenario.Expectation;
 import io.ringsim.scenario.Observations;
 import io.ringsim.sim.Invariant;
-import io.ringsim.yaml.InlineYaml;
-import io.ringsim.yaml.MappingSchema;
-import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -15,18 +14,10 @@ import java.util.stream.Stream;
  * contents: the same live rows or, for size-only tables, whole copies of the initial bytes.
  */
 public record ReplicasAgree() implements Expectation {
-    static final String KEY = "replicas_agree";
-    static final ExpectationKind KIND =
-            new ExpectationKind(KEY, MappingSchema.EMPTY.requiredKey(KEY, "{ \"const\": true }"), ReplicasAgree::read);
 
-    static Optional<ReplicasAgree> read(ExpectationKeys keys) {
-        return keys.isExpected(KEY) ? Optional.of(new ReplicasAgree()) : Optional.empty();
-    }
-
-    @Override
-    public void write(InlineYaml expectation) {
-        expectation.put(KEY, "true");
-    }
+    static final ExpectationKind<ReplicasAgree> KIND = new ExpectationKind<>(
+            ReplicasAgree.class,
+            key("replicas_agree", ExpectationKind.TRUE).map(any -> new ReplicasAgree(), any -> true));
 
     @Override
     public Premise premise() {

@@ -5,17 +5,21 @@ import io.ringsim.input.MalformedText;
 import io.ringsim.input.Suggestion;
 import io.ringsim.scenario.Observations.StepTimes;
 import io.ringsim.scenario.Scenario;
+import io.ringsim.scenario.ScenarioSymbols;
 import io.ringsim.scenario.Statement;
 import io.ringsim.scenario.Step;
 import io.ringsim.scenario.log.RequestGroup.Dimension;
+import io.ringsim.scenario.syntax.Form;
 import io.ringsim.workload.MeasuredRequest;
 import io.ringsim.workload.RequestType;
 import io.ringsim.workload.Workload;
 import io.ringsim.yaml.InlineYaml;
+import io.ringsim.yaml.Keys;
 import io.ringsim.yaml.MappingSchema;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
@@ -27,6 +31,8 @@ import java.util.stream.Stream;
 public record RequestSelector(SortedMap<Dimension, String> groups) {
     private static final List<Dimension> DIMENSIONS =
             Stream.of(Dimension.values()).filter(by -> by != Dimension.ERROR).toList();
+
+    static final Form<RequestSelector> FORM = new Form.Custom<>(shape(), RequestSelector::read, RequestSelector::write);
 
     /** A combination of properties that the requests of a scenario can have. */
     private record Possible(String workload, RequestType type, ConsistencyLevel level, String datacenter) {
@@ -44,7 +50,7 @@ public record RequestSelector(SortedMap<Dimension, String> groups) {
         groups = Collections.unmodifiableSortedMap(new TreeMap<>(groups));
     }
 
-    static MappingSchema shape() {
+    private static MappingSchema shape() {
         var shape = MappingSchema.EMPTY;
         for (var by : DIMENSIONS) {
             shape = shape.optionalKey(key(by), "{ \"type\": \"string\" }");
@@ -62,22 +68,18 @@ public record RequestSelector(SortedMap<Dimension, String> groups) {
     }
 
     /** Reads the selector, and reports an error if no request of the scenario can match it. */
-    static RequestSelector read(ExpectationKeys entry) {
+    private static Optional<RequestSelector> read(Keys keys, ScenarioSymbols known) {
         var groups = new TreeMap<Dimension, String>();
-        var possible = possible(
-                entry.timeline(), entry.known().workloads(), entry.known().datacenters());
+        var possible = possible(known.timeline(), known.workloads(), known.datacenters());
         for (var by : DIMENSIONS) {
-            entry.keys()
-                    .read(
+            keys.read(
                             key(by),
                             name -> by.isPhase()
-                                    ? entry.known().isInInvalidStep(name)
-                                            ? name
-                                            : step(by, name, entry.timeline(), groups)
+                                    ? known.isInInvalidStep(name) ? name : step(by, name, known.timeline(), groups)
                                     : narrow(by, name, possible, groups))
                     .ifPresent(name -> groups.put(by, name));
         }
-        return new RequestSelector(groups);
+        return Optional.of(new RequestSelector(groups));
     }
 
     private static String narrow(
@@ -181,7 +183,7 @@ public record RequestSelector(SortedMap<Dimension, String> groups) {
                 .reduce(request -> true, Predicate::and);
     }
 
-    void write(InlineYaml yaml) {
+    private void write(InlineYaml yaml) {
         groups.forEach((by, name) -> yaml.text(key(by), name));
     }
 

@@ -1,32 +1,19 @@
 package io.ringsim.scenario.expectation;
 
-import io.ringsim.input.Units;
+import static io.ringsim.scenario.expectation.ExpectationKind.key;
+
 import io.ringsim.scenario.Expectation;
 import io.ringsim.scenario.Observations;
-import io.ringsim.yaml.InlineYaml;
-import io.ringsim.yaml.MappingSchema;
-import java.util.Optional;
+import io.ringsim.scenario.syntax.Form;
+import io.ringsim.scenario.syntax.KeyType;
 
 /** Expects the total number of file retries in all stream sessions to be within bounds. */
 public record Retries(Bounds bounds) implements Expectation {
-    static final String KEY = "retries";
-    static final ExpectationKind KIND =
-            new ExpectationKind(KEY, MappingSchema.EMPTY.requiredKey(KEY, "bounds"), Retries::read);
 
-    static Optional<Retries> read(ExpectationKeys keys) {
-        return keys.keys().map(KEY).flatMap(limits -> {
-            var bounds = keys.bounds(limits, Units::count, "use retries: { max: 3 }");
-            limits.finish();
-            return bounds.map(Retries::new);
-        });
-    }
-
-    @Override
-    public void write(InlineYaml expectation) {
-        var limits = new InlineYaml();
-        bounds.write(limits, Long::toString);
-        expectation.put(KEY, limits.toString());
-    }
+    private static final Form<Bounds> BOUNDS = Bounds.form(KeyType.COUNT, "use retries: { max: 3 }");
+    static final ExpectationKind<Retries> KIND = new ExpectationKind<>(
+            Retries.class,
+            key("retries", KeyType.mapping(BOUNDS).withSchema("bounds")).map(Retries::new, Retries::bounds));
 
     @Override
     public Premise premise() {

@@ -1,10 +1,10 @@
 package io.ringsim.scenario.expectation;
 
-import io.ringsim.input.Units;
+import static io.ringsim.scenario.expectation.ExpectationKind.key;
+
 import io.ringsim.scenario.Expectation;
 import io.ringsim.scenario.Observations;
-import io.ringsim.yaml.InlineYaml;
-import io.ringsim.yaml.MappingSchema;
+import io.ringsim.scenario.syntax.KeyType;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -13,18 +13,9 @@ import java.util.Optional;
  * last step has started.
  */
 public record SettlesWithin(Duration time) implements Expectation {
-    static final String KEY = "settles_within";
-    static final ExpectationKind KIND =
-            new ExpectationKind(KEY, MappingSchema.EMPTY.requiredKey(KEY, "time"), SettlesWithin::read);
 
-    static Optional<SettlesWithin> read(ExpectationKeys keys) {
-        return keys.keys().read(KEY, Units::time).map(SettlesWithin::new);
-    }
-
-    @Override
-    public void write(InlineYaml expectation) {
-        expectation.put(KEY, Units.formatDuration(time));
-    }
+    static final ExpectationKind<SettlesWithin> KIND = new ExpectationKind<>(
+            SettlesWithin.class, key("settles_within", KeyType.TIME).map(SettlesWithin::new, SettlesWithin::time));
 
     @Override
     public Optional<Duration> settlesWithin() {

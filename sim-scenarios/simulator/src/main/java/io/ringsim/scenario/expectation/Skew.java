@@ -1,41 +1,39 @@
 package io.ringsim.scenario.expectation;
 
+import static io.ringsim.scenario.expectation.ExpectationKind.key;
+
 import io.ringsim.input.MalformedText;
 import io.ringsim.input.Suggestion;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.TokenRing;
 import io.ringsim.scenario.Expectation;
 import io.ringsim.scenario.Observations;
-import io.ringsim.yaml.InlineYaml;
-import io.ringsim.yaml.MappingSchema;
+import io.ringsim.scenario.ScenarioSymbols;
+import io.ringsim.scenario.syntax.Form;
+import io.ringsim.scenario.syntax.Key;
+import io.ringsim.scenario.syntax.KeyType;
 import java.util.DoubleSummaryStatistics;
 import java.util.Locale;
-import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** Expects the ratio of the largest effective ownership to the mean to be at most {@code max} in every datacenter. */
 public record Skew(String keyspace, double max) implements Expectation {
-    static final String KEY = "skew";
-    static final ExpectationKind KIND = new ExpectationKind(
-            KEY,
-            MappingSchema.EMPTY.requiredKey(KEY, "word").requiredKey("max", "{ \"type\": \"number\", \"minimum\": 1 }"),
-            Skew::read);
+
+    private static final KeyType<Double> RATIO =
+            KeyType.of("{ \"type\": \"number\", \"minimum\": 1 }", Skew::ratio, String::valueOf);
+    static final ExpectationKind<Skew> KIND = new ExpectationKind<>(
+            Skew.class,
+            Form.of(
+                    Skew::new,
+                    key("skew", KeyType.TEXT.checked(Skew::requireKeyspace)).from(Skew::keyspace),
+                    Key.required("max", RATIO, "use max: 1.15").from(Skew::max)));
     private static final double MAX_RATIO = 1e6;
 
-    static Optional<Skew> read(ExpectationKeys keys) {
-        var keyspace = keys.keys().text(KEY);
-        Optional<Double> max =
-                keys.keys().require("max", "use max: 1.15") ? keys.keys().read("max", Skew::ratio) : Optional.empty();
-        if (keyspace.isPresent() && !keys.known().isKeyspace(keyspace.get())) {
-            keys.keys()
-                    .error(
-                            KEY,
-                            "unknown keyspace " + keyspace.get(),
-                            Suggestion.remedy(keyspace.get(), keys.known().keyspaceNames()));
-            return Optional.empty();
+    private static void requireKeyspace(String name, ScenarioSymbols known) {
+        if (!known.isKeyspace(name)) {
+            throw new MalformedText("unknown keyspace " + name, Suggestion.remedy(name, known.keyspaceNames()));
         }
-        return keyspace.flatMap(name -> max.map(most -> new Skew(name, most)));
     }
 
     private static double ratio(String text) {
@@ -51,11 +49,6 @@ public record Skew(String keyspace, double max) implements Expectation {
                     "use a number of at least 1, such as 1.15");
         }
         return ratio;
-    }
-
-    @Override
-    public void write(InlineYaml expectation) {
-        expectation.text(KEY, keyspace).put("max", Double.toString(max));
     }
 
     @Override

@@ -1,18 +1,17 @@
 package io.ringsim.scenario.expectation;
 
 import io.ringsim.input.Units;
-import io.ringsim.yaml.InlineYaml;
+import io.ringsim.scenario.syntax.Key;
+import io.ringsim.scenario.syntax.KeyType;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.Optional;
 
 /** Checks and formats the {@code within:} time limit of an expectation. */
 final class TimeLimits {
-    private TimeLimits() {}
+    static final Key<Optional<Duration>> WITHIN = Key.optional("within", KeyType.TIME);
 
-    static void write(InlineYaml yaml, Optional<Duration> within) {
-        within.ifPresent(limit -> yaml.put("within", Units.formatDuration(limit)));
-    }
+    private TimeLimits() {}
 
     static boolean isLate(Duration time, Optional<Duration> within) {
         return within.filter(limit -> time.compareTo(limit) > 0).isPresent();

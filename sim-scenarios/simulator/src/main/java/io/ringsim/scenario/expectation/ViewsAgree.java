@@ -1,10 +1,11 @@
 package io.ringsim.scenario.expectation;
 
+import static io.ringsim.scenario.expectation.ExpectationKind.key;
+
 import io.ringsim.scenario.Expectation;
 import io.ringsim.scenario.Observations;
+import io.ringsim.scenario.syntax.Form;
 import io.ringsim.sim.Invariant;
-import io.ringsim.yaml.InlineYaml;
-import io.ringsim.yaml.MappingSchema;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -14,22 +15,13 @@ import java.util.Optional;
  * {@code within}, if given.
  */
 public record ViewsAgree(Optional<Duration> within) implements Expectation {
-    static final String KEY = "views_agree";
-    static final ExpectationKind KIND = new ExpectationKind(
-            KEY,
-            MappingSchema.EMPTY.requiredKey(KEY, "{ \"const\": true }").optionalKey("within", "time"),
-            ViewsAgree::read);
 
-    static Optional<ViewsAgree> read(ExpectationKeys keys) {
-        var within = keys.within();
-        return keys.isExpected(KEY) ? Optional.of(new ViewsAgree(within)) : Optional.empty();
-    }
-
-    @Override
-    public void write(InlineYaml expectation) {
-        expectation.put(KEY, "true");
-        TimeLimits.write(expectation, within);
-    }
+    static final ExpectationKind<ViewsAgree> KIND = new ExpectationKind<>(
+            ViewsAgree.class,
+            Form.of(
+                    (expected, within) -> new ViewsAgree(within),
+                    key("views_agree", ExpectationKind.TRUE).from(any -> true),
+                    TimeLimits.WITHIN.from(ViewsAgree::within)));
 
     @Override
     public Optional<Duration> comparesViewsAt() {

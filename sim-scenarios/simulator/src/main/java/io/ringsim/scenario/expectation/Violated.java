@@ -1,13 +1,14 @@
 package io.ringsim.scenario.expectation;
 
+import static io.ringsim.scenario.expectation.ExpectationKind.key;
+
 import io.ringsim.check.CheckResult;
 import io.ringsim.check.Violation;
 import io.ringsim.input.MalformedText;
 import io.ringsim.input.Suggestion;
 import io.ringsim.scenario.Expectation;
 import io.ringsim.scenario.Observations;
-import io.ringsim.yaml.InlineYaml;
-import io.ringsim.yaml.MappingSchema;
+import io.ringsim.scenario.syntax.KeyType;
 import io.ringsim.yaml.YamlText;
 import java.util.List;
 
@@ -18,22 +19,18 @@ import java.util.List;
  * @param invariant the invariant's name, as printed in reports
  */
 public record Violated(String invariant) implements Expectation {
-    static final String KEY = "violated";
-    static final ExpectationKind KIND = new ExpectationKind(
-            KEY,
-            MappingSchema.EMPTY.requiredKey(KEY, "{ \"type\": \"string\" }"),
-            keys -> keys.keys().read(KEY, name -> parse(name, keys.known().checks())));
+
+    private static final KeyType<Violated> CHECK = new KeyType<>(
+            "{ \"type\": \"string\" }",
+            (keys, key, known) -> keys.read(key, name -> parse(name, known.checks())),
+            violated -> YamlText.quoted(violated.invariant));
+    static final ExpectationKind<Violated> KIND = new ExpectationKind<>(Violated.class, key("violated", CHECK));
 
     private static Violated parse(String name, List<String> checks) {
         if (!checks.contains(name)) {
             throw new MalformedText("'" + name + "' is not the name of a check", Suggestion.remedy(name, checks));
         }
         return new Violated(name);
-    }
-
-    @Override
-    public void write(InlineYaml expectation) {
-        expectation.put(KEY, YamlText.quoted(invariant));
     }
 
     @Override

@@ -1,53 +1,29 @@
 package io.ringsim.scenario.expectation;
 
+import static io.ringsim.scenario.expectation.ExpectationKind.key;
+
 import io.ringsim.data.Amounts;
-import io.ringsim.input.Units;
 import io.ringsim.scenario.Expectation;
 import io.ringsim.scenario.Observations;
+import io.ringsim.scenario.syntax.KeyType;
 import io.ringsim.sim.RingClients;
 import io.ringsim.workload.Anomaly;
-import io.ringsim.yaml.InlineYaml;
 import io.ringsim.yaml.MappingSchema;
-import io.ringsim.yaml.Yaml;
-import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Expects the number of acknowledged writes that can no longer be read, for any reason, to be within bounds. */
 public record WritesLost(Bounds bounds) implements Expectation {
-    static final String KEY = "acknowledged_writes_lost";
-    static final ExpectationKind KIND =
-            new ExpectationKind(KEY, MappingSchema.EMPTY.requiredKey(KEY, """
-        { "anyOf": [ { "$ref": "#/$defs/count" }, { "$ref": "#/$defs/bounds" } ],
-          "description": "The number of acknowledged writes that are lost. Requires a workload." }\
-        """), WritesLost::read);
 
-    static Optional<WritesLost> read(ExpectationKeys keys) {
-        var bounds =
-                keys.keys().value(KEY).filter(Yaml.Mapping.class::isInstance).isPresent()
-                        ? keys.keys().map(KEY).flatMap(limits -> {
-                            var some = keys.bounds(limits, Units::count, "use acknowledged_writes_lost: 0");
-                            limits.finish();
-                            return some;
-                        })
-                        : keys.keys().read(KEY, Units::count).map(most -> new Bounds(0, most));
-        if (bounds.isPresent() && !keys.known().hasClients()) {
-            keys.keys()
-                    .error(
-                            KEY,
-                            "the scenario has no workload, so no write can be lost",
-                            "add workload: {}, or remove the expectation");
-            return Optional.empty();
-        }
-        return bounds.map(WritesLost::new);
-    }
-
-    @Override
-    public void write(InlineYaml expectation) {
-        var limits = new InlineYaml();
-        bounds.write(limits, Long::toString);
-        expectation.put(KEY, limits.toString());
-    }
+    private static final KeyType<Bounds> BOUNDS = Bounds.orSingle(
+                    KeyType.COUNT, Bounds::atMost, "use acknowledged_writes_lost: 0")
+            .withSchema(MappingSchema.either("count", "bounds"))
+            .checked((bounds, known) -> KeyType.require(
+                    known.hasClients(),
+                    "the scenario has no workload, so no write can be lost",
+                    "add workload: {}, or remove the expectation"));
+    static final ExpectationKind<WritesLost> KIND = new ExpectationKind<>(
+            WritesLost.class, key("acknowledged_writes_lost", BOUNDS).map(WritesLost::new, WritesLost::bounds));
 
     @Override
     public boolean allowsLostWrites() {

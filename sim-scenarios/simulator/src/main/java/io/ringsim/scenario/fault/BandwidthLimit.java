@@ -1,13 +1,16 @@
 package io.ringsim.scenario.fault;
 
-import io.ringsim.input.MalformedText;
+import static io.ringsim.scenario.fault.FaultKeys.FOR;
+
 import io.ringsim.input.Units;
 import io.ringsim.network.simulated.Installed;
 import io.ringsim.scenario.Fault;
 import io.ringsim.scenario.FaultContext;
 import io.ringsim.scenario.FaultTarget;
 import io.ringsim.scenario.Impact;
-import io.ringsim.yaml.InlineYaml;
+import io.ringsim.scenario.syntax.Form;
+import io.ringsim.scenario.syntax.Key;
+import io.ringsim.scenario.syntax.KeyType;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -15,32 +18,21 @@ import java.util.Optional;
 /** Limits the total bandwidth of a node, or between two groups of nodes. Each direction has its own limit. */
 public record BandwidthLimit(Links links, long bytesPerSecond, Optional<Duration> duration) implements Fault {
     static final String NAME = "bandwidth";
-    static final FaultKind KIND = new FaultKind(
+    private static final KeyType<Long> RATE = KeyType.of("finite_rate", Units::rate, Units::formatRate)
+            .where(rate -> rate > 0, "a bandwidth limit cannot be unlimited", "use 1MiB/s, and end the limit with for");
+    static final FaultKind<BandwidthLimit> KIND = new FaultKind<>(
             NAME,
-            Links.OF_NODE_OR_SOME
-                    .optionalKey("one_way", "flag")
-                    .requiredKey("rate", "finite_rate")
-                    .optionalKey("for", "time"),
-            BandwidthLimit::read,
+            BandwidthLimit.class,
+            Form.of(
+                    BandwidthLimit::new,
+                    LinkKeys.OF_NODE_OR_SOME.from(BandwidthLimit::links),
+                    Key.required("rate", RATE, "use rate: 1MiB/s").from(BandwidthLimit::bytesPerSecond),
+                    FOR.from(BandwidthLimit::duration)),
             BandwidthLimit::generate,
             Faults.Scope.PROCESS);
 
     private static final double RANDOM_RATE_MIN = 1_000;
     private static final double RANDOM_RATE_MAX = 10_000_000;
-
-    private static Optional<BandwidthLimit> read(FaultKeys step) {
-        var duration = step.duration();
-        var rate = step.required("rate", "use rate: 1MiB/s", BandwidthLimit::rate);
-        return step.nodeOrLinks().flatMap(links -> rate.map(limit -> new BandwidthLimit(links, limit, duration)));
-    }
-
-    private static long rate(String text) {
-        long rate = Units.rate(text);
-        if (rate == 0) {
-            throw new MalformedText("a bandwidth limit cannot be unlimited", "use 1MiB/s, and end the limit with for");
-        }
-        return rate;
-    }
 
     private static Optional<BandwidthLimit> generate(FaultDraw faultDraw) {
         long rate = (long) faultDraw.between(RANDOM_RATE_MIN, RANDOM_RATE_MAX);
@@ -50,13 +42,6 @@ public record BandwidthLimit(Links links, long bytesPerSecond, Optional<Duration
     @Override
     public String name() {
         return NAME;
-    }
-
-    @Override
-    public void write(InlineYaml step) {
-        links.write(step);
-        step.put("rate", Units.formatRate(bytesPerSecond));
-        FaultKeys.writeDuration(step, duration);
     }
 
     @Override

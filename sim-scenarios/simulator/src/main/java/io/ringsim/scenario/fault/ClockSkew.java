@@ -1,13 +1,18 @@
 package io.ringsim.scenario.fault;
 
-import io.ringsim.input.MalformedText;
+import static io.ringsim.scenario.fault.FaultKeys.FOR;
+import static io.ringsim.scenario.fault.FaultKeys.NODE;
+
 import io.ringsim.input.Units;
 import io.ringsim.ring.NodeId;
 import io.ringsim.scenario.Fault;
 import io.ringsim.scenario.FaultContext;
 import io.ringsim.scenario.FaultTarget;
 import io.ringsim.scenario.Impact;
-import io.ringsim.yaml.InlineYaml;
+import io.ringsim.scenario.syntax.Form;
+import io.ringsim.scenario.syntax.Key;
+import io.ringsim.scenario.syntax.KeyType;
+import io.ringsim.yaml.Keys;
 import io.ringsim.yaml.MappingSchema;
 import java.time.Duration;
 import java.util.List;
@@ -21,44 +26,38 @@ import java.util.Optional;
  */
 public record ClockSkew(NodeId node, Duration ahead, Optional<Duration> duration) implements Fault {
     static final String NAME = "wrong-clock";
-    static final FaultKind KIND = new FaultKind(
+    private static final String REMEDY = "use ahead: 5s or behind: 5s";
+    private static final KeyType<Duration> AMOUNT =
+            KeyType.TIME.where(time -> !time.isZero(), "the clock offset must not be zero", REMEDY);
+    private static final Form<Duration> OFFSET = Form.<Duration, Duration, Duration>of(
+                    Duration::minus,
+                    Key.optional("ahead", AMOUNT, Duration.ZERO)
+                            .from(offset -> offset.isNegative() ? Duration.ZERO : offset),
+                    Key.optional("behind", AMOUNT, Duration.ZERO)
+                            .from(offset -> offset.isNegative() ? offset.abs() : Duration.ZERO))
+            .where(MappingSchema.exactlyOne("ahead", "behind"))
+            .checking(ClockSkew::requireOneOffset);
+    static final FaultKind<ClockSkew> KIND = new FaultKind<>(
             NAME,
-            MappingSchema.EMPTY
-                    .requiredKey("node", "nodes")
-                    .optionalKey("ahead", "time")
-                    .optionalKey("behind", "time")
-                    .optionalKey("for", "time")
-                    .where("{ \"oneOf\": [ { \"required\": [ \"ahead\" ] }, { \"required\": [ \"behind\" ] } ] }"),
-            ClockSkew::read,
+            ClockSkew.class,
+            Form.of(
+                    ClockSkew::new,
+                    NODE.from(ClockSkew::node),
+                    OFFSET.from(ClockSkew::ahead),
+                    FOR.from(ClockSkew::duration)),
             ClockSkew::generate,
             Faults.Scope.PROCESS);
     private static final double MILLIS_MIN = 100;
     private static final double MILLIS_MAX = 600_000;
 
-    static Optional<ClockSkew> read(FaultKeys step) {
-        var duration = step.duration();
-        var ways = step.keys().present(List.of("ahead", "behind"));
-        if (ways.size() != 1) {
+    private static void requireOneOffset(Keys step) {
+        if (step.has("ahead") == step.has("behind")) {
             step.error(
-                    ways.isEmpty()
-                            ? "the step does not specify the clock offset"
-                            : "ahead and behind are mutually exclusive",
-                    "use ahead: 5s or behind: 5s");
+                    step.has("ahead")
+                            ? "ahead and behind are mutually exclusive"
+                            : "the step does not specify the clock offset",
+                    REMEDY);
         }
-        var ahead = step.keys().read("ahead", ClockSkew::difference);
-        var behind = step.keys().read("behind", ClockSkew::difference).map(Duration::negated);
-        var node = step.node();
-        return ways.size() != 1
-                ? Optional.empty()
-                : ahead.or(() -> behind).flatMap(by -> node.map(one -> new ClockSkew(one, by, duration)));
-    }
-
-    private static Duration difference(String text) {
-        var difference = Units.time(text);
-        if (difference.isZero()) {
-            throw new MalformedText("the clock offset must not be zero", "use ahead: 5s or behind: 5s");
-        }
-        return difference;
     }
 
     static Optional<ClockSkew> generate(FaultDraw faultDraw) {
@@ -70,12 +69,6 @@ public record ClockSkew(NodeId node, Duration ahead, Optional<Duration> duration
     @Override
     public String name() {
         return NAME;
-    }
-
-    @Override
-    public void write(InlineYaml step) {
-        step.text("node", node.value()).put(ahead.isNegative() ? "behind" : "ahead", Units.formatDuration(ahead.abs()));
-        FaultKeys.writeDuration(step, duration);
     }
 
     @Override

@@ -6,7 +6,7 @@ import io.ringsim.scenario.FaultContext;
 import io.ringsim.scenario.FaultTarget;
 import io.ringsim.scenario.Impact;
 import io.ringsim.sim.SimulatedNode;
-import io.ringsim.yaml.InlineYaml;
+import io.ringsim.yaml.Keys;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -17,30 +17,25 @@ public record ConnectionReset(Links links) implements Fault {
     public static final Duration RECONNECTION_OF_HOSTS = Duration.ofSeconds(5);
 
     static final String NAME = "reset";
-    static final FaultKind KIND = new FaultKind(
+    static final FaultKind<ConnectionReset> KIND = new FaultKind<>(
             NAME,
-            Links.OF_NODE_OR_SOME,
-            ConnectionReset::read,
+            ConnectionReset.class,
+            LinkKeys.BOTH_WAYS
+                    .map(ConnectionReset::new, ConnectionReset::links)
+                    .checking(ConnectionReset::rejectIdleKeys),
             faultDraw -> Optional.of(
                     new ConnectionReset(new Links(faultDraw.nodeOrLinks().groups(), false))),
             Faults.Scope.PROCESS);
 
-    private static Optional<ConnectionReset> read(FaultKeys step) {
-        for (var key : step.keys().present(List.of("for", "one_way"))) {
-            step.keys()
-                    .error(key, "a reset is instantaneous, and ends both directions of a connection", "remove " + key);
+    private static void rejectIdleKeys(Keys step) {
+        for (var key : step.present(List.of("for", "one_way"))) {
+            step.error(key, "a reset is instantaneous, and ends both directions of a connection", "remove " + key);
         }
-        return step.nodeOrLinks().map(ConnectionReset::new);
     }
 
     @Override
     public String name() {
         return NAME;
-    }
-
-    @Override
-    public void write(InlineYaml step) {
-        links.write(step);
     }
 
     @Override

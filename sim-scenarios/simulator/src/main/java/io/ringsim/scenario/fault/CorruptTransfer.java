@@ -1,12 +1,16 @@
 package io.ringsim.scenario.fault;
 
+import static io.ringsim.scenario.fault.FaultKeys.COUNT_MAX;
+import static io.ringsim.scenario.fault.FaultKeys.NODE;
+
 import io.ringsim.ring.NodeId;
 import io.ringsim.scenario.Fault;
 import io.ringsim.scenario.FaultContext;
 import io.ringsim.scenario.FaultTarget;
 import io.ringsim.scenario.Impact;
-import io.ringsim.yaml.InlineYaml;
-import io.ringsim.yaml.MappingSchema;
+import io.ringsim.scenario.syntax.Form;
+import io.ringsim.scenario.syntax.Key;
+import io.ringsim.scenario.syntax.KeyType;
 import java.util.Optional;
 
 /**
@@ -15,18 +19,14 @@ import java.util.Optional;
  */
 public record CorruptTransfer(NodeId node, int files) implements Fault {
     static final String NAME = "corrupt-file";
-    static final FaultKind KIND = new FaultKind(
+    static final FaultKind<CorruptTransfer> KIND = new FaultKind<>(
             NAME,
-            MappingSchema.EMPTY
-                    .requiredKey("node", "nodes")
-                    .optionalKey("files", "{ \"$ref\": \"#/$defs/count\", \"minimum\": 1, \"maximum\": 1000000 }"),
-            CorruptTransfer::read,
+            CorruptTransfer.class,
+            Form.of(
+                    CorruptTransfer::new,
+                    NODE.from(CorruptTransfer::node),
+                    Key.withDefault("files", KeyType.count(1, COUNT_MAX), 1).from(CorruptTransfer::files)),
             CorruptTransfer::generate);
-
-    static Optional<CorruptTransfer> read(FaultKeys step) {
-        int files = step.keys().read("files", FaultKeys::count).orElse(1);
-        return step.node().map(node -> new CorruptTransfer(node, files));
-    }
 
     /** Generates no fault for scenarios with real rows, where a corrupt file would have to be restored manually. */
     static Optional<CorruptTransfer> generate(FaultDraw faultDraw) {
@@ -36,11 +36,6 @@ public record CorruptTransfer(NodeId node, int files) implements Fault {
     @Override
     public String name() {
         return NAME;
-    }
-
-    @Override
-    public void write(InlineYaml step) {
-        step.text("node", node.value()).put("files", Integer.toString(files));
     }
 
     @Override

@@ -1,17 +1,17 @@
 package io.ringsim.scenario.fault;
 
-import io.ringsim.input.Units;
 import io.ringsim.ring.NodeId;
 import io.ringsim.runtime.Injection;
 import io.ringsim.scenario.Fault;
 import io.ringsim.scenario.FaultContext;
 import io.ringsim.scenario.FaultTarget;
 import io.ringsim.scenario.Impact;
+import io.ringsim.scenario.syntax.Form;
+import io.ringsim.scenario.syntax.Key;
+import io.ringsim.scenario.syntax.KeyType;
 import io.ringsim.sim.MembershipKind;
 import io.ringsim.sim.Shutdown;
 import io.ringsim.sim.SimulatedNode;
-import io.ringsim.yaml.InlineYaml;
-import io.ringsim.yaml.MappingSchema;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,6 +24,12 @@ import java.util.stream.Stream;
  * {@link Start} step.
  */
 public record Crash(Kind kind, List<NodeId> nodes, Optional<Duration> restartAfter) implements Fault {
+    /** Some nodes, and those that share a process with them. */
+    private static final KeyType<List<NodeId>> PROCESSES = new KeyType<>(
+            "nodes",
+            (keys, key, known) -> KeyType.NODES.reader().read(keys, key, known).map(known.ring()::sharingProcess),
+            KeyType.NODES::format);
+
     /** The way in which the processes end. */
     public enum Kind {
         /** A power loss. */
@@ -45,15 +51,14 @@ public record Crash(Kind kind, List<NodeId> nodes, Optional<Duration> restartAft
             return name().toLowerCase(Locale.ROOT).replace('_', '-');
         }
 
-        FaultKind definition() {
-            var keys = MappingSchema.EMPTY.requiredKey("node", "nodes").optionalKey("restart_after", "time");
-            return new FaultKind(
-                    word(), keys, this::read, this == CRASH ? Crash::generate : null, Faults.Scope.PROCESSES);
-        }
-
-        private Optional<Crash> read(FaultKeys step) {
-            var restart = step.keys().read("restart_after", Units::time);
-            return step.nodes().map(nodes -> new Crash(this, step.known().ring().sharingProcess(nodes), restart));
+        FaultKind<Crash> definition() {
+            var form = Form.of(
+                    (nodes, restartAfter) -> new Crash(this, nodes, restartAfter),
+                    Key.required("node", PROCESSES, "use node: n3, or node: [n3, n4]")
+                            .from(Crash::nodes),
+                    Key.optional("restart_after", KeyType.TIME).from(Crash::restartAfter));
+            return new FaultKind<>(
+                    word(), Crash.class, form, this == CRASH ? Crash::generate : null, Faults.Scope.PROCESSES);
         }
     }
 
@@ -91,12 +96,6 @@ public record Crash(Kind kind, List<NodeId> nodes, Optional<Duration> restartAft
     @Override
     public String name() {
         return kind.word();
-    }
-
-    @Override
-    public void write(InlineYaml step) {
-        FaultKeys.writeNodes(step, "node", nodes);
-        restartAfter.ifPresent(time -> step.put("restart_after", Units.formatDuration(time)));
     }
 
     @Override

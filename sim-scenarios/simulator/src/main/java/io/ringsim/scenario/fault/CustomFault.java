@@ -9,7 +9,6 @@ import io.ringsim.scenario.FaultTarget;
 import io.ringsim.scenario.Impact;
 import io.ringsim.scenario.PluginSyntax;
 import io.ringsim.scenario.ScenarioSymbols;
-import io.ringsim.yaml.InlineYaml;
 import io.ringsim.yaml.Keys;
 import java.util.List;
 import java.util.Optional;
@@ -27,11 +26,6 @@ public record CustomFault(ConfiguredPlugin<FaultPlugin> plugin) implements Fault
     @Override
     public String name() {
         return plugin.name();
-    }
-
-    @Override
-    public void write(InlineYaml step) {
-        PluginSyntax.writeOptions(plugin, step);
     }
 
     @Override

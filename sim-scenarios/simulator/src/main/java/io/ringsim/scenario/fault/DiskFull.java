@@ -1,12 +1,14 @@
 package io.ringsim.scenario.fault;
 
+import static io.ringsim.scenario.fault.FaultKeys.FOR;
+import static io.ringsim.scenario.fault.FaultKeys.NODE;
+
 import io.ringsim.ring.NodeId;
 import io.ringsim.scenario.Fault;
 import io.ringsim.scenario.FaultContext;
 import io.ringsim.scenario.FaultTarget;
 import io.ringsim.scenario.Impact;
-import io.ringsim.yaml.InlineYaml;
-import io.ringsim.yaml.MappingSchema;
+import io.ringsim.scenario.syntax.Form;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -14,16 +16,11 @@ import java.util.Optional;
 /** Makes writes to the node's disk fail as if the disk were full. */
 public record DiskFull(NodeId node, Optional<Duration> duration) implements Fault {
     static final String NAME = "disk-full";
-    static final FaultKind KIND = new FaultKind(
+    static final FaultKind<DiskFull> KIND = new FaultKind<>(
             NAME,
-            MappingSchema.EMPTY.requiredKey("node", "nodes").optionalKey("for", "time"),
-            DiskFull::read,
+            DiskFull.class,
+            Form.of(DiskFull::new, NODE.from(DiskFull::node), FOR.from(DiskFull::duration)),
             DiskFull::generate);
-
-    static Optional<DiskFull> read(FaultKeys step) {
-        var duration = step.duration();
-        return step.node().map(node -> new DiskFull(node, duration));
-    }
 
     static Optional<DiskFull> generate(FaultDraw faultDraw) {
         return Optional.of(new DiskFull(faultDraw.node(), faultDraw.duration()));
@@ -32,12 +29,6 @@ public record DiskFull(NodeId node, Optional<Duration> duration) implements Faul
     @Override
     public String name() {
         return NAME;
-    }
-
-    @Override
-    public void write(InlineYaml step) {
-        step.text("node", node.value());
-        FaultKeys.writeDuration(step, duration);
     }
 
     @Override

@@ -1,7 +1,9 @@
 package io.ringsim.scenario.fault;
 
 import io.ringsim.scenario.Fault;
-import io.ringsim.yaml.MappingSchema;
+import io.ringsim.scenario.syntax.Form;
+import io.ringsim.yaml.InlineYaml;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -9,22 +11,27 @@ import org.jspecify.annotations.Nullable;
 /**
  * The definition of one kind of fault: its scenario file syntax and its random generator.
  *
- * @param keys the schema of its keys, excluding those common to all steps
- * @param reader the parser that creates the fault from those keys, or null if the name is only that of a generator
+ * @param form its keys, excluding those common to all steps, or null if the name is only that of a generator
  * @param generator the generator of a random fault, or null if this kind is never generated
  * @param scope what the key {@code node} selects
  */
-record FaultKind(
+record FaultKind<F extends Fault>(
         String name,
-        MappingSchema keys,
-        @Nullable Function<FaultKeys, Optional<? extends Fault>> reader,
-        @Nullable Function<FaultDraw, Optional<? extends Fault>> generator,
+        Class<F> type,
+        @Nullable Form<F> form,
+        @Nullable Function<FaultDraw, Optional<F>> generator,
         Faults.Scope scope) {
     FaultKind(
-            String name,
-            MappingSchema keys,
-            @Nullable Function<FaultKeys, Optional<? extends Fault>> reader,
-            @Nullable Function<FaultDraw, Optional<? extends Fault>> generator) {
-        this(name, keys, reader, generator, Faults.Scope.NODE);
+            String name, Class<F> type, @Nullable Form<F> form, @Nullable Function<FaultDraw, Optional<F>> generator) {
+        this(name, type, form, generator, Faults.Scope.NODE);
+    }
+
+    /** Returns the keys of a kind that is a step. */
+    Form<F> keys() {
+        return Objects.requireNonNull(form);
+    }
+
+    void write(Fault fault, InlineYaml step) {
+        keys().write(type.cast(fault), step);
     }
 }

@@ -6,21 +6,24 @@ import io.ringsim.plugin.PluginKind;
 import io.ringsim.scenario.Fault;
 import io.ringsim.scenario.FaultPlugin;
 import io.ringsim.scenario.Model;
+import io.ringsim.scenario.PluginSyntax;
 import io.ringsim.scenario.ScenarioSymbols;
 import io.ringsim.sim.SimulatedRing;
+import io.ringsim.yaml.InlineYaml;
 import io.ringsim.yaml.Keys;
 import io.ringsim.yaml.MappingSchema;
 import io.ringsim.yaml.Yaml;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** The registry of all fault kinds, keyed by their names in scenario files. */
 public final class Faults {
-    private static final Map<String, FaultKind> KINDS = new LinkedHashMap<>();
+    private static final Map<String, FaultKind<?>> KINDS = new LinkedHashMap<>();
     private static final Map<String, Function<FaultDraw, Optional<? extends Fault>>> GENERATORS = new LinkedHashMap<>();
 
     static {
@@ -52,11 +55,11 @@ public final class Faults {
                         DiskFull.KIND,
                         ClockSkew.KIND)
                 .forEach(kind -> {
-                    if (kind.reader() != null) {
+                    if (kind.form() != null) {
                         KINDS.put(kind.name(), kind);
                     }
                     if (kind.generator() != null) {
-                        GENERATORS.put(kind.name(), kind.generator());
+                        GENERATORS.put(kind.name(), kind.generator()::apply);
                     }
                 });
     }
@@ -123,17 +126,24 @@ public final class Faults {
     /** Returns the key schema of each kind by name, excluding the keys common to all steps. */
     public static Map<String, MappingSchema> shapes() {
         var shapes = new LinkedHashMap<String, MappingSchema>();
-        KINDS.values().forEach(kind -> shapes.put(kind.name(), kind.keys()));
+        KINDS.values().forEach(kind -> shapes.put(kind.name(), kind.keys().schema()));
         return shapes;
     }
 
     /** Parses a fault of the named kind. Reports errors and returns empty if its keys are invalid. */
-    public static Optional<? extends Fault> read(String name, Keys step, ScenarioSymbols known, Model model) {
+    public static Optional<? extends Fault> read(String name, Keys step, ScenarioSymbols known) {
         var kind = KINDS.get(name);
-        if (kind == null || kind.reader() == null) {
-            return CustomFault.read(step, known);
+        return kind == null ? CustomFault.read(step, known) : kind.keys().read(step, known);
+    }
+
+    /** Writes the keys of a fault, beginning with its name. */
+    public static void write(Fault fault, InlineYaml step) {
+        step.put(keyOf(fault.name()), fault.name());
+        if (fault instanceof CustomFault custom) {
+            PluginSyntax.writeOptions(custom.plugin(), step);
+        } else {
+            Objects.requireNonNull(KINDS.get(fault.name())).write(fault, step);
         }
-        return kind.reader().apply(new FaultKeys(step, known, model));
     }
 
     /**
@@ -148,14 +158,14 @@ public final class Faults {
                 .filter(step -> step.has("do") || step.require("fault", "use { fault: crash, node: n3 }"))
                 .flatMap(step -> {
                     var known = new ScenarioSymbols(problems);
+                    known.model(model);
                     ring.nodes().forEach(node -> {
                         known.addNode(node.id(), step.place());
                         known.locate(node.id(), node.location());
                     });
                     step.present(List.of("at", "when"))
                             .forEach(key -> step.error(key, key + " is not allowed", "use the delay"));
-                    var read =
-                            step.text(step.has("do") ? "do" : "fault").flatMap(name -> read(name, step, known, model));
+                    var read = step.text(step.has("do") ? "do" : "fault").flatMap(name -> read(name, step, known));
                     step.finish();
                     return read;
                 });

@@ -4,8 +4,7 @@ import io.ringsim.scenario.Fault;
 import io.ringsim.scenario.FaultContext;
 import io.ringsim.scenario.FaultTarget;
 import io.ringsim.scenario.Impact;
-import io.ringsim.yaml.InlineYaml;
-import io.ringsim.yaml.MappingSchema;
+import io.ringsim.scenario.syntax.Form;
 import java.util.Optional;
 
 /**
@@ -14,15 +13,13 @@ import java.util.Optional;
  */
 public record Heal() implements Fault {
     static final String NAME = "heal";
-    static final FaultKind KIND = new FaultKind(NAME, MappingSchema.EMPTY, step -> Optional.of(new Heal()), null);
+    static final FaultKind<Heal> KIND = new FaultKind<>(
+            NAME, Heal.class, new Form.Builder<Heal>().build((keys, known) -> Optional.of(new Heal())), null);
 
     @Override
     public String name() {
         return NAME;
     }
-
-    @Override
-    public void write(InlineYaml step) {}
 
     @Override
     public FaultTarget target() {

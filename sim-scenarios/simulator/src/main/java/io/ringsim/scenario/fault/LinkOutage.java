@@ -1,10 +1,12 @@
 package io.ringsim.scenario.fault;
 
+import static io.ringsim.scenario.fault.FaultKeys.FOR;
+
 import io.ringsim.scenario.Fault;
 import io.ringsim.scenario.FaultContext;
 import io.ringsim.scenario.FaultTarget;
 import io.ringsim.scenario.Impact;
-import io.ringsim.yaml.InlineYaml;
+import io.ringsim.scenario.syntax.Form;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -23,13 +25,12 @@ public record LinkOutage(Kind kind, Links links, Optional<Duration> duration) im
             return name().toLowerCase(Locale.ROOT);
         }
 
-        FaultKind definition() {
-            return new FaultKind(word(), Links.SOME.optionalKey("for", "time"), this::read, this::generate);
-        }
-
-        private Optional<LinkOutage> read(FaultKeys step) {
-            var duration = step.duration();
-            return step.links().map(links -> new LinkOutage(this, links, duration));
+        FaultKind<LinkOutage> definition() {
+            var form = Form.of(
+                    (links, duration) -> new LinkOutage(this, links, duration),
+                    LinkKeys.SOME.from(LinkOutage::links),
+                    FOR.from(LinkOutage::duration));
+            return new FaultKind<>(word(), LinkOutage.class, form, this::generate);
         }
 
         private Optional<LinkOutage> generate(FaultDraw faultDraw) {
@@ -40,12 +41,6 @@ public record LinkOutage(Kind kind, Links links, Optional<Duration> duration) im
     @Override
     public String name() {
         return kind.word();
-    }
-
-    @Override
-    public void write(InlineYaml step) {
-        links.write(step);
-        FaultKeys.writeDuration(step, duration);
     }
 
     @Override

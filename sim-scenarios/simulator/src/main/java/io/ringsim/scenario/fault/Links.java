@@ -3,10 +3,6 @@ package io.ringsim.scenario.fault;
 import io.ringsim.network.simulated.LinkSet;
 import io.ringsim.ring.NodeId;
 import io.ringsim.scenario.FaultTarget;
-import io.ringsim.yaml.InlineYaml;
-import io.ringsim.yaml.MappingSchema;
-import io.ringsim.yaml.YamlText;
-import java.util.Collections;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -19,24 +15,6 @@ import java.util.stream.Collectors;
  */
 public record Links(List<List<NodeId>> groups, boolean oneWay) {
     public static final Links ALL = new Links(List.of(), false);
-
-    private static final MappingSchema KEYS =
-            MappingSchema.EMPTY.optionalKey("between", "groups").optionalKey("one_way", "flag");
-
-    /** The key schema of a fault that requires its links to be specified. */
-    static final MappingSchema SOME = KEYS.requiredKey("between", "groups");
-
-    /** The key schema of a fault that requires its links or a node to be specified. */
-    static final MappingSchema OF_NODE_OR_SOME = MappingSchema.EMPTY
-            .optionalKey("node", "nodes")
-            .optionalKey("between", "groups")
-            .where(MappingSchema.exactlyOne("node", "between"));
-
-    /** The key schema of a fault that defaults to all links. */
-    static final MappingSchema ANY = KEYS.optionalKey("from", "nodes")
-            .optionalKey("to", "nodes")
-            .where("{ \"not\": { \"allOf\": [ %s, %s ] } }"
-                    .formatted(MappingSchema.anyOf("from", "to"), MappingSchema.anyOf("between", "one_way")));
 
     public Links {
         groups = groups.stream().map(List::copyOf).toList();
@@ -51,31 +29,8 @@ public record Links(List<List<NodeId>> groups, boolean oneWay) {
         return from.isEmpty() && to.isEmpty() ? ALL : new Links(List.of(from, to), true);
     }
 
-    private boolean hasAnyNode() {
+    boolean hasAnyNode() {
         return groups.contains(List.<NodeId>of());
-    }
-
-    void write(InlineYaml step) {
-        if (oneWay && (hasAnyNode() || !Collections.disjoint(groups.get(0), groups.get(1)))) {
-            FaultKeys.writeNodes(step, "from", groups.get(0));
-            FaultKeys.writeNodes(step, "to", groups.get(1));
-            return;
-        }
-        if (groups.size() == 1) {
-            step.text("node", groups.get(0).get(0).value());
-        } else if (!groups.isEmpty()) {
-            var lists = groups.stream()
-                    .map(group -> YamlText.list(
-                            2,
-                            group.stream()
-                                    .map(node -> YamlText.quoted(node.value()))
-                                    .toList()))
-                    .toList();
-            step.put("between", YamlText.list(2, lists));
-        }
-        if (oneWay) {
-            step.put("one_way", "true");
-        }
     }
 
     FaultTarget target() {

@@ -1,5 +1,7 @@
 package io.ringsim.scenario.fault;
 
+import static io.ringsim.scenario.fault.FaultKeys.FOR;
+
 import io.ringsim.input.Units;
 import io.ringsim.network.simulated.LinkSet;
 import io.ringsim.network.simulated.Verdict;
@@ -8,7 +10,9 @@ import io.ringsim.scenario.Fault;
 import io.ringsim.scenario.FaultContext;
 import io.ringsim.scenario.FaultTarget;
 import io.ringsim.scenario.Impact;
-import io.ringsim.yaml.InlineYaml;
+import io.ringsim.scenario.syntax.Form;
+import io.ringsim.scenario.syntax.Key;
+import io.ringsim.scenario.syntax.KeyType;
 import io.ringsim.yaml.MappingSchema;
 import java.time.Duration;
 import java.util.List;
@@ -31,6 +35,10 @@ public record MessageFault(
         Duration delay,
         Optional<Duration> duration)
         implements Fault {
+    private static final Form.Field<MessageFault, Optional<MessageSelector>> SELECTOR =
+            MessageSelector.FORM.from(MessageFault::selector);
+    private static final Form.Field<MessageFault, Links> LINKS = LinkKeys.ANY.from(MessageFault::links);
+    private static final Form.Field<MessageFault, Optional<Duration>> TIME = FOR.from(MessageFault::duration);
     private static final double CORRUPTION_RATE_MIN = 0.05;
     private static final double CORRUPTION_RATE_MAX = 0.9;
     private static final double DELAY_MILLIS_MIN = 5;
@@ -61,44 +69,59 @@ public record MessageFault(
             this.impact = impact;
         }
 
-        FaultKind definition() {
-            var keys = switch (this) {
-                case LOSS, DUPLICATE ->
-                    Links.ANY
-                            .optionalKey("rate", "share")
-                            .and(MessageSelector.KEYS)
-                            .where(MappingSchema.anyOf("rate", "message"));
-                case DELAY -> Links.ANY.requiredKey("latency", "time").and(MessageSelector.KEYS);
-                case REORDER, CORRUPT -> Links.ANY.requiredKey("rate", "share");
+        FaultKind<MessageFault> definition() {
+            var form = switch (this) {
+                case LOSS, DUPLICATE -> selectedShare();
+                case DELAY -> latency();
+                case REORDER, CORRUPT -> share();
             };
-            return new FaultKind(word, keys.optionalKey("for", "time"), this::read, this::generate);
+            return new FaultKind<>(word, MessageFault.class, form, this::generate);
+        }
+
+        private Form<MessageFault> share() {
+            return Form.of(
+                    (rate, links, time) -> new MessageFault(this, links, Optional.empty(), rate, Duration.ZERO, time),
+                    Key.required("rate", KeyType.SHARE, "use rate: 1%").from(MessageFault::rate),
+                    LINKS,
+                    TIME);
+        }
+
+        /** With a selector, the rate is optional. */
+        private Form<MessageFault> selectedShare() {
+            Form<MessageFault> form = Form.of(
+                    (selector, rate, links, time) ->
+                            new MessageFault(this, links, selector, rate.orElse(1.0), Duration.ZERO, time),
+                    SELECTOR,
+                    Key.optional("rate", KeyType.SHARE).from(MessageFault::writtenRate),
+                    LINKS,
+                    TIME);
+            return form.where(MappingSchema.anyOf("rate", "message")).checking(step -> {
+                if (!MessageSelector.isIn(step)) {
+                    step.require("rate", "use rate: 1%");
+                }
+            });
+        }
+
+        private Form<MessageFault> latency() {
+            Form<MessageFault> form = Form.of(
+                    (selector, delay, links, time) -> new MessageFault(this, links, selector, 1, delay, time),
+                    SELECTOR,
+                    Key.required("latency", KeyType.TIME, "use latency: 200ms").from(MessageFault::delay),
+                    LINKS,
+                    TIME);
+            return form.checking(step -> {
+                if (MessageSelector.isIn(step)
+                        && step.read("latency", Units::time)
+                                .filter(Duration::isZero)
+                                .isPresent()) {
+                    step.error("latency", "the delay of a message must be positive", "use latency: 2s");
+                }
+            });
         }
 
         /** Returns the definition of the random faults of this kind that have a selector. */
-        FaultKind withSelector() {
-            return new FaultKind("message-" + word, MappingSchema.EMPTY, null, this::generateSelected);
-        }
-
-        private Optional<MessageFault> read(FaultKeys step) {
-            var keys = step.keys();
-            var duration = step.duration();
-            boolean canSelect = this != REORDER && this != CORRUPT;
-            Optional<MessageSelector> selector = canSelect ? MessageSelector.read(keys) : Optional.empty();
-            boolean selects =
-                    canSelect && !keys.present(List.of("message", "next")).isEmpty();
-            Optional<Double> rate = this == DELAY || (selects && !keys.has("rate"))
-                    ? Optional.of(1.0)
-                    : step.required("rate", "use rate: 1%", Units::fraction);
-            var delay = this == DELAY
-                    ? step.required("latency", "use latency: 200ms", Units::time)
-                    : Optional.of(Duration.ZERO);
-            if (this == DELAY && selects && delay.equals(Optional.of(Duration.ZERO))) {
-                keys.error("latency", "the delay of a message must be positive", "use latency: 2s");
-            }
-            return step.linksOrAll()
-                    .filter(links -> rate.isPresent() && delay.isPresent() && selects == selector.isPresent())
-                    .map(links ->
-                            new MessageFault(this, links, selector, rate.orElseThrow(), delay.orElseThrow(), duration));
+        FaultKind<MessageFault> withSelector() {
+            return new FaultKind<>("message-" + word, MessageFault.class, null, this::generateSelected);
         }
 
         /** Few messages carry file content, so corruption needs a high rate and a long time to hit any. */
@@ -163,16 +186,8 @@ public record MessageFault(
         return kind.word;
     }
 
-    @Override
-    public void write(InlineYaml step) {
-        selector.ifPresent(messages -> messages.write(step));
-        if (kind == Kind.DELAY) {
-            step.put("latency", Units.formatDuration(delay));
-        } else if (rate < 1 || selector.isEmpty()) {
-            step.put("rate", Units.formatFraction(rate));
-        }
-        links.write(step);
-        FaultKeys.writeDuration(step, duration);
+    private Optional<Double> writtenRate() {
+        return rate < 1 || selector.isEmpty() ? Optional.of(rate) : Optional.empty();
     }
 
     @Override

@@ -7,9 +7,10 @@ import io.ringsim.ring.NodeId;
 import io.ringsim.scenario.Fault;
 import io.ringsim.scenario.FaultContext;
 import io.ringsim.scenario.Impact;
-import io.ringsim.yaml.InlineYaml;
+import io.ringsim.scenario.syntax.Form;
+import io.ringsim.scenario.syntax.Key;
+import io.ringsim.scenario.syntax.KeyType;
 import io.ringsim.yaml.Keys;
-import io.ringsim.yaml.MappingSchema;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -22,22 +23,24 @@ import java.util.stream.Stream;
  * @param next the number of affected messages after which the fault ends
  */
 public record MessageSelector(Verb verb, Optional<Integer> next) {
-    static final MappingSchema KEYS = MappingSchema.EMPTY
-            .optionalKey("message", "word")
-            .optionalKey("next", "{ \"$ref\": \"#/$defs/count\", \"minimum\": 1, \"maximum\": 1000000 }")
-            .where("{ \"dependentRequired\": { \"next\": [ \"message\" ] } }");
+    private static final Key<Optional<Verb>> MESSAGE =
+            Key.optional("message", KeyType.of("word", Verb::parse, Verb::name));
+    private static final Key<Optional<Integer>> NEXT = Key.optional("next", KeyType.count(1, FaultKeys.COUNT_MAX));
+    static final Form<Optional<MessageSelector>> FORM = Form.of(
+                    (verb, next) -> verb.map(type -> new MessageSelector(type, next)),
+                    MESSAGE.<Optional<MessageSelector>>from(selector -> selector.map(MessageSelector::verb)),
+                    NEXT.from(selector -> selector.flatMap(MessageSelector::next)))
+            .where("{ \"dependentRequired\": { \"next\": [ \"message\" ] } }")
+            .checking(MessageSelector::requireMessage);
 
-    static Optional<MessageSelector> read(Keys keys) {
-        if (keys.has("next")) {
-            keys.require("message", "next counts the messages of one type; use message: PAXOS_PROPOSE");
+    private static void requireMessage(Keys step) {
+        if (step.has("next")) {
+            step.require("message", "next counts the messages of one type; use message: PAXOS_PROPOSE");
         }
-        var next = keys.read("next", FaultKeys::count);
-        return keys.read("message", Verb::parse).map(verb -> new MessageSelector(verb, next));
     }
 
-    void write(InlineYaml step) {
-        step.put("message", verb.name());
-        next.ifPresent(count -> step.put("next", Integer.toString(count)));
+    static boolean isIn(Keys step) {
+        return step.has("message") || step.has("next");
     }
 
     /** Returns the selectors that match fewer messages, for shrinking. */

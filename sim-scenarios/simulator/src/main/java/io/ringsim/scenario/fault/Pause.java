@@ -1,13 +1,15 @@
 package io.ringsim.scenario.fault;
 
+import static io.ringsim.scenario.fault.FaultKeys.FOR;
+import static io.ringsim.scenario.fault.FaultKeys.NODE;
+
 import io.ringsim.ring.NodeId;
 import io.ringsim.runtime.Injection;
 import io.ringsim.scenario.Fault;
 import io.ringsim.scenario.FaultContext;
 import io.ringsim.scenario.FaultTarget;
 import io.ringsim.scenario.Impact;
-import io.ringsim.yaml.InlineYaml;
-import io.ringsim.yaml.MappingSchema;
+import io.ringsim.scenario.syntax.Form;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -18,17 +20,12 @@ import java.util.Optional;
  */
 public record Pause(NodeId node, Optional<Duration> duration) implements Fault {
     static final String NAME = "pause";
-    static final FaultKind KIND = new FaultKind(
+    static final FaultKind<Pause> KIND = new FaultKind<>(
             NAME,
-            MappingSchema.EMPTY.requiredKey("node", "nodes").optionalKey("for", "time"),
-            Pause::read,
+            Pause.class,
+            Form.of(Pause::new, NODE.from(Pause::node), FOR.from(Pause::duration)),
             Pause::generate,
             Faults.Scope.PROCESS);
-
-    static Optional<Pause> read(FaultKeys step) {
-        var duration = step.duration();
-        return step.node().map(node -> new Pause(node, duration));
-    }
 
     static Optional<Pause> generate(FaultDraw faultDraw) {
         return Optional.of(new Pause(faultDraw.node(), faultDraw.duration()));
@@ -37,12 +34,6 @@ public record Pause(NodeId node, Optional<Duration> duration) implements Fault {
     @Override
     public String name() {
         return NAME;
-    }
-
-    @Override
-    public void write(InlineYaml step) {
-        step.text("node", node.value());
-        FaultKeys.writeDuration(step, duration);
     }
 
     @Override

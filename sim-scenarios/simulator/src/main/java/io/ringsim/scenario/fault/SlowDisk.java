@@ -1,15 +1,19 @@
 package io.ringsim.scenario.fault;
 
+import static io.ringsim.scenario.fault.FaultKeys.FOR;
+import static io.ringsim.scenario.fault.FaultKeys.NODE;
+
 import io.ringsim.input.MalformedText;
-import io.ringsim.input.Units;
 import io.ringsim.ring.NodeId;
 import io.ringsim.scenario.Fault;
 import io.ringsim.scenario.FaultContext;
 import io.ringsim.scenario.FaultTarget;
 import io.ringsim.scenario.Impact;
 import io.ringsim.scenario.Rate;
-import io.ringsim.yaml.InlineYaml;
-import io.ringsim.yaml.MappingSchema;
+import io.ringsim.scenario.syntax.Form;
+import io.ringsim.scenario.syntax.Key;
+import io.ringsim.scenario.syntax.KeyType;
+import io.ringsim.yaml.Keys;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -18,58 +22,52 @@ import java.util.Optional;
 /** Limits the read and write rates of the node's disk. */
 public record SlowDisk(NodeId node, Rate read, Rate write, Optional<Duration> duration) implements Fault {
     static final String NAME = "slow-disk";
+    private static final String FACTOR = "{ \"type\": \"number\", \"exclusiveMinimum\": 1 }";
     private static final String WAYS = """
         { "oneOf": [
           { "required": [ "factor" ] }, { "required": [ "rate" ] },
           { "anyOf": [ { "required": [ "read" ] }, { "required": [ "write" ] } ] } ] }\
         """;
-    static final FaultKind KIND = new FaultKind(
-            NAME,
-            MappingSchema.EMPTY
-                    .requiredKey("node", "nodes")
-                    .optionalKey("for", "time")
-                    .optionalKey("factor", "{ \"type\": \"number\", \"exclusiveMinimum\": 1 }")
-                    .optionalKey("rate", "finite_rate")
-                    .optionalKey("read", "finite_rate")
-                    .optionalKey("write", "finite_rate")
-                    .where(WAYS),
-            SlowDisk::read,
-            SlowDisk::generate);
+    static final FaultKind<SlowDisk> KIND = new FaultKind<>(
+            NAME, SlowDisk.class, form().where(WAYS).checking(SlowDisk::requireOneSpeed), SlowDisk::generate);
     private static final double FACTOR_MIN = 10;
     private static final double FACTOR_MAX = 10_000;
     private static final String REMEDY = "use factor: 10, or rate: 5MiB/s, or read: and write:";
 
-    static Optional<SlowDisk> read(FaultKeys step) {
-        var duration = step.duration();
-        var target = step.node();
-        var normal = target.map(
-                        node -> step.model().of(node, step.known().locations().get(node)))
-                .orElse(step.model())
-                .disk();
-        var ways = step.keys().present(List.of("factor", "rate", "read", "write"));
-        if (ways.isEmpty() || (ways.size() > 1 && !ways.equals(List.of("read", "write")))) {
-            step.error(
-                    ways.isEmpty()
-                            ? "the step does not specify the disk's speed"
-                            : String.join(" and ", ways) + " are mutually exclusive",
-                    REMEDY);
-            return Optional.empty();
+    private static Form<SlowDisk> form() {
+        var form = new Form.Builder<SlowDisk>();
+        var node = form.add(NODE.from(SlowDisk::node));
+        var factor =
+                form.addShorthand(Key.optional("factor", KeyType.of(FACTOR, SlowDisk::factor, String::valueOf), 1.0));
+        var rate = form.addShorthand(Key.optional("rate", KeyType.DISK_RATE));
+        var read = form.add(Key.optional("read", KeyType.DISK_RATE).from(disk -> Optional.of(disk.read)));
+        var write = form.add(Key.optional("write", KeyType.DISK_RATE).from(disk -> Optional.of(disk.write)));
+        var duration = form.add(FOR.from(SlowDisk::duration));
+        return form.build((keys, known) -> {
+            double times = factor.get(keys, known);
+            var both = rate.get(keys, known);
+            var reads = read.get(keys, known).or(() -> both);
+            var writes = write.get(keys, known).or(() -> both);
+            var time = duration.get(keys, known);
+            return node.read(keys, known).map(target -> {
+                var normal =
+                        known.model().of(target, known.locations().get(target)).disk();
+                return new SlowDisk(
+                        target,
+                        reads.orElse(divided(normal.read(), times)),
+                        writes.orElse(divided(normal.write(), times)),
+                        time);
+            });
+        });
+    }
+
+    private static void requireOneSpeed(Keys step) {
+        var ways = step.present(List.of("factor", "rate", "read", "write"));
+        if (ways.isEmpty()) {
+            step.error("the step does not specify the disk's speed", REMEDY);
+        } else if (ways.size() > 1 && !ways.equals(List.of("read", "write"))) {
+            step.error(String.join(" and ", ways) + " are mutually exclusive", REMEDY);
         }
-        var rates = switch (ways.get(0)) {
-            case "factor" -> slower(normal.read(), normal.write(), step);
-            case "rate" -> both(step.rate("rate", normal.read()));
-            default -> new Rate[] {step.rate("read", normal.read()), step.rate("write", normal.write())};
-        };
-        return target.map(node -> new SlowDisk(node, rates[0], rates[1], duration));
-    }
-
-    private static Rate[] both(Rate rate) {
-        return new Rate[] {rate, rate};
-    }
-
-    private static Rate[] slower(Rate read, Rate write, FaultKeys step) {
-        double factor = step.keys().read("factor", SlowDisk::factor).orElse(1.0);
-        return new Rate[] {divided(read, factor), divided(write, factor)};
     }
 
     private static Rate divided(Rate normal, double factor) {
@@ -100,14 +98,6 @@ public record SlowDisk(NodeId node, Rate read, Rate write, Optional<Duration> du
     @Override
     public String name() {
         return NAME;
-    }
-
-    @Override
-    public void write(InlineYaml step) {
-        step.text("node", node.value())
-                .put("read", Units.formatRate(read.bytesPerSecond()))
-                .put("write", Units.formatRate(write.bytesPerSecond()));
-        FaultKeys.writeDuration(step, duration);
     }
 
     @Override

@@ -1,34 +1,25 @@
 package io.ringsim.scenario.fault;
 
+import static io.ringsim.scenario.fault.FaultKeys.NODE;
+
 import io.ringsim.ring.NodeId;
 import io.ringsim.scenario.Fault;
 import io.ringsim.scenario.FaultContext;
 import io.ringsim.scenario.FaultTarget;
 import io.ringsim.scenario.Impact;
 import io.ringsim.scenario.Step;
-import io.ringsim.yaml.InlineYaml;
-import io.ringsim.yaml.MappingSchema;
 import java.util.List;
 import java.util.Optional;
 
 /** Starts the process of a node that has crashed or stopped, or of a host for the first time. */
 public record Start(NodeId node) implements Fault {
     static final String NAME = "start";
-    static final FaultKind KIND = new FaultKind(
-            NAME, MappingSchema.EMPTY.requiredKey("node", "nodes"), Start::read, null, Faults.Scope.PROCESS);
-
-    static Optional<Start> read(FaultKeys step) {
-        return step.node().map(Start::new);
-    }
+    static final FaultKind<Start> KIND =
+            new FaultKind<>(NAME, Start.class, NODE.map(Start::new, Start::node), null, Faults.Scope.PROCESS);
 
     @Override
     public String name() {
         return NAME;
-    }
-
-    @Override
-    public void write(InlineYaml step) {
-        step.text("node", node.value());
     }
 
     @Override

@@ -1,13 +1,15 @@
 package io.ringsim.scenario.fault;
 
-import io.ringsim.input.Units;
+import static io.ringsim.scenario.fault.FaultKeys.DURATION;
+import static io.ringsim.scenario.fault.FaultKeys.NODE;
+
 import io.ringsim.ring.NodeId;
 import io.ringsim.scenario.Fault;
 import io.ringsim.scenario.FaultContext;
 import io.ringsim.scenario.FaultTarget;
 import io.ringsim.scenario.Impact;
-import io.ringsim.yaml.InlineYaml;
-import io.ringsim.yaml.MappingSchema;
+import io.ringsim.scenario.syntax.Form;
+import io.ringsim.scenario.syntax.Key;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -15,18 +17,13 @@ import java.util.Optional;
 /** Stalls all I/O on the node's disk for the given duration. {@link Heal} does not clear this fault. */
 public record StuckDisk(NodeId node, Duration duration) implements Fault {
     static final String NAME = "stuck-disk";
-    static final FaultKind KIND = new FaultKind(
+    private static final Key<Duration> TIME =
+            Key.required("for", DURATION, "use for: 20s, after which the disk resumes");
+    static final FaultKind<StuckDisk> KIND = new FaultKind<>(
             NAME,
-            MappingSchema.EMPTY.requiredKey("node", "nodes").requiredKey("for", "time"),
-            StuckDisk::read,
+            StuckDisk.class,
+            Form.of(StuckDisk::new, NODE.from(StuckDisk::node), TIME.from(StuckDisk::duration)),
             StuckDisk::generate);
-
-    static Optional<StuckDisk> read(FaultKeys step) {
-        var duration = step.keys().require("for", "use for: 20s, after which the disk resumes")
-                ? step.duration()
-                : Optional.<Duration>empty();
-        return step.node().flatMap(node -> duration.map(time -> new StuckDisk(node, time)));
-    }
 
     static Optional<StuckDisk> generate(FaultDraw faultDraw) {
         return Optional.of(new StuckDisk(faultDraw.node(), faultDraw.time()));
@@ -35,11 +32,6 @@ public record StuckDisk(NodeId node, Duration duration) implements Fault {
     @Override
     public String name() {
         return NAME;
-    }
-
-    @Override
-    public void write(InlineYaml step) {
-        step.text("node", node.value()).put("for", Units.formatDuration(duration));
     }
 
     @Override

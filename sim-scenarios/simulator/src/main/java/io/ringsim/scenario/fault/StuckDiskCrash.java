@@ -1,13 +1,17 @@
 package io.ringsim.scenario.fault;
 
-import io.ringsim.input.Units;
+import static io.ringsim.scenario.fault.FaultKeys.COUNT_MAX;
+import static io.ringsim.scenario.fault.FaultKeys.DURATION;
+import static io.ringsim.scenario.fault.FaultKeys.NODE;
+
 import io.ringsim.ring.NodeId;
 import io.ringsim.scenario.Fault;
 import io.ringsim.scenario.FaultContext;
 import io.ringsim.scenario.FaultTarget;
 import io.ringsim.scenario.Impact;
-import io.ringsim.yaml.InlineYaml;
-import io.ringsim.yaml.MappingSchema;
+import io.ringsim.scenario.syntax.Form;
+import io.ringsim.scenario.syntax.Key;
+import io.ringsim.scenario.syntax.KeyType;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -23,30 +27,22 @@ import java.util.Optional;
  */
 public record StuckDiskCrash(NodeId node, int changes, Duration duration) implements Fault {
     static final String NAME = "stuck-disk-crash";
-    static final FaultKind KIND = new FaultKind(
+    static final FaultKind<StuckDiskCrash> KIND = new FaultKind<>(
             NAME,
-            MappingSchema.EMPTY
-                    .requiredKey("node", "nodes")
-                    .requiredKey("for", "time")
-                    .optionalKey("after_changes", "{ \"$ref\": \"#/$defs/count\", \"maximum\": 1000000 }"),
-            StuckDiskCrash::read,
+            StuckDiskCrash.class,
+            Form.of(
+                    StuckDiskCrash::new,
+                    NODE.from(StuckDiskCrash::node),
+                    Key.withDefault("after_changes", KeyType.count(0, COUNT_MAX), 0)
+                            .from(StuckDiskCrash::changes),
+                    Key.required("for", DURATION, "use for: 20s, after which the machine is reset")
+                            .from(StuckDiskCrash::duration)),
             StuckDiskCrash::generate);
-    private static final int MAX_CHANGES = 1_000_000;
 
     /** Roughly the number of directory changes in a flush and the following compaction. */
     private static final int MAX_RANDOM_CHANGES = 40;
 
     private static final Duration RESET_TIME = Duration.ofSeconds(1);
-
-    static Optional<StuckDiskCrash> read(FaultKeys step) {
-        var duration = step.keys().require("for", "use for: 20s, after which the machine is reset")
-                ? step.duration()
-                : Optional.<Duration>empty();
-        int changes = step.keys()
-                .read("after_changes", text -> Units.count(text, 0, MAX_CHANGES))
-                .orElse(0);
-        return step.node().flatMap(node -> duration.map(time -> new StuckDiskCrash(node, changes, time)));
-    }
 
     static Optional<StuckDiskCrash> generate(FaultDraw faultDraw) {
         int changes = (int) faultDraw.between(1, MAX_RANDOM_CHANGES) - 1;
@@ -58,13 +54,6 @@ public record StuckDiskCrash(NodeId node, int changes, Duration duration) implem
     @Override
     public String name() {
         return NAME;
-    }
-
-    @Override
-    public void write(InlineYaml step) {
-        step.text("node", node.value())
-                .put("after_changes", Integer.toString(changes))
-                .put("for", Units.formatDuration(duration));
     }
 
     @Override

@@ -10,16 +10,17 @@ import io.ringsim.input.Suggestion;
 import io.ringsim.input.Units;
 import io.ringsim.scenario.HostsSpec;
 import io.ringsim.scenario.ModelPlugins;
+import io.ringsim.scenario.syntax.Form;
+import io.ringsim.scenario.syntax.Key;
+import io.ringsim.scenario.syntax.KeyType;
 import io.ringsim.sim.HostConfigs;
 import io.ringsim.sim.LibraryConfig;
 import io.ringsim.yaml.Keys;
-import io.ringsim.yaml.MappingSchema;
 import io.ringsim.yaml.YamlText;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.regex.Pattern;
 
 /** Reads and writes the {@code hosts:} section. */
@@ -42,30 +43,34 @@ final class HostsReader {
     /** The words that Akka accepts in place of a number. */
     private static final List<String> SWITCHES = List.of("on", "off", "infinite", "auto", "unlimited");
 
-    static final MappingSchema SHAPE = MappingSchema.EMPTY
-            .requiredKey("count", integer(1, HOSTS_MAX))
-            .optionalKey("seeds", integer(1, HOSTS_MAX))
-            .optionalKey("nodes", integer(1, NODES_MAX))
-            .optionalKey("num_tokens", integer(1, TOKENS_MAX))
-            .optionalKey("config", "{ \"type\": \"string\" }");
+    static final Form<HostsSpec> FORM = form();
 
     private HostsReader() {}
 
-    private static String integer(int least, int most) {
-        return "{ \"type\": \"integer\", \"minimum\": " + least + ", \"maximum\": " + most + " }";
+    private static Form<HostsSpec> form() {
+        var hocon = KeyType.of("{ \"type\": \"string\" }", HostsReader::config, YamlText::quoted);
+        var form = new Form.Builder<HostsSpec>();
+        var count = form.add(Key.required("count", KeyType.count(1, HOSTS_MAX), "use count: 3")
+                .from(HostsSpec::count));
+        form.add(seeds(HOSTS_MAX).from(HostsSpec::seeds));
+        var nodes = form.add(
+                Key.withDefault("nodes", KeyType.count(1, NODES_MAX), 2).from(HostsSpec::nodes));
+        var tokens = form.add(
+                Key.withDefault("num_tokens", KeyType.count(1, TOKENS_MAX), 16).from(HostsSpec::numTokens));
+        var config = form.add(Key.optional("config", hocon, "").from(HostsSpec::config));
+        return form.build((keys, known) -> {
+            int hosts = count.read(keys, known).orElse(HOSTS_MAX);
+            return Optional.of(new HostsSpec(
+                    hosts,
+                    seeds(hosts).get(keys, known),
+                    nodes.get(keys, known),
+                    tokens.get(keys, known),
+                    config.get(keys, known)));
+        });
     }
 
-    static HostsSpec read(Keys keys) {
-        keys.require("count", "use count: 3");
-        int count = keys.read("count", between(1, HOSTS_MAX)).orElse(HOSTS_MAX);
-        var hosts = new HostsSpec(
-                count,
-                keys.read("seeds", between(1, count)).orElse(Math.min(SEEDS, count)),
-                keys.read("nodes", between(1, NODES_MAX)).orElse(2),
-                keys.read("num_tokens", between(1, TOKENS_MAX)).orElse(16),
-                keys.read("config", HostsReader::config).orElse(""));
-        keys.finish();
-        return hosts;
+    private static Key<Integer> seeds(int hosts) {
+        return Key.withDefault("seeds", KeyType.count(1, hosts), Math.min(SEEDS, hosts));
     }
 
     private static String config(String hocon) {
@@ -132,28 +137,12 @@ final class HostsReader {
         return config.getValue(key).unwrapped().toString().matches("-?\\d+(\\.\\d+)?\\s*[A-Za-z]*");
     }
 
-    /** Returns a parser of the integers from {@code least} to {@code most}, inclusive. */
-    static Function<String, Integer> between(int least, int most) {
-        return text -> Units.count(text, least, most);
-    }
-
     static Duration positive(String text) {
         var time = Units.time(text);
         if (time.toMillis() == 0) {
             throw new MalformedText(text + " is too short", "use at least 1ms");
         }
         return time;
-    }
-
-    static void write(HostsSpec hosts, YamlText yaml) {
-        yaml.line(0, "hosts", "")
-                .line(1, "count", Integer.toString(hosts.count()))
-                .line(1, "seeds", Integer.toString(hosts.seeds()))
-                .line(1, "nodes", Integer.toString(hosts.nodes()))
-                .line(1, "num_tokens", Integer.toString(hosts.numTokens()));
-        if (!hosts.config().isEmpty()) {
-            yaml.line(1, "config", YamlText.quoted(hosts.config()));
-        }
     }
 
     /** Rejects the ways to allocate tokens that a host cannot be configured with. */

@@ -1,32 +1,38 @@
 package io.ringsim.scenario.file;
 
 import io.ringsim.input.MalformedText;
-import io.ringsim.input.Problems;
 import io.ringsim.input.Units;
 import io.ringsim.network.simulated.Latency;
+import io.ringsim.scenario.ScenarioSymbols;
+import io.ringsim.scenario.syntax.KeyType;
 import io.ringsim.yaml.Keys;
 import io.ringsim.yaml.Yaml;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Reads and writes network latency distributions. */
-record Latencies(Problems problems) {
+final class Latencies {
+    static final KeyType<Latency> TYPE = new KeyType<>("latency", Latencies::read, Latencies::write);
+
     private static final Pattern CALL =
             Pattern.compile("(\\w+)\\s*\\(\\s*(\\w+)\\s*=\\s*([^,\\s]+)\\s*,\\s*(\\w+)\\s*=\\s*([^)\\s]+)\\s*\\)");
     private static final Pattern EXPONENTIAL = Pattern.compile("exponential\\s*\\(\\s*mean\\s*=\\s*([^)\\s]+)\\s*\\)");
     private static final String LATENCIES =
             "use 300us, lognormal(p50=300us, p99=4ms), uniform(min=1ms, max=2ms) or exponential(mean=1ms)";
 
-    Latency read(Keys keys, String key, Latency fallback) {
+    private Latencies() {}
+
+    private static Optional<Latency> read(Keys keys, String key, ScenarioSymbols known) {
         if (keys.value(key).orElse(null) instanceof Yaml.Mapping) {
             keys.error(key, key + " must be a single value", LATENCIES);
-            return fallback;
+            return Optional.empty();
         }
-        return keys.read(key, Latencies::read).orElse(fallback);
+        return keys.read(key, Latencies::parse);
     }
 
-    static Latency read(String text) {
+    private static Latency parse(String text) {
         Matcher call = CALL.matcher(text.strip());
         if (!text.contains("(")) {
             return new Latency.Constant(Units.time(text));
@@ -64,7 +70,7 @@ record Latencies(Problems problems) {
         return new Latency.Uniform(min, max);
     }
 
-    static String write(Latency latency) {
+    private static String write(Latency latency) {
         if (latency instanceof Latency.LogNormal distribution) {
             return "lognormal(p50=" + Units.formatDuration(distribution.p50()) + ", p99="
                     + Units.formatDuration(distribution.p99()) + ")";

@@ -33,7 +33,7 @@ final class OverrideReader {
             var problems = new Problems();
             var keys = Yaml.read(Source.of(KEY, "{ " + yaml + " }"), problems)
                     .flatMap(root -> Keys.of(root, KEY, problems));
-            return new ModelReader(new ScenarioSymbols(problems)).hardware(keys.orElseThrow(), model);
+            return HardwareKeys.read(keys.orElseThrow(), model, new ScenarioSymbols(problems));
         }
 
         @Override
@@ -43,12 +43,9 @@ final class OverrideReader {
     }
 
     private final ScenarioSymbols known;
-    private final ModelReader models;
-    private final List<Keys> entries = new ArrayList<>();
 
-    OverrideReader(ScenarioSymbols known, ModelReader models) {
+    OverrideReader(ScenarioSymbols known) {
         this.known = known;
-        this.models = models;
     }
 
     /** Adds the key to the schema of {@code model}, whose sections an override shares. */
@@ -74,7 +71,7 @@ final class OverrideReader {
     private Optional<ModelOverride> override(Keys entry, Model defaults) {
         int errors = known.problems().errors().size();
         var selectors = entry.present(List.of("node", "between"));
-        models.hardware(entry, defaults);
+        HardwareKeys.read(entry, defaults, known);
         entry.finish();
         if (known.problems().errors().size() > errors) {
             return Optional.empty();
@@ -88,7 +85,7 @@ final class OverrideReader {
                             "use { node: n1, cpu: { cores: 16 } } or { between: [dc1, dc2], network: { latency: 80ms } }");
             return Optional.empty();
         }
-        entries.add(entry);
+        known.checkLater(() -> checkTargets(entry));
         var yaml = sections.stream()
                 .map(key -> key + ": " + text(entry.value(key).orElseThrow()))
                 .collect(Collectors.joining(", "));
@@ -124,13 +121,11 @@ final class OverrideReader {
     }
 
     /** Reports unknown targets. Call this after the timeline has declared its nodes and datacenters. */
-    void checkTargets() {
-        for (var entry : entries) {
-            if (entry.has("between")) {
-                checkLink(entry);
-            } else if (known.ring().hosts().isEmpty()) {
-                known.targets(entry.value("node").orElseThrow(), "node");
-            }
+    private void checkTargets(Keys entry) {
+        if (entry.has("between")) {
+            checkLink(entry);
+        } else if (known.ring().hosts().isEmpty()) {
+            known.targets(entry.value("node").orElseThrow(), "node");
         }
     }
 

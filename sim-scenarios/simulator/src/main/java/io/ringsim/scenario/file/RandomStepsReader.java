@@ -4,11 +4,16 @@ import io.ringsim.input.MalformedText;
 import io.ringsim.input.Suggestion;
 import io.ringsim.input.Units;
 import io.ringsim.scenario.RandomSteps;
+import io.ringsim.scenario.RandomSteps.Pace;
 import io.ringsim.scenario.ScenarioSymbols;
 import io.ringsim.scenario.fault.Faults;
 import io.ringsim.scenario.generate.OperationGenerator;
 import io.ringsim.scenario.generate.StatementGenerator;
+import io.ringsim.scenario.syntax.Form;
+import io.ringsim.scenario.syntax.Key;
+import io.ringsim.scenario.syntax.KeyType;
 import io.ringsim.yaml.Keys;
+import io.ringsim.yaml.MappingSchema;
 import io.ringsim.yaml.Yaml;
 import io.ringsim.yaml.YamlText;
 import java.time.Duration;
@@ -16,6 +21,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Reads and writes {@code operations:} and {@code faults:}, which specify the steps that are generated randomly from
@@ -24,73 +30,86 @@ import java.util.Optional;
 final class RandomStepsReader {
     private static final String ALL = "all";
 
+    private static final List<String> ON_ROWS = List.of(StatementGenerator.KIND, OperationGenerator.SNAPSHOTS);
+
+    static final Form<RandomSteps> OPERATIONS = form(OperationGenerator.KINDS, ON_ROWS, false);
+    static final Form<RandomSteps> FAULTS = form(Faults.randomKinds(), List.of(), true);
+
     private RandomStepsReader() {}
 
-    static Optional<RandomSteps> operations(Keys keys, ScenarioSymbols known) {
-        var all = new ArrayList<>(OperationGenerator.KINDS);
-        if (!known.rowTables().isEmpty() || known.hasHosts()) {
+    /**
+     * Returns the keys of a section.
+     *
+     * @param extras the kinds that need nodes with rows
+     */
+    private static Form<RandomSteps> form(List<String> kinds, List<String> extras, boolean hasPace) {
+        var names = Stream.of(List.of(ALL), kinds, extras).flatMap(List::stream).toList();
+        var type = new KeyType<List<String>>(
+                MappingSchema.oneOrMore(MappingSchema.enumOf(names)),
+                (keys, key, known) -> mix(keys, kinds, extras, known),
+                mix -> YamlText.list(1, mix));
+        var form = new Form.Builder<RandomSteps>();
+        var mix = form.add(Key.required("mix", type, "use mix: all, or mix: [" + String.join(", ", kinds) + "]")
+                .from(RandomSteps::kinds));
+        var from = form.add(Key.withDefault("from", KeyType.TIME, Duration.ZERO).from(RandomSteps::from));
+        var until =
+                form.add(Key.required("until", KeyType.TIME, "use until: 2m").from(RandomSteps::until));
+        var pace = Key.optional("pace", KeyType.mapping(pace()));
+        if (hasPace) {
+            form.add(pace.from(RandomSteps::pace));
+        }
+        return form.build((keys, known) -> {
+            var rhythm = hasPace ? pace.get(keys, known) : Optional.<Pace>empty();
+            var chosen = mix.read(keys, known);
+            var start = from.get(keys, known);
+            var end = until.read(keys, known);
+            if (end.filter(time -> time.compareTo(start) <= 0).isPresent()) {
+                keys.error("until", "the period ends before it starts", "set until to a later time than from");
+                return Optional.empty();
+            }
+            return chosen.flatMap(some -> end.map(time -> new RandomSteps(some, start, time, rhythm)));
+        });
+    }
+
+    private static Form<Pace> pace() {
+        var form = new Form.Builder<Pace>();
+        var every = form.add(time("every", Pace.MIN_DURATION).from(Pace::every));
+        var shortest = form.add(time("shortest", Pace.MIN_DURATION).from(Pace::shortest));
+        form.add(time("longest", Pace.MIN_DURATION).from(Pace::longest));
+        return form.build((keys, known) -> {
+            var interval = every.read(keys, known);
+            var least = shortest.read(keys, known);
+            var most = time("longest", least.orElse(Pace.MIN_DURATION)).read(keys, known);
+            return interval.flatMap(gap -> least.flatMap(min -> most.map(max -> new Pace(gap, min, max))));
+        });
+    }
+
+    private static Key<Duration> time(String key, Duration least) {
+        var remedy = "set " + key + " to at least " + Units.formatDuration(least);
+        var type = KeyType.TIME.checked(
+                (time, known) -> KeyType.require(time.compareTo(least) >= 0, "the duration is too short", remedy));
+        return Key.required(key, type, "use pace: { every: 5s, shortest: 1s, longest: 20s }");
+    }
+
+    private static Optional<List<String>> mix(
+            Keys keys, List<String> kinds, List<String> extras, ScenarioSymbols known) {
+        boolean hasRows = !known.rowTables().isEmpty() || known.hasHosts();
+        var all = new ArrayList<>(kinds);
+        if (hasRows && extras.contains(StatementGenerator.KIND)) {
             all.add(StatementGenerator.KIND);
         }
-        return read(keys, all, List.of(StatementGenerator.KIND, OperationGenerator.SNAPSHOTS), Optional.empty(), known);
-    }
-
-    static Optional<RandomSteps> faults(Keys keys, ScenarioSymbols known) {
-        return read(keys, Faults.randomKinds(), List.of(), keys.map("pace").flatMap(RandomStepsReader::pace), known);
-    }
-
-    private static Optional<RandomSteps.Pace> pace(Keys keys) {
-        var every = time(keys, "every", RandomSteps.Pace.MIN_DURATION);
-        var shortest = time(keys, "shortest", RandomSteps.Pace.MIN_DURATION);
-        var longest = time(keys, "longest", shortest.orElse(RandomSteps.Pace.MIN_DURATION));
-        keys.finish();
-        return every.flatMap(
-                gap -> shortest.flatMap(least -> longest.map(most -> new RandomSteps.Pace(gap, least, most))));
-    }
-
-    private static Optional<Duration> time(Keys keys, String key, Duration least) {
-        Optional<Duration> time = keys.require(key, "use pace: { every: 5s, shortest: 1s, longest: 20s }")
-                ? keys.read(key, Units::time)
-                : Optional.empty();
-        if (time.filter(given -> given.compareTo(least) < 0).isPresent()) {
-            keys.error(key, "the duration is too short", "set " + key + " to at least " + Units.formatDuration(least));
-            return Optional.empty();
-        }
-        return time;
-    }
-
-    /** Reads the section. {@code all} stands for the {@code kinds}; the {@code extras} may be named too. */
-    private static Optional<RandomSteps> read(
-            Keys keys,
-            List<String> kinds,
-            List<String> extras,
-            Optional<RandomSteps.Pace> pace,
-            ScenarioSymbols known) {
         var mix = new LinkedHashSet<String>();
-        if (keys.require("mix", "use mix: all, or mix: [" + String.join(", ", kinds) + "]")) {
-            for (Yaml value : keys.list("mix")) {
-                Keys.read(
-                                value,
-                                "mix",
-                                text -> extras.contains(text) ? List.of(text) : kinds(text, kinds),
-                                known.problems())
-                        .ifPresent(mix::addAll);
-            }
+        for (Yaml value : keys.list("mix")) {
+            Keys.read(value, "mix", text -> extras.contains(text) ? List.of(text) : kinds(text, all), known.problems())
+                    .ifPresent(mix::addAll);
         }
-        Duration from = keys.read("from", Units::time).orElse(Duration.ZERO);
-        Optional<Duration> until =
-                keys.require("until", "use until: 2m") ? keys.read("until", Units::time) : Optional.empty();
-        keys.finish();
-        if (extras.stream().anyMatch(mix::contains) && known.rowTables().isEmpty() && !known.hasHosts()) {
+        if (!hasRows && extras.stream().anyMatch(mix::contains)) {
             keys.error(
                     "mix",
                     "schema changes and snapshots need nodes that store rows",
                     "add a table such as users: { rows: 100, row: 1KiB }");
         }
-        if (until.filter(end -> end.compareTo(from) <= 0).isPresent()) {
-            keys.error("until", "the period ends before it starts", "set until to a later time than from");
-            return Optional.empty();
-        }
-        return mix.isEmpty() ? Optional.empty() : until.map(end -> new RandomSteps(List.copyOf(mix), from, end, pace));
+        return mix.isEmpty() ? Optional.empty() : Optional.of(List.copyOf(mix));
     }
 
     private static List<String> kinds(String text, List<String> kinds) {
@@ -101,20 +120,5 @@ final class RandomStepsReader {
             throw new MalformedText("cannot randomly generate '" + text + "'", Suggestion.remedy(text, kinds));
         }
         return List.of(text);
-    }
-
-    static void write(YamlText yaml, String key, RandomSteps draws) {
-        yaml.line(
-                0,
-                key,
-                "{ mix: " + YamlText.list(1, draws.kinds()) + ", from: " + Units.formatDuration(draws.from())
-                        + ", until: "
-                        + Units.formatDuration(draws.until())
-                        + draws.pace().map(RandomStepsReader::text).orElse("") + " }");
-    }
-
-    private static String text(RandomSteps.Pace pace) {
-        return ", pace: { every: " + Units.formatDuration(pace.every()) + ", shortest: "
-                + Units.formatDuration(pace.shortest()) + ", longest: " + Units.formatDuration(pace.longest()) + " }";
     }
 }

@@ -10,6 +10,7 @@ import io.ringsim.nodetool.ImportedRing;
 import io.ringsim.ring.NodeId;
 import io.ringsim.scenario.CustomInvariant;
 import io.ringsim.scenario.Expectation;
+import io.ringsim.scenario.HostsSpec;
 import io.ringsim.scenario.KeyspaceSpec;
 import io.ringsim.scenario.Limits;
 import io.ringsim.scenario.Model;
@@ -19,6 +20,9 @@ import io.ringsim.scenario.Scenario;
 import io.ringsim.scenario.ScenarioSymbols;
 import io.ringsim.scenario.Step;
 import io.ringsim.scenario.expectation.Expectations;
+import io.ringsim.scenario.syntax.Form;
+import io.ringsim.scenario.syntax.Key;
+import io.ringsim.scenario.syntax.KeyType;
 import io.ringsim.sim.MembershipKind;
 import io.ringsim.sim.RingSettings;
 import io.ringsim.workload.Workload;
@@ -49,6 +53,19 @@ public final class ScenarioReader {
 
     /** Leaves room for a variant and a seed within the 255 bytes of a file name. */
     private static final int NAME_BYTES = 150;
+
+    private static final KeyType<Duration> TIME_LIMIT = KeyType.TIME.where(
+            time -> !time.isZero(), "the virtual time limit must be greater than zero", "use virtual: 24h");
+    private static final KeyType<Long> EVENT_LIMIT = KeyType.COUNT
+            .withSchema("{ \"$ref\": \"#/$defs/count\", \"minimum\": 1 }")
+            .where(count -> count > 0, "the event limit must be greater than zero", "use events: 50M");
+    static final Key<Limits> LIMITS = Key.withDefault(
+            "limits",
+            KeyType.mapping(Form.of(
+                    Limits::new,
+                    Key.inherited("virtual", TIME_LIMIT, Limits.DEFAULTS, Limits::virtual),
+                    Key.inherited("events", EVENT_LIMIT, Limits.DEFAULTS, Limits::events))),
+            Limits.DEFAULTS);
 
     /** The top-level keys that are read after the ring. */
     private static final List<String> SECTIONS = List.of(
@@ -151,7 +168,7 @@ public final class ScenarioReader {
                 .toList();
         keys.present(List.of("profile", "seeds", "vary")); // marks the keys as known; the callers have read them
         long seed = keys.read("seed", ScenarioReader::seed).orElse(Scenario.DEFAULT_SEED);
-        Limits limits = keys.map("limits").map(ScenarioReader::limits).orElse(Limits.DEFAULTS);
+        Limits limits = LIMITS.get(keys, known);
         MembershipKind membership = keys.read("membership", ScenarioReader::membership)
                 .orElse(
                         keys.has("hosts")
@@ -177,11 +194,12 @@ public final class ScenarioReader {
                         .count());
         keys.peek("timeline").ifPresent(steps -> NewDatacenters.declare(steps, known));
         List<KeyspaceSpec> keyspaces = keyspaces(keys, imported, profile);
-        var modelReader = new ModelReader(known);
+
         Optional<Keys> modelKeys = keys.map("model");
         Model model = modelKeys
-                .map(map -> modelReader.read(map, profile, membership, keyspaces))
+                .map(map -> new ModelReader(known).read(map, profile, membership, keyspaces))
                 .orElse(Model.defaults(profile));
+        known.model(model);
         if (keys.has("hosts")) {
             modelKeys.ifPresent(map -> HostsReader.checkTokenAllocation(map, model.plugins(), profile));
         }
@@ -195,29 +213,27 @@ public final class ScenarioReader {
                                     + keyspace.rowTables().size())
                             .sum());
         }
-        var workloadReader = new WorkloadReader(known, keyspaces, membership);
-        List<Workload> workloads = workloadReader.readAll(keys);
+        List<Workload> workloads = WorkloadReader.readAll(keys, known);
         if (keys.has("workload") || keys.has("workloads")) {
             known.clients(workloads);
         }
         var timeline = new ArrayList<Step>();
         imported.ifPresent(ring -> timeline.addAll(ImportReader.initialSteps(ring)));
         List<Yaml> steps = keys.list("timeline");
-        var timelineReader = new TimelineReader(known, rings, model);
+        var timelineReader = new TimelineReader(known, rings);
         timeline.addAll(timelineReader.read(steps));
+        known.timeline(timeline);
         Optional<RandomSteps> operations =
-                keys.map("operations").flatMap(map -> RandomStepsReader.operations(map, known));
-        Optional<RandomSteps> faults = keys.map("faults").flatMap(map -> RandomStepsReader.faults(map, known));
+                keys.map("operations").flatMap(map -> RandomStepsReader.OPERATIONS.readAll(map, known));
+        Optional<RandomSteps> faults = keys.map("faults").flatMap(map -> RandomStepsReader.FAULTS.readAll(map, known));
         var invariants = CustomInvariant.read(keys.list("invariants"), known);
         var expect = new ArrayList<Expectation>();
         for (Yaml item : keys.list("expect")) {
-            Keys.of(item, "expect", problems)
-                    .ifPresent(entry -> expect.addAll(Expectations.readAll(entry, known, timeline)));
+            Keys.of(item, "expect", problems).ifPresent(entry -> expect.addAll(Expectations.readAll(entry, known)));
         }
         keys.finish();
         Names.checkNodes(known);
-        modelReader.checkNodes(known);
-        workloadReader.checkCoordinators(known);
+        known.finish();
         checkCapacity(keys, keyspaces, model);
         modelKeys.ifPresent(
                 map -> ModelReader.checkAllocator(map, model, known.ring().partitioner()));
@@ -278,10 +294,13 @@ public final class ScenarioReader {
             known.ring(ImportReader.ring(ring));
         });
         keys.map("ring").ifPresent(map -> known.ring(rings.read(map)));
-        keys.map("hosts").map(map -> HostsReader.read(map).ring()).ifPresent(ring -> {
-            ring.nodes().forEach(node -> known.addNode(node.node(), keys.placeOf("hosts")));
-            known.ring(ring);
-        });
+        keys.map("hosts")
+                .flatMap(map -> HostsReader.FORM.readAll(map, known))
+                .map(HostsSpec::ring)
+                .ifPresent(ring -> {
+                    ring.nodes().forEach(node -> known.addNode(node.node(), keys.placeOf("hosts")));
+                    known.ring(ring);
+                });
         return imported;
     }
 
@@ -366,28 +385,6 @@ public final class ScenarioReader {
         } catch (NumberFormatException invalid) {
             throw new MalformedText("'" + text + "' is not a valid seed", "use a 64-bit integer, such as 42");
         }
-    }
-
-    private static Limits limits(Keys keys) {
-        Duration virtual = keys.read("virtual", ScenarioReader::positive).orElse(Limits.DEFAULTS.virtual());
-        long events = keys.read("events", text -> {
-                    long count = Units.count(text);
-                    if (count == 0) {
-                        throw new MalformedText("the event limit must be greater than zero", "use events: 50M");
-                    }
-                    return count;
-                })
-                .orElse(Limits.DEFAULTS.events());
-        keys.finish();
-        return new Limits(virtual, events);
-    }
-
-    private static Duration positive(String text) {
-        Duration time = Units.time(text);
-        if (time.isZero()) {
-            throw new MalformedText("the virtual time limit must be greater than zero", "use virtual: 24h");
-        }
-        return time;
     }
 
     /** Adds two sizes, saturating at {@code Long.MAX_VALUE}. */

@@ -14,7 +14,6 @@ import io.ringsim.scenario.Statement;
 import io.ringsim.scenario.expectation.Expectations;
 import io.ringsim.scenario.fault.Faults;
 import io.ringsim.scenario.generate.ConfigurationGenerator;
-import io.ringsim.scenario.generate.OperationGenerator;
 import io.ringsim.sim.RingSettings;
 import io.ringsim.yaml.MappingSchema;
 import java.io.IOException;
@@ -68,10 +67,17 @@ public final class ScenarioSchema {
                                                     TimelineReader.OPERATIONS.stream())
                                             .distinct()
                                             .toList()))
-                            .replace("\"HOSTS\"", HostsReader.SHAPE.json())
+                            .replace("\"HOSTS\"", HostsReader.FORM.schema().json())
+                            .replace(
+                                    "\"WORKLOAD\"", WorkloadReader.FORM.schema().json())
+                            .replace("\"LIMITS\"", ScenarioReader.LIMITS.type().schema())
                             .replace("\"MODEL\"", ModelReader.SHAPE.json())
-                            .replace("\"DRAWN_FAULTS\"", quoted(Faults.randomKinds()))
-                            .replace("\"DRAWN_OPERATIONS\"", quoted(OperationGenerator.KINDS))
+                            .replace(
+                                    "\"RANDOM_FAULTS\"",
+                                    RandomStepsReader.FAULTS.schema().json())
+                            .replace(
+                                    "\"RANDOM_OPERATIONS\"",
+                                    RandomStepsReader.OPERATIONS.schema().json())
                             .replace("\"DRAWN_KEYS\"", quoted(ConfigurationGenerator.KEYS))
                             .replace("\"EXPECTATIONS\"", all(Expectations.shapes().stream()))
                             .replace("(NAMES)", "(" + String.join("|", TimelineReader.OPERATIONS) + ")"));

@@ -2,14 +2,13 @@ package io.ringsim.scenario.file;
 
 import io.ringsim.input.Units;
 import io.ringsim.ring.NodeId;
-import io.ringsim.scenario.Expectation;
 import io.ringsim.scenario.KeyspaceSpec;
 import io.ringsim.scenario.PluginSyntax;
 import io.ringsim.scenario.RingSpec;
 import io.ringsim.scenario.Scenario;
+import io.ringsim.scenario.expectation.Expectations;
 import io.ringsim.sim.TableTraffic;
 import io.ringsim.storage.sized.Compaction;
-import io.ringsim.yaml.InlineYaml;
 import io.ringsim.yaml.YamlText;
 import java.util.ArrayList;
 import java.util.List;
@@ -70,16 +69,8 @@ public final class ScenarioWriter {
         yaml.line(0, "timeline", scenario.timeline().isEmpty() ? "[]" : "");
         scenario.timeline().forEach(step -> yaml.item(1, new StepText(scenario.ring()).of(step)));
         yaml.line(0, "expect", scenario.expect().isEmpty() ? "[]" : "");
-        for (Expectation expectation : scenario.expect()) {
-            var entry = new InlineYaml();
-            expectation.write(entry);
-            yaml.item(1, entry.toString());
-        }
-        yaml.line(
-                0,
-                "limits",
-                "{ virtual: " + Units.formatDuration(scenario.limits().virtual()) + ", events: "
-                        + scenario.limits().events() + " }");
+        scenario.expect().forEach(expectation -> yaml.item(1, Expectations.text(expectation)));
+        yaml.line(0, "limits", ScenarioReader.LIMITS.type().format(scenario.limits()));
         return DrawnReader.withoutPlaceholders(yaml.toString(), scenario.drawn());
     }
 
@@ -90,7 +81,9 @@ public final class ScenarioWriter {
         if (!scenario.drawn().isEmpty()) {
             yaml.line(0, "drawn", scenario.drawn().toString());
         }
-        scenario.ring().hosts().ifPresentOrElse(hosts -> HostsReader.write(hosts, yaml), this::ring);
+        scenario.ring()
+                .hosts()
+                .ifPresentOrElse(hosts -> yaml.block(0, "hosts", HostsReader.FORM.write(hosts)), this::ring);
         keyspaces();
         ModelReader.write(scenario.model(), yaml);
         WorkloadReader.write(scenario.workloads(), yaml);
@@ -98,8 +91,12 @@ public final class ScenarioWriter {
             yaml.line(0, "invariants", "");
             scenario.invariants().forEach(invariant -> yaml.item(1, invariant.text()));
         }
-        scenario.operations().ifPresent(draws -> RandomStepsReader.write(yaml, "operations", draws));
-        scenario.faults().ifPresent(draws -> RandomStepsReader.write(yaml, "faults", draws));
+        scenario.operations()
+                .map(RandomStepsReader.OPERATIONS::write)
+                .ifPresent(keys -> yaml.line(0, "operations", keys.toString()));
+        scenario.faults()
+                .map(RandomStepsReader.FAULTS::write)
+                .ifPresent(keys -> yaml.line(0, "faults", keys.toString()));
     }
 
     private void ring() {

@@ -2,6 +2,7 @@ package io.ringsim.scenario.file;
 
 import io.ringsim.data.TableId;
 import io.ringsim.input.MalformedText;
+import io.ringsim.input.Units;
 import io.ringsim.scenario.ScenarioSymbols;
 import io.ringsim.scenario.Statement;
 import io.ringsim.yaml.Keys;
@@ -63,10 +64,10 @@ final class StatementReader {
         var node = step.value("node")
                 .flatMap(value -> known.target(value, "node").stream().findFirst());
         var rows = kind.changesRows() && step.require("rows", "use rows: 100")
-                ? step.read("rows", HostsReader.between(1, ROWS_MAX))
+                ? step.read("rows", text -> Units.count(text, 1, ROWS_MAX))
                 : Optional.of(0);
         int first = kind.changesRows()
-                ? step.read("first", HostsReader.between(0, ROWS_MAX)).orElse(0)
+                ? step.read("first", text -> Units.count(text, 0, ROWS_MAX)).orElse(0)
                 : 0;
         return table.flatMap(id -> node.flatMap(
                 via -> rows.map(all -> new Statement(kind, id, !known.isKeyspace(id.keyspace()), via, first, all))));

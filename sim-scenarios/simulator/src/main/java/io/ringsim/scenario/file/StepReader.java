@@ -40,7 +40,8 @@ public final class StepReader {
             known.clients(scenario.workloads());
         }
         nodes.forEach(node -> known.addNode(node.node(), step.orElseThrow().place()));
-        var reader = new TimelineReader(known, new RingReader(known, scenario.profile(), false), scenario.model());
+        known.model(scenario.model());
+        var reader = new TimelineReader(known, new RingReader(known, scenario.profile(), false));
         var items = List.of(step.orElseThrow());
         Keys.of(items.get(0), "step", problems)
                 .ifPresent(item -> item.present(List.of("name", "repeat", "if_present"))

@@ -98,7 +98,8 @@ final class StepSequence {
         var start = start(item, guard);
         var name = item.read("name", StepSequence::name);
         name.ifPresent(text -> Names.STEP.check(text, item.placeOfValue("name"), problems));
-        int repeat = item.read("repeat", HostsReader.between(1, ENTRIES_MAX)).orElse(1);
+        int repeat =
+                item.read("repeat", text -> Units.count(text, 1, ENTRIES_MAX)).orElse(1);
         if (start.isEmpty() || actions.isEmpty()) {
             return;
         }

@@ -50,9 +50,7 @@ public final class StepText {
             statement.write(yaml.put("do", statement.name()));
             step.retry().ifPresent(after -> yaml.put("retry", Units.formatDuration(after)));
         } else {
-            var fault = (Fault) step.action();
-            yaml.put(Faults.keyOf(fault.name()), fault.name());
-            fault.write(yaml);
+            Faults.write((Fault) step.action(), yaml);
         }
         if (step.ifPresent()) {
             yaml.put("if_present", "true");

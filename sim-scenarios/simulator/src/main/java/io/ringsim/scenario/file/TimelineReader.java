@@ -14,7 +14,6 @@ import io.ringsim.ring.Token;
 import io.ringsim.scenario.ClientStep;
 import io.ringsim.scenario.Condition;
 import io.ringsim.scenario.Fault;
-import io.ringsim.scenario.Model;
 import io.ringsim.scenario.OperatorAction;
 import io.ringsim.scenario.RingSpec;
 import io.ringsim.scenario.ScenarioSymbols;
@@ -61,13 +60,13 @@ final class TimelineReader {
 
     private final ScenarioSymbols known;
     private final RingReader rings;
-    private final Model model;
+
     private final Map<String, Integer> rackSizes = new LinkedHashMap<>();
 
-    TimelineReader(ScenarioSymbols known, RingReader rings, Model model) {
+    TimelineReader(ScenarioSymbols known, RingReader rings) {
         this.known = known;
         this.rings = rings;
-        this.model = model;
+
         known.ring().nodes().forEach(node -> rackSizes.merge(node.location().toString(), 1, Integer::sum));
     }
 
@@ -131,7 +130,8 @@ final class TimelineReader {
     /** Reads the action of a step once for each node that the step targets. */
     private Optional<StepSequence.Actions> actions(Keys written, Optional<Duration> retry, StepSequence earlier) {
         if (is(written, "do", SettingChange.NAME)) {
-            return SettingChangeReader.read(written, earlier.entries(), known, model.tuning(), rings.profile())
+            return SettingChangeReader.read(
+                            written, earlier.entries(), known, known.model().tuning(), rings.profile())
                     .map(one -> new StepSequence.Actions(List.of(List.of(one)), one.name(), retry, false));
         }
         var statement = StatementReader.kindOf(written);
@@ -410,7 +410,7 @@ final class TimelineReader {
             if (step.has("retry")) {
                 step.error("retry", "a " + name + " step cannot be retried", "remove retry");
             }
-            return Faults.read(name, step, known, model);
+            return Faults.read(name, step, known);
         }
         return known.ring().hosts().isPresent() && (is(step, "do", "bootstrap") || is(step, "do", "replace"))
                 ? joinOfHost(step)
@@ -425,7 +425,7 @@ final class TimelineReader {
             step.forEach((key, value) -> {});
             return Optional.empty();
         }
-        return name.flatMap(known -> Faults.read(known, step, this.known, model));
+        return name.flatMap(kind -> Faults.read(kind, step, known));
     }
 
     private Optional<OperatorAction> operation(Keys step) {
@@ -454,7 +454,7 @@ final class TimelineReader {
         var reset = step.bool(key);
         if (reset.isPresent() && known.hasHosts()) {
             step.error(key, "a host discards the progress of a join at every start", "remove " + key);
-        } else if (reset.isPresent() && !model.tuning().operations().resumable()) {
+        } else if (reset.isPresent() && !known.model().tuning().operations().resumable()) {
             step.error(key, "this profile saves no progress of a join", "use profile 3.11 or later, or remove " + key);
         }
         return node(step).map(node -> new OperatorAction.Resume(node, reset));

@@ -8,12 +8,14 @@ import io.ringsim.input.Suggestion;
 import io.ringsim.input.Units;
 import io.ringsim.plugin.ConfiguredPlugin;
 import io.ringsim.plugin.PluginKind;
+import io.ringsim.ring.Location;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Partitioner;
-import io.ringsim.scenario.KeyspaceSpec;
 import io.ringsim.scenario.PluginSyntax;
 import io.ringsim.scenario.ScenarioSymbols;
-import io.ringsim.sim.MembershipKind;
+import io.ringsim.scenario.syntax.Form;
+import io.ringsim.scenario.syntax.Key;
+import io.ringsim.scenario.syntax.KeyType;
 import io.ringsim.workload.ClientPolicy;
 import io.ringsim.workload.ClientPolicy.Routing;
 import io.ringsim.workload.KeyChoice;
@@ -21,19 +23,23 @@ import io.ringsim.workload.KeyChoice.Spread;
 import io.ringsim.workload.RequestGenerator;
 import io.ringsim.workload.RequestRate;
 import io.ringsim.workload.Workload;
+import io.ringsim.workload.Workload.Arrivals;
+import io.ringsim.workload.Workload.Mix;
+import io.ringsim.workload.Workload.Transport;
 import io.ringsim.yaml.Keys;
+import io.ringsim.yaml.MappingSchema;
 import io.ringsim.yaml.Yaml;
 import io.ringsim.yaml.YamlText;
+import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collections;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** Reads and writes {@code workload:} and {@code workloads:}. */
 final class WorkloadReader {
@@ -46,24 +52,41 @@ final class WorkloadReader {
     private static final int MAX_KEYS = 1_000_000;
     private static final int MAX_VALUE = 256 << 10;
 
-    private final Problems problems;
-    private final MembershipKind membership;
-    private final Partitioner partitioner;
-    private final List<String> datacenters;
-    private final List<TableId> tables = new ArrayList<>();
-    /** The nodes that the workloads name, each with the home datacenter of its workload. */
-    private final Map<Yaml, Optional<String>> coordinators = new LinkedHashMap<>();
+    private static final Workload DEFAULTS = Workload.on(new TableId("none", "none"));
 
-    WorkloadReader(ScenarioSymbols known, List<KeyspaceSpec> keyspaces, MembershipKind membership) {
-        this.membership = membership;
-        this.problems = known.problems();
-        this.partitioner = known.ring().partitioner();
-        this.datacenters = known.datacenters();
-        keyspaces.forEach(keyspace ->
-                keyspace.rowTables().forEach(table -> tables.add(new TableId(keyspace.name(), table.name()))));
-    }
+    private static final KeyType<TableId> TABLE =
+            new KeyType<>("word", WorkloadReader::table, table -> YamlText.quoted(table.toString()));
+    private static final KeyType<RequestRate> RATE = new KeyType<>(
+            MappingSchema.either("request_rate", "{ \"const\": \"unlimited\" }"),
+            (keys, key, known) -> rate(keys),
+            rate -> rate.peak() == 0 ? NO_PAUSE : RequestRates.write(rate));
+    private static final KeyType<Supplier<RequestGenerator>> GENERATOR = new KeyType<>(
+            "plugin",
+            WorkloadReader::generator,
+            plugin -> PluginSyntax.write((ConfiguredPlugin<?>) plugin).toString());
+    private static final KeyType<Duration> TIMEOUT =
+            KeyType.TIME.where(time -> !time.isZero(), "the timeout must be greater than zero", "use 10s");
+    private static final KeyType<Integer> VALUE =
+            KeyType.of("size", WorkloadReader::valueBytes, Units::formatSize).map(Long::intValue, Integer::longValue);
+    private static final KeyType<Long> REQUESTS =
+            KeyType.count(1, Integer.MAX_VALUE).map(Integer::longValue, Long::intValue);
+    private static final KeyType<Arrivals> ARRIVALS = words("arrival process", Arrivals.values());
+    private static final KeyType<Transport> TRANSPORT = words("transport", Transport.values());
+    private static final KeyType<String> DATACENTER = new KeyType<>(
+            "word",
+            (keys, key, known) -> KeyType.oneOf("datacenter", known.datacenters(), name -> name)
+                    .reader()
+                    .read(keys, key, known),
+            YamlText::quoted);
 
-    List<Workload> readAll(Keys root) {
+    static final Form<Workload> FORM = form();
+
+    /** The consistency levels from which each write and each read picks one. */
+    private record Levels(List<ConsistencyLevel> write, List<ConsistencyLevel> read) {}
+
+    private WorkloadReader() {}
+
+    static List<Workload> readAll(Keys root, ScenarioSymbols known) {
         var workloads = new ArrayList<Workload>();
         if (root.present(List.of("workload", "workloads")).size() == 2) {
             root.error(
@@ -71,7 +94,7 @@ final class WorkloadReader {
                     "workload and workloads cannot be used together",
                     "move the workload into workloads: under a name");
         }
-        root.map("workload").flatMap(this::read).ifPresent(workloads::add);
+        root.map("workload").flatMap(keys -> FORM.readAll(keys, known)).ifPresent(workloads::add);
         root.map("workloads").ifPresent(named -> {
             var names = new ArrayList<String>();
             named.forEach((name, value) -> names.add(name));
@@ -79,13 +102,15 @@ final class WorkloadReader {
                 root.error("workloads", "no workload is defined", "use workloads: { web: { rate: 20/s } }");
             }
             for (var name : names) {
-                named.map(name).flatMap(this::read).ifPresent(workload -> add(workloads, workload, name, named));
+                named.map(name)
+                        .flatMap(keys -> FORM.readAll(keys, known))
+                        .ifPresent(workload -> add(workloads, workload, name, named, known.problems()));
             }
         });
         return workloads;
     }
 
-    private void add(List<Workload> workloads, Workload unnamed, String name, Keys keys) {
+    private static void add(List<Workload> workloads, Workload unnamed, String name, Keys keys, Problems problems) {
         try {
             var workload = unnamed.named(name);
             workloads.stream()
@@ -99,98 +124,120 @@ final class WorkloadReader {
         }
     }
 
-    private Optional<Workload> read(Keys keys) {
-        var table = table(keys);
-        var base = Workload.on(table.orElse(new TableId("none", "none")));
-        var keyChoice = keys.map("keys").map(map -> keyChoice(map, base.keys())).orElse(base.keys());
-        var mix = keys.map("mix").flatMap(this::mix).orElse(base.mix());
-        var levels = levels(keys, base);
-        var home = keys.read("dc", text -> constant(text, "datacenter", datacenters, name -> name));
-        var rate = rate(keys).orElse(base.rate());
-        var read = new Workload(
-                base.table(),
-                keys.read("clients", text -> Units.count(text, 1, MAX_CLIENTS)).orElse(base.clients()),
-                rate,
-                mix,
-                keyChoice,
-                levels.get(0),
-                levels.get(1),
-                keys.read("timeout", WorkloadReader::time).orElse(base.timeout()),
-                policy(keys, base.policy(), home),
-                keys.read("equal_timestamps", Units::fraction).orElse(base.equalTimestamps()),
-                keys.read("value", WorkloadReader::valueBytes).orElse(base.valueBytes()),
-                keys.read("for", Units::time).orElse(Collections.max(List.of(base.duration(), rate.length()))),
-                keys.read("requests", text -> (long) Units.count(text, 1, Integer.MAX_VALUE))
-                        .orElse(base.requests()),
-                generator(keys),
-                base.name(),
-                home,
-                keys.read(
-                                "arrivals",
-                                text -> constant(
-                                        text,
-                                        "arrival process",
-                                        List.of(Workload.Arrivals.values()),
-                                        WorkloadReader::word))
-                        .orElse(base.arrivals()),
-                base.transport());
-        if (rate.peak() == 0 && keys.has("arrivals") && read.arrivals() != Workload.Arrivals.CLOSED) {
-            keys.error("arrivals", "an open loop needs a finite rate", "use a rate such as 20/s, or arrivals: closed");
-        }
-        var carried = withTransport(read, keys);
-        keys.finish();
-        return table.map(any -> carried);
-    }
-
-    private ClientPolicy policy(Keys keys, ClientPolicy base, Optional<String> home) {
-        var nodes = keys.value("coordinators").map(list -> nodes(list, home)).orElse(List.of());
-        return new ClientPolicy(
-                keys.read("routing", text -> constant(text, "routing", List.of(Routing.values()), WorkloadReader::word))
-                        .orElse(nodes.isEmpty() ? base.routing() : Routing.RANDOM),
-                nodes,
-                keys.read("retries", text -> Units.count(text, 0, MAX_RETRIES)).orElse(base.retries()),
-                keys.read("application_retries", text -> Units.count(text, 0, MAX_RETRIES))
-                        .orElse(base.applicationRetries()));
-    }
-
-    private List<NodeId> nodes(Yaml value, Optional<String> home) {
-        if (value instanceof Yaml.Sequence list && list.items().isEmpty()) {
-            problems.error(value.place(), "the node list is empty", "use coordinators: [n1, n2], or remove the key");
-        }
-        var nodes = new ArrayList<NodeId>();
-        for (var item : Keys.items(value, "coordinators", problems)) {
-            Keys.read(item, "coordinators", NodeId::new, problems).ifPresent(node -> {
-                if (nodes.contains(node)) {
-                    problems.error(item.place(), node + " is listed twice", "list each node once");
-                }
-                nodes.add(node);
-                coordinators.put(item, home);
-            });
-        }
-        return nodes;
-    }
-
-    /** Reports the coordinators that no client can use. Call this after the timeline has declared its nodes. */
-    void checkCoordinators(ScenarioSymbols known) {
-        coordinators.forEach((name, home) -> {
-            var location = known.node(name, "coordinators").map(known.locations()::get);
-            if (home.isPresent()
-                    && location.isPresent()
-                    && !location.get().datacenter().equals(home.get())) {
-                problems.error(
-                        name.place(),
-                        "this node is not in the workload's datacenter " + home.get(),
-                        "remove it from the list");
+    private static Form<Workload> form() {
+        var form = new Form.Builder<Workload>();
+        Predicate<Workload> hasPlugin = workload -> workload.generator().orElse(null) instanceof ConfiguredPlugin;
+        var table = form.add(Key.optional("table", TABLE).from(workload -> Optional.of(workload.table())));
+        var clients = form.add(field("clients", KeyType.count(1, MAX_CLIENTS), Workload::clients));
+        var rate = form.add(field("rate", RATE, Workload::rate));
+        var generator =
+                form.addIf(hasPlugin, Key.optional("generator", GENERATOR).from(Workload::generator));
+        var mix = form.addIf(hasPlugin.negate(), field("mix", KeyType.mapping(mix()), Workload::mix));
+        var choice = form.add(field("keys", KeyType.mapping(keyChoice()), Workload::keys));
+        var levels =
+                form.add(field("consistency", consistency(), any -> new Levels(any.writeLevels(), any.readLevels())));
+        var timeout = form.add(field("timeout", TIMEOUT, Workload::timeout));
+        var policy = form.add(policy().from(Workload::policy));
+        var ties = form.addIf(
+                workload -> workload.generator().isEmpty(),
+                field("equal_timestamps", KeyType.SHARE, Workload::equalTimestamps));
+        var value = form.add(field("value", VALUE, Workload::valueBytes));
+        var duration = form.add(Key.optional("for", KeyType.TIME).from(workload -> Optional.of(workload.duration())));
+        var requests =
+                form.add(Key.optional("requests", REQUESTS, Workload.UNLIMITED).from(Workload::requests));
+        var arrivals = form.addIf(WorkloadReader::canArrive, field("arrivals", ARRIVALS, Workload::arrivals));
+        var transport =
+                form.add(Key.optional("transport", TRANSPORT, Transport.DIRECT).from(Workload::transport));
+        var home = form.add(Key.optional("dc", DATACENTER).from(Workload::datacenter));
+        return form.build((keys, known) -> {
+            var target = table.get(keys, known);
+            var pace = rate.get(keys, known);
+            var chosen = levels.get(keys, known);
+            var read = new Workload(
+                    target.orElse(DEFAULTS.table()),
+                    clients.get(keys, known),
+                    pace,
+                    mix.get(keys, known),
+                    choice.get(keys, known),
+                    chosen.write,
+                    chosen.read,
+                    timeout.get(keys, known),
+                    policy.get(keys, known),
+                    ties.get(keys, known),
+                    value.get(keys, known),
+                    duration.get(keys, known).orElse(Collections.max(List.of(DEFAULTS.duration(), pace.length()))),
+                    requests.get(keys, known),
+                    generator.get(keys, known),
+                    DEFAULTS.name(),
+                    home.get(keys, known),
+                    arrivals.get(keys, known),
+                    DEFAULTS.transport());
+            if (keys.has("arrivals") && !canArrive(read)) {
+                keys.error(
+                        "arrivals", "an open loop needs a finite rate", "use a rate such as 20/s, or arrivals: closed");
             }
+            var carried = withTransport(read, transport.get(keys, known), keys, known);
+            return target.map(any -> carried);
         });
     }
 
-    private Workload withTransport(Workload workload, Keys keys) {
-        var transport = keys.read(
-                        "transport",
-                        text -> constant(text, "transport", List.of(Workload.Transport.values()), WorkloadReader::word))
-                .orElse(workload.transport());
-        if (transport == Workload.Transport.CQL && membership != MembershipKind.AKKA_CLUSTER) {
+    private static <T> Form.Field<Workload, T> field(String name, KeyType<T> type, Function<Workload, T> getter) {
+        return Key.inherited(name, type, DEFAULTS, getter);
+    }
+
+    private static boolean canArrive(Workload workload) {
+        return workload.rate().peak() > 0 || workload.arrivals() == Arrivals.CLOSED;
+    }
+
+    private static Form<ClientPolicy> policy() {
+        var base = DEFAULTS.policy();
+        var nodes = new KeyType<>(
+                MappingSchema.oneOrMore("word"),
+                WorkloadReader::coordinators,
+                list -> list.stream().map(KeyType.NODE::format).toList().toString());
+        return Form.of(
+                (routing, coordinators, retries, again) -> new ClientPolicy(
+                        routing.orElse(coordinators.isEmpty() ? base.routing() : Routing.RANDOM),
+                        coordinators,
+                        retries,
+                        again),
+                Key.optional("routing", words("routing", Routing.values())).from(any -> Optional.of(any.routing())),
+                Key.optional("coordinators", nodes, List.of()).from(ClientPolicy::coordinators),
+                Key.inherited("retries", KeyType.count(0, MAX_RETRIES), base, ClientPolicy::retries),
+                Key.inherited(
+                        "application_retries", KeyType.count(0, MAX_RETRIES), base, ClientPolicy::applicationRetries));
+    }
+
+    private static Optional<List<NodeId>> coordinators(Keys keys, String key, ScenarioSymbols known) {
+        if (keys.value(key).orElse(null) instanceof Yaml.Sequence list
+                && list.items().isEmpty()) {
+            keys.error(key, "the node list is empty", "use coordinators: [n1, n2], or remove the key");
+        }
+        var home = DATACENTER.reader().read(keys, "dc", known);
+        var nodes = new ArrayList<NodeId>();
+        for (var item : keys.list(key)) {
+            Keys.read(item, key, NodeId::new, known.problems()).ifPresent(node -> {
+                if (nodes.contains(node)) {
+                    known.problems().error(item.place(), node + " is listed twice", "list each node once");
+                }
+                nodes.add(node);
+                known.checkLater(() -> checkCoordinator(item, home, known));
+            });
+        }
+        return Optional.of(nodes);
+    }
+
+    private static void checkCoordinator(Yaml name, Optional<String> home, ScenarioSymbols known) {
+        var actual =
+                known.node(name, "coordinators").map(known.locations()::get).map(Location::datacenter);
+        if (home.isPresent() && actual.isPresent() && !actual.equals(home)) {
+            var problem = "this node is not in the workload's datacenter " + home.get();
+            known.problems().error(name.place(), problem, "remove it from the list");
+        }
+    }
+
+    private static Workload withTransport(Workload workload, Transport transport, Keys keys, ScenarioSymbols known) {
+        if (transport == Transport.CQL && !known.hasHosts()) {
             keys.error(
                     "transport",
                     "only whole hosts have CQL servers",
@@ -207,8 +254,8 @@ final class WorkloadReader {
         }
     }
 
-    private Optional<Supplier<RequestGenerator>> generator(Keys keys) {
-        return PluginSyntax.read(GENERATORS, keys, "generator", problems).map(plugin -> {
+    private static Optional<Supplier<RequestGenerator>> generator(Keys keys, String name, ScenarioSymbols known) {
+        return PluginSyntax.read(GENERATORS, keys, name, known.problems()).map(plugin -> {
             for (var key : keys.present(List.of("mix", "equal_timestamps"))) {
                 keys.error(key, key + " has no effect with " + plugin, "use generator: mix, or remove the key");
             }
@@ -216,128 +263,110 @@ final class WorkloadReader {
         });
     }
 
-    private Optional<TableId> table(Keys keys) {
+    private static Optional<TableId> table(Keys keys, String key, ScenarioSymbols known) {
+        var tables = known.rowTables();
         if (tables.isEmpty()) {
-            keys.text("table");
-            Keys.error(
-                    problems,
-                    keys.place(),
+            keys.text(key);
+            keys.error(
                     "a workload needs a table with rows, but none is defined",
                     "use tables: { orders: { rows: 1k, row: 100B } }");
             return Optional.empty();
         }
-        if (!keys.has("table")) {
+        if (!keys.has(key)) {
             return Optional.of(tables.get(0));
         }
-        return keys.read(
-                "table",
-                name -> tables.stream()
-                        .filter(table -> name(table).equals(name))
-                        .findFirst()
-                        .orElseThrow(() -> new MalformedText(
-                                "no table with rows is named " + name,
-                                Suggestion.remedy(
-                                        name,
-                                        tables.stream()
-                                                .map(WorkloadReader::name)
-                                                .toList()))));
-    }
-
-    private static String name(TableId table) {
-        return table.keyspace() + "." + table.table();
+        var names = tables.stream().map(TableId::toString).toList();
+        return keys.read(key, name -> {
+            if (!names.contains(name)) {
+                throw new MalformedText("no table with rows is named " + name, Suggestion.remedy(name, names));
+            }
+            return tables.get(names.indexOf(name));
+        });
     }
 
     /**
      * Reads the request mix. Reads default to the share that writes and deletes leave, but may also be given
      * explicitly.
      */
-    private Optional<Workload.Mix> mix(Keys keys) {
-        double batches = keys.read("batches", Units::fraction).orElse(0.0);
-        double scans = keys.read("scans", Units::fraction).orElse(0.0);
-        double adds = keys.read("adds", Units::fraction).orElse(0.0);
-        double queues = keys.read("queues", Units::fraction).orElse(0.0);
-        double statements = keys.read("statements", Units::fraction).orElse(0.0);
-        var reads = keys.read("reads", Units::fraction);
-        double deletes = keys.read("deletes", Units::fraction).orElse(0.0);
-        double writes = keys.read("writes", Units::fraction)
-                .orElse(reads.map(share -> 1 - share - deletes).orElse(0.0));
-        keys.finish();
-        double all = writes + deletes + reads.orElse(1 - writes - deletes);
-        if (writes < 0 || writes + deletes > 1 || Math.abs(all - 1) > 1e-6) {
-            Keys.error(
-                    problems,
-                    keys.place(),
-                    "writes, reads and deletes do not add up to 100%",
-                    "use mix: { writes: 50%, deletes: 5% }; the rest are reads");
-            return Optional.empty();
-        }
-        return Optional.of(new Workload.Mix(writes, deletes, batches, scans, adds, queues, statements));
+    private static Form<Mix> mix() {
+        var form = new Form.Builder<Mix>();
+        var writes = form.add(Key.optional("writes", KeyType.SHARE).from(mix -> Optional.of(mix.writes())));
+        var reads = form.addShorthand(Key.optional("reads", KeyType.SHARE));
+        var deletes = form.add(share("deletes").from(Mix::deletes));
+        var batches = form.add(share("batches").from(Mix::batches));
+        var scans = form.add(share("scans").from(Mix::scans));
+        var adds = form.add(share("adds").from(Mix::adds));
+        var queues = form.add(share("queues").from(Mix::queues));
+        var statements = form.add(share("statements").from(Mix::statements));
+        return form.build((keys, known) -> {
+            var read = reads.get(keys, known);
+            double deleted = deletes.get(keys, known);
+            double written = writes.get(keys, known)
+                    .orElse(read.map(share -> 1 - share - deleted).orElse(0.0));
+            double all = written + deleted + read.orElse(1 - written - deleted);
+            boolean isValid = written >= 0 && written + deleted <= 1 && Math.abs(all - 1) <= 1e-6;
+            if (!isValid) {
+                keys.error(
+                        "writes, reads and deletes do not add up to 100%",
+                        "use mix: { writes: 50%, deletes: 5% }; the rest are reads");
+            }
+            return Optional.of(new Mix(
+                    isValid ? written : 0,
+                    deleted,
+                    batches.get(keys, known),
+                    scans.get(keys, known),
+                    adds.get(keys, known),
+                    queues.get(keys, known),
+                    statements.get(keys, known)));
+        });
     }
 
-    private KeyChoice keyChoice(Keys keys, KeyChoice fallback) {
-        int count = keys.read("count", text -> Units.count(text, 1, MAX_KEYS)).orElse(fallback.count());
-        var spread = keys.read("spread", WorkloadReader::spread).orElse(fallback.spread());
-        keys.finish();
-        if (spread == Spread.ON_TOKENS && partitioner == Partitioner.RANDOM) {
-            keys.error(
-                    "spread", partitioner.name() + " cannot derive a key from a token", "choose another partitioner");
-        }
-        return new KeyChoice(count, spread);
+    private static Key<Double> share(String name) {
+        return Key.withDefault(name, KeyType.SHARE, 0.0);
     }
 
-    private static Spread spread(String text) {
-        return constant(text, "key spread", Arrays.asList(Spread.values()), WorkloadReader::word);
+    private static Form<KeyChoice> keyChoice() {
+        var spreads = words("key spread", Spread.values())
+                .checked((spread, known) -> KeyType.require(
+                        spread != Spread.ON_TOKENS || known.ring().partitioner() != Partitioner.RANDOM,
+                        Partitioner.RANDOM.name() + " cannot derive a key from a token",
+                        "choose another partitioner"));
+        return Form.of(
+                KeyChoice::new,
+                Key.inherited("count", KeyType.count(1, MAX_KEYS), DEFAULTS.keys(), KeyChoice::count),
+                Key.inherited("spread", spreads, DEFAULTS.keys(), KeyChoice::spread));
     }
 
-    private static String word(Enum<?> constant) {
-        return constant.name().toLowerCase(Locale.ROOT).replace('_', '-');
+    /** Returns the type of the levels of all requests, or of a mapping with those of writes and reads. */
+    private static KeyType<Levels> consistency() {
+        var ofReads = levels(false);
+        var apart = KeyType.mapping(Form.of(
+                Levels::new,
+                Key.withDefault("write", levels(true), DEFAULTS.writeLevels()).from(Levels::write),
+                Key.withDefault("read", ofReads, DEFAULTS.readLevels()).from(Levels::read)));
+        return ofReads.map(both -> new Levels(both, both), Levels::read).or(apart);
     }
 
-    /**
-     * Returns the write consistency levels followed by the read consistency levels. The file gives either one value for
-     * both, or a value for each.
-     */
-    private List<List<ConsistencyLevel>> levels(Keys keys, Workload base) {
-        var value = keys.value("consistency");
-        if (value.isEmpty()) {
-            return List.of(base.writeLevels(), base.readLevels());
-        }
-        if (!(value.get() instanceof Yaml.Mapping)) {
-            var both = levels(value.get(), "consistency", base.readLevels(), false);
-            return List.of(both, both);
-        }
-        return keys.map("consistency")
-                .map(map -> {
-                    var writes = map.value("write")
-                            .map(some -> levels(some, "write", base.writeLevels(), true))
-                            .orElse(base.writeLevels());
-                    var reads = map.value("read")
-                            .map(some -> levels(some, "read", base.readLevels(), false))
-                            .orElse(base.readLevels());
-                    map.finish();
-                    return List.of(writes, reads);
-                })
-                .orElseGet(() -> List.of(base.writeLevels(), base.readLevels()));
-    }
-
-    private List<ConsistencyLevel> levels(Yaml value, String key, List<ConsistencyLevel> fallback, boolean allowsAny) {
-        var possible = Arrays.stream(ConsistencyLevel.values())
+    private static KeyType<List<ConsistencyLevel>> levels(boolean allowsAny) {
+        var possible = Stream.of(ConsistencyLevel.values())
                 .filter(level -> !level.isSerial() && (allowsAny || level != ConsistencyLevel.ANY))
                 .toList();
-        var levels = new ArrayList<ConsistencyLevel>();
-        for (var item : Keys.items(value, key, problems)) {
-            Keys.read(item, key, text -> constant(text, "consistency level", possible, Enum::name), problems)
-                    .ifPresent(levels::add);
-        }
-        return levels.isEmpty() ? fallback : levels;
+        var names = possible.stream().map(Enum::name).toList();
+        var parser = KeyType.choice("consistency level", possible, Enum::name);
+        KeyType.Reader<List<ConsistencyLevel>> reader = (keys, key, known) -> {
+            var levels = keys.list(key).stream()
+                    .flatMap(item -> Keys.read(item, key, parser, known.problems()).stream())
+                    .toList();
+            return levels.isEmpty() ? Optional.empty() : Optional.of(levels);
+        };
+        return new KeyType<>(MappingSchema.oneOrMore(MappingSchema.enumOf(names)), reader, List::toString);
     }
 
-    private static <T> T constant(String text, String what, List<T> constants, Function<T, String> naming) {
-        var names = constants.stream().map(naming).toList();
-        return Suggestion.sameWord(text, names)
-                .map(name -> constants.get(names.indexOf(name)))
-                .orElseThrow(() ->
-                        new MalformedText("'" + text + "' is not a valid " + what, Suggestion.remedy(text, names)));
+    private static <E extends Enum<E>> KeyType<E> words(String what, E[] constants) {
+        return KeyType.oneOf(
+                what,
+                List.of(constants),
+                any -> any.name().toLowerCase(Locale.ROOT).replace('_', '-'));
     }
 
     private static Optional<RequestRate> rate(Keys keys) {
@@ -351,79 +380,20 @@ final class WorkloadReader {
         return rate.filter(valid -> valid.peak() > 0);
     }
 
-    private static java.time.Duration time(String text) {
-        var time = Units.time(text);
-        if (time.isZero()) {
-            throw new MalformedText("the timeout must be greater than zero", "use 10s");
-        }
-        return time;
-    }
-
-    private static int valueBytes(String text) {
+    private static long valueBytes(String text) {
         long bytes = Units.size(text);
         if (bytes < Workload.VALUE_BYTES_MIN || bytes > MAX_VALUE) {
             throw new MalformedText("'" + text + "' is out of range", "use a size from 8B to 256KiB");
         }
-        return (int) bytes;
+        return bytes;
     }
 
     static void write(List<Workload> workloads, YamlText yaml) {
         if (workloads.size() == 1 && workloads.get(0).name().equals(Workload.DEFAULT_NAME)) {
-            write(workloads.get(0), yaml.line(0, "workload", ""), 1);
+            yaml.block(0, "workload", FORM.write(workloads.get(0)));
         } else if (!workloads.isEmpty()) {
             yaml.line(0, "workloads", "");
-            workloads.forEach(workload -> write(workload, yaml.line(1, YamlText.quoted(workload.name()), ""), 2));
+            workloads.forEach(workload -> yaml.block(1, YamlText.quoted(workload.name()), FORM.write(workload)));
         }
-    }
-
-    private static void write(Workload workload, YamlText yaml, int depth) {
-        yaml.line(depth, "table", YamlText.quoted(name(workload.table())));
-        yaml.line(depth, "clients", Integer.toString(workload.clients()));
-        yaml.line(depth, "rate", workload.rate().peak() == 0 ? NO_PAUSE : RequestRates.write(workload.rate()));
-        if (workload.generator().orElse(null) instanceof ConfiguredPlugin<?> plugin) {
-            yaml.line(depth, "generator", PluginSyntax.write(plugin).toString());
-        } else {
-            yaml.line(
-                    depth,
-                    "mix",
-                    "{ writes: " + Units.formatFraction(workload.mix().writes()) + ", deletes: "
-                            + Units.formatFraction(workload.mix().deletes()) + ", batches: "
-                            + Units.formatFraction(workload.mix().batches()) + ", scans: "
-                            + Units.formatFraction(workload.mix().scans()) + ", adds: "
-                            + Units.formatFraction(workload.mix().adds()) + ", queues: "
-                            + Units.formatFraction(workload.mix().queues()) + ", statements: "
-                            + Units.formatFraction(workload.mix().statements()) + " }");
-        }
-        yaml.line(
-                depth,
-                "keys",
-                "{ count: " + workload.keys().count() + ", spread: "
-                        + word(workload.keys().spread()) + " }");
-        yaml.line(
-                depth, "consistency", "{ write: " + workload.writeLevels() + ", read: " + workload.readLevels() + " }");
-        yaml.line(depth, "timeout", Units.formatDuration(workload.timeout()));
-        var policy = workload.policy();
-        yaml.line(depth, "routing", word(policy.routing()));
-        if (!policy.coordinators().isEmpty()) {
-            var names = policy.coordinators().stream().map(node -> YamlText.quoted(node.value()));
-            yaml.line(depth, "coordinators", names.toList().toString());
-        }
-        yaml.line(depth, "retries", Integer.toString(policy.retries()));
-        yaml.line(depth, "application_retries", Integer.toString(policy.applicationRetries()));
-        if (workload.generator().isEmpty()) {
-            yaml.line(depth, "equal_timestamps", Units.formatFraction(workload.equalTimestamps()));
-        }
-        yaml.line(depth, "value", Units.formatSize(workload.valueBytes()));
-        yaml.line(depth, "for", Units.formatDuration(workload.duration()));
-        if (workload.requests() != Workload.UNLIMITED) {
-            yaml.line(depth, "requests", Long.toString(workload.requests()));
-        }
-        if (workload.rate().peak() > 0 || workload.arrivals() == Workload.Arrivals.CLOSED) {
-            yaml.line(depth, "arrivals", word(workload.arrivals()));
-        }
-        if (workload.transport() != Workload.Transport.DIRECT) {
-            yaml.line(depth, "transport", word(workload.transport()));
-        }
-        workload.datacenter().ifPresent(home -> yaml.line(depth, "dc", YamlText.quoted(home)));
     }
 }

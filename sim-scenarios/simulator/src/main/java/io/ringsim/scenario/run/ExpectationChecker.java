@@ -12,6 +12,7 @@ import io.ringsim.scenario.Observations;
 import io.ringsim.scenario.OperatorAction;
 import io.ringsim.scenario.Scenario;
 import io.ringsim.scenario.check.InvariantChecks;
+import io.ringsim.scenario.expectation.Expectations;
 import io.ringsim.scenario.log.RunLog;
 import io.ringsim.scenario.log.RunResult;
 import io.ringsim.scenario.statement.Statements;
@@ -20,7 +21,6 @@ import io.ringsim.sim.RingClients;
 import io.ringsim.sim.RunningOperation;
 import io.ringsim.sim.SimulatedRing;
 import io.ringsim.workload.MeasuredRequest;
-import io.ringsim.yaml.InlineYaml;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -87,11 +87,7 @@ final class ExpectationChecker implements Observations {
     /** Lists the expectations, as the scenario words them, of a run whose ring cannot be queried any more. */
     List<RunResult.ExpectationRun> skipAll(String earlyEnd) {
         return scenario.expect().stream()
-                .map(expectation -> {
-                    var text = new InlineYaml();
-                    expectation.write(text);
-                    return RunResult.ExpectationRun.skipped(text.toString(), earlyEnd);
-                })
+                .map(expectation -> RunResult.ExpectationRun.skipped(Expectations.text(expectation), earlyEnd))
                 .toList();
     }
 

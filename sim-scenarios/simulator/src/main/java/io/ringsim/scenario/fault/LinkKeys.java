@@ -1,0 +1,186 @@
+package io.ringsim.scenario.fault;
+
+import io.ringsim.ring.NodeId;
+import io.ringsim.scenario.ScenarioSymbols;
+import io.ringsim.scenario.syntax.Form;
+import io.ringsim.scenario.syntax.Key;
+import io.ringsim.scenario.syntax.KeyType;
+import io.ringsim.yaml.InlineYaml;
+import io.ringsim.yaml.Keys;
+import io.ringsim.yaml.MappingSchema;
+import io.ringsim.yaml.Yaml;
+import io.ringsim.yaml.YamlText;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+
+/** The keys that select the {@link Links} of a fault. */
+record LinkKeys(Keys keys, ScenarioSymbols known) {
+    private static final String BETWEEN = "use between: [n2, n7] or between: [[n1, n2], [n3, n4]]";
+    private static final MappingSchema SIDES = MappingSchema.EMPTY.optionalKey("between", "groups");
+    private static final MappingSchema ONE_WAY = MappingSchema.EMPTY.optionalKey("one_way", "flag");
+    private static final MappingSchema NODE_OR_SIDES = MappingSchema.EMPTY
+            .optionalKey("node", "nodes")
+            .and(SIDES)
+            .where(MappingSchema.exactlyOne("node", "between"));
+    private static final Key<List<NodeId>> FROM = Key.optional("from", KeyType.NODES, List.of());
+    private static final Key<List<NodeId>> TO = Key.optional("to", KeyType.NODES, List.of());
+
+    /** The links between groups of nodes. */
+    static final Form<Links> SOME = form(SIDES.requiredKey("between", "groups").and(ONE_WAY), LinkKeys::links);
+
+    /** The links between groups of nodes, or those of one node. */
+    static final Form<Links> OF_NODE_OR_SOME = form(NODE_OR_SIDES.and(ONE_WAY), LinkKeys::nodeOrLinks);
+
+    /** Like {@link #OF_NODE_OR_SOME}, for a fault that rejects {@code one_way}. */
+    static final Form<Links> BOTH_WAYS = form(NODE_OR_SIDES, LinkKeys::nodeOrLinks);
+
+    /** The links between groups of nodes, or from senders to receivers. The default is all links. */
+    static final Form<Links> ANY = form(SIDES.and(ONE_WAY).and(FROM.schema()).and(TO.schema()), LinkKeys::linksOrAll)
+            .where("{ \"not\": { \"allOf\": [ %s, %s ] } }"
+                    .formatted(MappingSchema.anyOf("from", "to"), MappingSchema.anyOf("between", "one_way")));
+
+    private static Form<Links> form(MappingSchema schema, Function<LinkKeys, Optional<Links>> reader) {
+        return new Form.Custom<>(schema, (keys, known) -> reader.apply(new LinkKeys(keys, known)), LinkKeys::write);
+    }
+
+    private static void write(Links links, InlineYaml step) {
+        var groups = links.groups();
+        if (links.oneWay() && (links.hasAnyNode() || !Collections.disjoint(groups.get(0), groups.get(1)))) {
+            FROM.write(groups.get(0), step);
+            TO.write(groups.get(1), step);
+            return;
+        }
+        if (groups.size() == 1) {
+            FaultKeys.NODE.write(groups.get(0).get(0), step);
+        } else if (!groups.isEmpty()) {
+            step.put(
+                    "between",
+                    YamlText.list(2, groups.stream().map(KeyType::list).toList()));
+        }
+        if (links.oneWay()) {
+            step.put("one_way", "true");
+        }
+    }
+
+    /** Parses {@code between:}, or {@code from:} and {@code to:}. Returns all links if none is given. */
+    private Optional<Links> linksOrAll() {
+        var sides = keys.present(List.of("between", "one_way"));
+        var ends = keys.present(List.of("from", "to"));
+        if (ends.isEmpty()) {
+            boolean isAll = !keys.has("between") && !keys.bool("one_way").orElse(false);
+            return isAll ? Optional.of(Links.ALL) : links();
+        }
+        if (!sides.isEmpty()) {
+            keys.error(
+                    ends.get(0) + " and " + sides.get(0) + " are mutually exclusive",
+                    "use from: n2, to: n7 or between: [n2, n7]");
+            return Optional.empty();
+        }
+        var to = TO.get(keys, known);
+        var from = FROM.get(keys, known);
+        if (from.equals(to) && from.size() == 1) {
+            keys.error("to", "a node sends no messages to itself", "use different nodes in from and to");
+            return Optional.empty();
+        }
+        return Optional.of(Links.fromTo(from, to)).filter(links -> areWholeHosts(ends.get(0), links.groups()));
+    }
+
+    /** Reports a group that splits a host. Only a fault with a {@link MessageSelector} can tell its nodes apart. */
+    private boolean areWholeHosts(String key, List<List<NodeId>> groups) {
+        var split = groups.stream()
+                .filter(group -> keys.peek("message").isEmpty()
+                        && !group.containsAll(known.ring().sharingProcess(group)))
+                .findFirst();
+        split.ifPresent(group -> keys.error(
+                key,
+                "the nodes of a host share its links, but " + group + " has only some of them",
+                "name whole hosts, as in between: [host1, all]"));
+        return split.isEmpty();
+    }
+
+    /** Parses {@code node:} or {@code between:}, one of which is required. */
+    private Optional<Links> nodeOrLinks() {
+        var sides = keys.present(List.of("between", "one_way"));
+        if (!keys.has("node") && keys.misspelled(List.of("between")).isPresent()) {
+            return Optional.empty(); // reported as an unknown key
+        }
+        if (keys.has("node") == !sides.isEmpty()) {
+            keys.error(
+                    sides.isEmpty()
+                            ? "the step does not specify the affected links"
+                            : "node and " + sides.get(0) + " are mutually exclusive",
+                    "use node: n3 or between: [n2, n7]");
+            return Optional.empty();
+        }
+        return sides.isEmpty()
+                ? FaultKeys.NODE
+                        .read(keys, known)
+                        .map(node -> new Links(List.of(known.ring().sharingProcess(node)), false))
+                : links();
+    }
+
+    /** Parses {@code between:}, which is required. */
+    private Optional<Links> links() {
+        boolean oneWay = keys.bool("one_way").orElse(false);
+        return keys.require("between", BETWEEN)
+                ? groups("between").flatMap(groups -> links("between", groups, oneWay))
+                : Optional.empty();
+    }
+
+    private Optional<Links> links(String key, List<List<NodeId>> groups, boolean oneWay) {
+        if (groups.size() < 2 || groups.stream().anyMatch(List::isEmpty)) {
+            keys.error(key, "between needs two or more sides", BETWEEN);
+            return Optional.empty();
+        }
+        if (!areWholeHosts(key, groups)) {
+            return Optional.empty();
+        }
+        if (oneWay && groups.size() != 2) {
+            keys.error("one_way", "one_way needs exactly two groups", "give two groups");
+            return Optional.empty();
+        }
+        return Optional.of(new Links(groups, oneWay));
+    }
+
+    /** Parses the node groups, where {@code all} means all other nodes. Reports errors and returns empty if a node is unknown. */
+    private Optional<List<List<NodeId>>> groups(String key) {
+        var groups = new ArrayList<List<NodeId>>();
+        var seen = new ArrayList<NodeId>();
+        boolean allKnown = true;
+        int rest = -1;
+        for (Yaml item : keys.list(key)) {
+            var group = new ArrayList<NodeId>();
+            if (rest < 0 && item instanceof Yaml.Scalar side && side.text().equals("all") && known.isGroup("all")) {
+                rest = groups.size();
+                groups.add(group);
+                continue;
+            }
+            for (Yaml member : Keys.items(item, key, known.problems())) {
+                var matched = known.target(member, key);
+                allKnown &= !matched.isEmpty();
+                matched.stream()
+                        .filter(seen::contains)
+                        .findFirst()
+                        .ifPresent(id -> Keys.error(
+                                known.problems(),
+                                member.place(),
+                                id + " is listed twice",
+                                "put each node on one side"));
+                seen.addAll(matched);
+                group.addAll(matched);
+            }
+            groups.add(group);
+        }
+        if (rest >= 0) {
+            groups.set(
+                    rest,
+                    known.locations().keySet().stream()
+                            .filter(node -> !seen.contains(node))
+                            .toList());
+        }
+        return allKnown ? Optional.of(groups) : Optional.empty();
+    }
+}

@@ -1,0 +1,64 @@
+package io.ringsim.scenario.syntax;
+
+import io.ringsim.scenario.ScenarioSymbols;
+import io.ringsim.yaml.InlineYaml;
+import io.ringsim.yaml.Keys;
+import io.ringsim.yaml.MappingSchema;
+import java.util.Optional;
+import java.util.function.Function;
+
+/**
+ * One key of a mapping in a scenario file.
+ *
+ * @param fallback the value if the key is absent or invalid; empty for a required key
+ * @param writesFallback whether the key is written even if it has that value
+ * @param remedy what the error for a missing key advises
+ */
+public record Key<T>(String name, KeyType<T> type, Optional<T> fallback, boolean writesFallback, String remedy)
+        implements Form<T> {
+    public static <T> Key<T> required(String name, KeyType<T> type, String remedy) {
+        return new Key<>(name, type, Optional.empty(), true, remedy);
+    }
+
+    /** Returns a key whose default is written out, so that a lock file does not depend on the defaults. */
+    public static <T> Key<T> withDefault(String name, KeyType<T> type, T fallback) {
+        return new Key<>(name, type, Optional.of(fallback), true, "");
+    }
+
+    /** Returns a key whose absence means the given value, for which it is not written. */
+    public static <T> Key<T> optional(String name, KeyType<T> type, T absent) {
+        return new Key<>(name, type, Optional.of(absent), false, "");
+    }
+
+    /** Returns a key without a default. */
+    public static <T> Key<Optional<T>> optional(String name, KeyType<T> type) {
+        return optional(name, type.map(Optional::of, Optional::orElseThrow), Optional.empty());
+    }
+
+    /** Returns the key of a component of a record, whose default is the value in {@code base}. */
+    public static <R, T> Field<R, T> inherited(String name, KeyType<T> type, R base, Function<R, T> getter) {
+        return withDefault(name, type, getter.apply(base)).from(getter);
+    }
+
+    @Override
+    public MappingSchema schema() {
+        return fallback.isEmpty()
+                ? MappingSchema.EMPTY.requiredKey(name, type.schema())
+                : MappingSchema.EMPTY.optionalKey(name, type.schema());
+    }
+
+    @Override
+    public Optional<T> read(Keys keys, ScenarioSymbols known) {
+        if (fallback.isEmpty() && !keys.require(name, remedy)) {
+            return Optional.empty();
+        }
+        return type.reader().read(keys, name, known).or(() -> fallback);
+    }
+
+    @Override
+    public void write(T value, InlineYaml yaml) {
+        if (writesFallback || !fallback.equals(Optional.of(value))) {
+            yaml.put(name, type.format(value));
+        }
+    }
+}

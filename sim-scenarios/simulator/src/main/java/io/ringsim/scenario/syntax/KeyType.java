@@ -1,0 +1,151 @@
+package io.ringsim.scenario.syntax;
+
+import io.ringsim.input.MalformedText;
+import io.ringsim.input.Suggestion;
+import io.ringsim.input.Units;
+import io.ringsim.ring.NodeId;
+import io.ringsim.scenario.Rate;
+import io.ringsim.scenario.ScenarioSymbols;
+import io.ringsim.yaml.Keys;
+import io.ringsim.yaml.MappingSchema;
+import io.ringsim.yaml.Yaml;
+import io.ringsim.yaml.YamlText;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+
+/**
+ * The syntax of the value of a {@link Key}.
+ *
+ * @param schema the JSON Schema of a value, or the name of a definition in the schema of scenario files
+ * @param formatter returns a value as YAML that the reader parses to the same value
+ */
+public record KeyType<T>(String schema, Reader<T> reader, Function<T, String> formatter) {
+    public static final KeyType<String> TEXT = of("word", text -> text, YamlText::quoted);
+    public static final KeyType<Duration> TIME = of("time", Units::time, Units::formatDuration);
+    public static final KeyType<Long> SIZE = of("size", Units::size, Units::formatSize);
+    public static final KeyType<Long> COUNT = of("count", Units::count, String::valueOf);
+    public static final KeyType<Double> SHARE = of("share", Units::fraction, Units::formatFraction);
+    public static final KeyType<Rate> RATE =
+            of("rate", Units::rate, Units::formatRate).map(Rate::new, Rate::bytesPerSecond);
+    public static final KeyType<Rate> DISK_RATE = RATE.withSchema("finite_rate")
+            .where(rate -> !rate.isUnlimited(), "a disk rate cannot be unlimited", "use 400MiB/s");
+
+    /** One declared node. */
+    public static final KeyType<NodeId> NODE = new KeyType<>(
+            "word",
+            (keys, key, known) -> keys.value(key).flatMap(value -> known.node(value, key)),
+            node -> YamlText.quoted(node.value()));
+
+    /** The nodes of one or more nodes, racks or datacenters. */
+    public static final KeyType<List<NodeId>> NODES = new KeyType<>(
+            "nodes",
+            (keys, key, known) -> keys.value(key).flatMap(value -> known.targets(value, key)),
+            nodes -> nodes.size() == 1 ? NODE.format(nodes.get(0)) : list(nodes));
+
+    /** Parses the value of a key. */
+    @FunctionalInterface
+    public interface Reader<T> {
+        /** Returns empty if the key is absent, or after reporting why its value is invalid. */
+        Optional<T> read(Keys keys, String key, ScenarioSymbols known);
+    }
+
+    /** Returns the type of a single value. The parser throws {@link MalformedText} for an invalid text. */
+    public static <T> KeyType<T> of(String schema, Function<String, T> parser, Function<T, String> formatter) {
+        return new KeyType<>(schema, (keys, key, known) -> keys.read(key, parser), formatter);
+    }
+
+    /** Returns the type of a count from {@code min} to {@code max}, both inclusive. */
+    public static KeyType<Integer> count(int min, int max) {
+        var schema = "{ \"$ref\": \"#/$defs/count\", \"minimum\": " + min + ", \"maximum\": " + max + " }";
+        return of(schema, text -> Units.count(text, min, max), String::valueOf);
+    }
+
+    /**
+     * Returns the type of a choice between constants, whose names may have any case.
+     *
+     * @param what the noun for a constant in an error message
+     */
+    public static <T> KeyType<T> oneOf(String what, List<T> constants, Function<T, String> naming) {
+        return of(
+                MappingSchema.enumOf(constants.stream().map(naming).toList()), choice(what, constants, naming), naming);
+    }
+
+    /** Returns the parser of {@link #oneOf}. */
+    public static <T> Function<String, T> choice(String what, List<T> constants, Function<T, String> naming) {
+        var names = constants.stream().map(naming).toList();
+        return text -> Suggestion.sameWord(text, names)
+                .map(name -> constants.get(names.indexOf(name)))
+                .orElseThrow(() ->
+                        new MalformedText("'" + text + "' is not a valid " + what, Suggestion.remedy(text, names)));
+    }
+
+    /** Returns the type of a nested mapping, in which any key that the form does not read is an error. */
+    public static <T> KeyType<T> mapping(Form<T> form) {
+        return new KeyType<>(
+                form.schema().json(),
+                (keys, key, known) -> keys.map(key).flatMap(nested -> form.readAll(nested, known)),
+                value -> form.write(value).toString());
+    }
+
+    /** Formats nodes as a YAML list. */
+    public static String list(List<NodeId> nodes) {
+        return YamlText.list(2, nodes.stream().map(NODE::format).toList());
+    }
+
+    public String format(T value) {
+        return formatter.apply(value);
+    }
+
+    public KeyType<T> withSchema(String other) {
+        return new KeyType<>(other, reader, formatter);
+    }
+
+    /** Returns a type with the same syntax, whose values are converted after reading and before writing. */
+    public <U> KeyType<U> map(Function<T, U> to, Function<U, T> from) {
+        return new KeyType<>(
+                schema, (keys, key, known) -> reader.read(keys, key, known).map(to), from.andThen(formatter));
+    }
+
+    /** Returns a type that is read as this short form unless the value is a mapping, and always written as a mapping. */
+    public KeyType<T> or(KeyType<T> mapping) {
+        Reader<T> either = (keys, key, known) ->
+                (keys.value(key).orElse(null) instanceof Yaml.Mapping ? mapping.reader : reader).read(keys, key, known);
+        return new KeyType<>(MappingSchema.either(schema, mapping.schema), either, mapping.formatter);
+    }
+
+    /** Returns a type that rejects the values outside a range. The error starts with the key, as that of a parser does. */
+    public KeyType<T> where(Predicate<T> isValid, String problem, String remedy) {
+        return checked((value, known) -> require(isValid.test(value), problem, remedy), key -> key + ": ");
+    }
+
+    /** Returns a type that compares its values with the rest of the scenario. The check throws {@link MalformedText}. */
+    public KeyType<T> checked(BiConsumer<T, ScenarioSymbols> check) {
+        return checked(check, key -> "");
+    }
+
+    private KeyType<T> checked(BiConsumer<T, ScenarioSymbols> check, UnaryOperator<String> prefix) {
+        Reader<T> checking = (keys, key, known) -> {
+            var read = reader.read(keys, key, known);
+            try {
+                read.ifPresent(value -> check.accept(value, known));
+                return read;
+            } catch (MalformedText invalid) {
+                keys.error(key, prefix.apply(key) + invalid.description(), invalid.remedy());
+                return Optional.empty();
+            }
+        };
+        return new KeyType<>(schema, checking, formatter);
+    }
+
+    /** Throws {@link MalformedText} unless the value is valid. */
+    public static void require(boolean isValid, String problem, String remedy) {
+        if (!isValid) {
+            throw new MalformedText(problem, remedy);
+        }
+    }
+}
