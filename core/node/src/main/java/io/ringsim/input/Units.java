@@ -1,5 +1,6 @@
 package io.ringsim.input;
 
+import io.ringsim.runtime.DurationText;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.time.Duration;
@@ -230,25 +231,7 @@ public final class Units {
 
     /** Formats a duration as text that {@link #time} parses to the same value. */
     public static String formatDuration(Duration time) {
-        long nanos = time.toNanos();
-        if (nanos == 0) {
-            return "0s";
-        }
-        var text = new StringBuilder();
-        for (String unit : new String[] {"d", "h", "m"}) {
-            long size = TIMES.getOrDefault(unit, 1L);
-            if (nanos >= size) {
-                text.append(nanos / size).append(unit);
-                nanos %= size;
-            }
-        }
-        if (nanos > 0) {
-            // The rest is one decimal number, as in all other output: 15m33.438s, 1.5ms.
-            int scale = !text.isEmpty() || nanos >= 1_000_000_000 ? 9 : nanos >= 1_000_000 ? 6 : nanos >= 1_000 ? 3 : 0;
-            text.append(BigDecimal.valueOf(nanos, scale).stripTrailingZeros().toPlainString());
-            text.append(List.of("ns", "us", "ms", "s").get(scale / 3));
-        }
-        return text.toString();
+        return DurationText.of(time);
     }
 
     /** Formats a fraction as text that {@link #fraction} parses to the same value. */

@@ -1,5 +1,6 @@
 package io.ringsim.node;
 
+import io.ringsim.data.Amounts;
 import io.ringsim.metadata.MetadataMessage;
 import io.ringsim.metadata.MetadataRequest;
 import io.ringsim.probe.Probe;
@@ -96,7 +97,8 @@ final class BarrierWait {
                     open,
                     new SchemaOutcome.Refused(
                             waiting + " did not confirm epoch " + epoch + " of the cluster metadata within "
-                                    + RESENDS_MAX + "s. Start or reconnect them, and check their disks"));
+                                    + Amounts.duration(RESEND_INTERVAL.multipliedBy(RESENDS_MAX))
+                                    + ". Start or reconnect them, and check their disks"));
         }
     }
 

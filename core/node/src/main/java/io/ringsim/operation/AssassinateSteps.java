@@ -1,6 +1,7 @@
 package io.ringsim.operation;
 
 import akka.actor.typed.Behavior;
+import io.ringsim.data.Amounts;
 import io.ringsim.operation.Operation.Command;
 import io.ringsim.operation.Operation.Completed;
 import io.ringsim.ring.Status;
@@ -38,7 +39,7 @@ final class AssassinateSteps {
             return steps.refused(refusal.reason());
         }
         var delay = operation.settings().ringDelay();
-        steps.report("Sleeping for " + delay.toMillis() + " ms to ensure " + request.node() + " does not change");
+        steps.report("Sleeping for " + Amounts.duration(delay) + " to ensure " + request.node() + " does not change");
         int generation = now.view().generation(request.node());
         return steps.sleep(delay, now, later -> assassinate(later, generation));
     }

@@ -1,6 +1,7 @@
 package io.ringsim.operation;
 
 import akka.actor.typed.Behavior;
+import io.ringsim.data.Amounts;
 import io.ringsim.operation.Operation.Command;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.RingView;
@@ -171,7 +172,7 @@ final class BootstrapSteps {
             return steps.refused(TOKENS_REQUIRED);
         }
         var delay = legacyDelays.get().loads();
-        steps.report("JOINING: sleeping " + delay.toMillis() + " ms to wait for load information");
+        steps.report("JOINING: sleeping " + Amounts.duration(delay) + " to wait for load information");
         return steps.sleep(delay, now, this::requestBootstrapToken);
     }
 

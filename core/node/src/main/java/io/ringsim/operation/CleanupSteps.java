@@ -2,6 +2,7 @@ package io.ringsim.operation;
 
 import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.Behaviors;
+import io.ringsim.data.Amounts;
 import io.ringsim.operation.Operation.Cancel;
 import io.ringsim.operation.Operation.Command;
 import io.ringsim.operation.Operation.Completed;
@@ -45,7 +46,7 @@ final class CleanupSteps {
             return clean(now);
         }
         var delay = operation.settings().ringDelay();
-        steps.report("Sleeping for " + delay.toMillis() + " ms to check whether " + down + " have left the ring");
+        steps.report("Sleeping for " + Amounts.duration(delay) + " to check whether " + down + " have left the ring");
         return steps.sleep(delay, now, this::cleanUnlessAlone);
     }
 

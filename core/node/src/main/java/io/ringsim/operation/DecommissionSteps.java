@@ -1,6 +1,7 @@
 package io.ringsim.operation;
 
 import akka.actor.typed.Behavior;
+import io.ringsim.data.Amounts;
 import io.ringsim.operation.Operation.Command;
 import io.ringsim.operation.Operation.Completed;
 import io.ringsim.operation.Operation.PersistState;
@@ -60,7 +61,7 @@ final class DecommissionSteps {
         ((RangeMovement) plan).warnings().forEach(steps::report);
         operation.membership().tell(new Announce(Status.LEAVING, tokens(), List.of()));
         var delay = operation.settings().leavingDelay();
-        steps.report("LEAVING: sleeping " + delay.toMillis() + " ms for batch processing and pending range setup");
+        steps.report("LEAVING: sleeping " + Amounts.duration(delay) + " for batch processing and pending range setup");
         return steps.sleep(delay, now, this::stream);
     }
 
@@ -113,7 +114,7 @@ final class DecommissionSteps {
 
     private Behavior<Command> stop(Completed outcome) {
         var delay = operation.settings().leftDelay();
-        steps.report("Announcing that I have left the ring for " + delay.toMillis() + " ms");
+        steps.report("Announcing that I have left the ring for " + Amounts.duration(delay));
         return steps.completedAfter(delay, outcome, "DECOMMISSIONED");
     }
 

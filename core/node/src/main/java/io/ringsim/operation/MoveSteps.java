@@ -1,6 +1,7 @@
 package io.ringsim.operation;
 
 import akka.actor.typed.Behavior;
+import io.ringsim.data.Amounts;
 import io.ringsim.operation.Operation.Command;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Status;
@@ -70,8 +71,8 @@ final class MoveSteps {
                     started -> change.run(started, streams));
         }
         var delay = operation.settings().ringDelay();
-        steps.report("MOVING: from " + tokens() + " to " + request.token() + ", sleeping " + delay.toMillis()
-                + " ms before streaming");
+        steps.report("MOVING: from " + tokens() + " to " + request.token() + ", sleeping " + Amounts.duration(delay)
+                + " before streaming");
         operation.membership().tell(moving);
         return steps.sleep(delay, now, later -> steps.awaitSchema(later, this::stream));
     }

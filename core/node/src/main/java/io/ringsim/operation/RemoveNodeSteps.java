@@ -3,6 +3,7 @@ package io.ringsim.operation;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.Behaviors;
+import io.ringsim.data.Amounts;
 import io.ringsim.operation.Operation.Cancel;
 import io.ringsim.operation.Operation.Command;
 import io.ringsim.operation.Operation.Completed;
@@ -93,7 +94,7 @@ final class RemoveNodeSteps {
         }
         movement.warnings().forEach(steps::report);
         var delay = operation.settings().ringDelay();
-        steps.report("Sleeping for " + delay.toMillis() + " ms to ensure " + dead + " does not change");
+        steps.report("Sleeping for " + Amounts.duration(delay) + " to ensure " + dead + " does not change");
         steps.wakeAfter(delay);
         var restoring = RemovalProgress.of(new PlannedChange(request, movement, now));
         forceWith(now.view().generation(dead), restoring);

@@ -1,6 +1,7 @@
 package io.ringsim.operation;
 
 import akka.actor.typed.Behavior;
+import io.ringsim.data.Amounts;
 import io.ringsim.operation.Operation.Command;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Status;
@@ -103,7 +104,7 @@ final class ReplaceSteps {
 
     private Behavior<Command> sleepBeforeStreaming(RingKnowledge now) {
         var delay = operation.settings().ringDelay();
-        steps.report("JOINING: sleeping " + delay.toMillis() + " ms before streaming");
+        steps.report("JOINING: sleeping " + Amounts.duration(delay) + " before streaming");
         return steps.sleep(delay, now, this::streamToHibernating);
     }
 
@@ -121,7 +122,7 @@ final class ReplaceSteps {
             return steps.refused(notAMemberMessage());
         }
         var delay = operation.settings().replaceDelay();
-        steps.report("JOINING: sleeping " + delay.toMillis() + " ms to ensure that " + dead + " is not alive");
+        steps.report("JOINING: sleeping " + Amounts.duration(delay) + " to ensure that " + dead + " is not alive");
         return steps.sleep(delay, now, later -> steps.requireMajority(later, this::announce));
     }
 

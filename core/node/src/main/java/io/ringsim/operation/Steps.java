@@ -5,6 +5,7 @@ import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.TimerScheduler;
+import io.ringsim.data.Amounts;
 import io.ringsim.metadata.MetadataRequest;
 import io.ringsim.operation.Operation.BootstrapTokenChosen;
 import io.ringsim.operation.Operation.Cancel;
@@ -220,8 +221,7 @@ final class Steps {
     private String discoveryFailure(RingKnowledge now) {
         return now.up().isEmpty() || !now.ringDiscovered()
                 ? "Unable to contact any seeds!"
-                : "no schema agreement with " + disagreeing(now) + " within "
-                        + discoveryTimeout().toSeconds() + "s";
+                : "no schema agreement with " + disagreeing(now) + " within " + Amounts.duration(discoveryTimeout());
     }
 
     private static List<NodeId> disagreeing(RingKnowledge now) {
@@ -233,7 +233,7 @@ final class Steps {
     /** Sleeps for the ring delay, so that every coordinator learns the joining node's pending ranges. */
     Behavior<Command> awaitPendingRanges(RingKnowledge now, Function<RingKnowledge, Behavior<Command>> next) {
         var delay = operation.settings().ringDelay();
-        report("JOINING: sleeping " + delay.toMillis() + " ms for pending range setup");
+        report("JOINING: sleeping " + Amounts.duration(delay) + " for pending range setup");
         return sleep(delay, now, next);
     }
 

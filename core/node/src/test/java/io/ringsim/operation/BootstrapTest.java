@@ -54,7 +54,7 @@ class BootstrapTest {
             assertThat(ring.received)
                     .containsExactly(
                             "n4 JOINING: waiting for ring information",
-                            "n4 JOINING: sleeping 30000 ms for pending range setup",
+                            "n4 JOINING: sleeping 30s for pending range setup",
                             "n4 JOINING",
                             "n4 JOINING: Starting to bootstrap...",
                             "n4 NORMAL",

@@ -52,7 +52,7 @@ class RemoveNodeTest {
 
             assertThat(ring.received)
                     .containsExactly(
-                            "n1 Sleeping for 30000 ms to ensure n3 does not change",
+                            "n1 Sleeping for 30s to ensure n3 does not change",
                             "n1 Waiting for the new replicas to discard old copies of their ranges",
                             "n1 Waiting for the replicas to confirm epoch 1",
                             "n1 Advertising removal for n3",

@@ -75,9 +75,9 @@ class ReplaceTest {
             assertThat(ring.received)
                     .containsExactly(
                             "n5 JOINING: waiting for ring information",
-                            "n5 JOINING: sleeping 60000 ms to ensure that n3 is not alive",
+                            "n5 JOINING: sleeping 1m to ensure that n3 is not alive",
                             "n5 JOINING: Replacing a node with token(s): [200]",
-                            "n5 JOINING: sleeping 30000 ms for pending range setup",
+                            "n5 JOINING: sleeping 30s for pending range setup",
                             "n5 JOINING",
                             "n5 JOINING: Starting to bootstrap...",
                             "n5 NORMAL",
@@ -126,7 +126,7 @@ class ReplaceTest {
             assertThat(ring.received)
                     .containsExactly(
                             "n3 JOINING: waiting for ring information",
-                            "n3 JOINING: sleeping 30000 ms before streaming",
+                            "n3 JOINING: sleeping 30s before streaming",
                             "n3 JOINING",
                             "n3 JOINING: Replacing a node with token(s): [200]",
                             "n3 JOINING: Starting to bootstrap...",

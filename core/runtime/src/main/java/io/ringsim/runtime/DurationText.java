@@ -1,18 +1,36 @@
 package io.ringsim.runtime;
 
+import java.math.BigDecimal;
 import java.time.Duration;
-import java.util.Locale;
+import java.util.List;
 import org.apiguardian.api.API;
 
 /**
- * Formats durations for error messages.
+ * Formats durations for people. The notation is that of scenario files and command options, so every result that is not
+ * negative can be used as input.
  */
 @API(status = API.Status.INTERNAL)
 public final class DurationText {
     private DurationText() {}
 
-    /** Returns text such as {@code 0.25s}, {@code 5m} or {@code 15m33.438s}: ISO 8601 in lower case, without its prefix. */
+    /** Returns the exact duration: {@code 300us}, {@code 1.5ms}, {@code 5m}, {@code 15m33.438s} or {@code 2d3h}. */
     public static String of(Duration duration) {
-        return duration.toString().substring("PT".length()).toLowerCase(Locale.ROOT);
+        if (duration.isNegative()) {
+            return "-" + of(duration.negated());
+        }
+        var large =
+                part(duration.toDays(), "d") + part(duration.toHoursPart(), "h") + part(duration.toMinutesPart(), "m");
+        long nanos = duration.toSecondsPart() * 1_000_000_000L + duration.toNanosPart();
+        if (nanos == 0) {
+            return large.isEmpty() ? "0s" : large;
+        }
+        int scale = !large.isEmpty() || nanos >= 1_000_000_000 ? 9 : nanos >= 1_000_000 ? 6 : nanos >= 1_000 ? 3 : 0;
+        return large
+                + BigDecimal.valueOf(nanos, scale).stripTrailingZeros().toPlainString()
+                + List.of("ns", "us", "ms", "s").get(scale / 3);
+    }
+
+    private static String part(long amount, String unit) {
+        return amount == 0 ? "" : amount + unit;
     }
 }

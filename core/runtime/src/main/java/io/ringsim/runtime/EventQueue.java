@@ -2,6 +2,7 @@ package io.ringsim.runtime;
 
 import akka.actor.Cancellable;
 import akka.actor.SchedulerException;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.Objects;
 import java.util.function.Consumer;
@@ -68,7 +69,8 @@ public final class EventQueue {
     /** Returns the interval after checking that it is positive. */
     static long interval(long nanos) {
         if (nanos <= 0) {
-            throw new IllegalArgumentException("the interval must be positive: " + nanos + " ns");
+            throw new IllegalArgumentException(
+                    "the interval must be positive: " + DurationText.of(Duration.ofNanos(nanos)));
         }
         return nanos;
     }

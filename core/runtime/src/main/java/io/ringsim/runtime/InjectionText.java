@@ -81,12 +81,9 @@ final class InjectionText {
         };
     }
 
+    /** Formats a duration, rounded to four significant digits. */
     static String length(Duration duration) {
-        boolean isShort = duration.toSeconds() == 0;
-        return BigDecimal.valueOf(duration.toNanos(), isShort ? 6 : 9)
-                        .round(DIGITS)
-                        .stripTrailingZeros()
-                        .toPlainString()
-                + (isShort ? " ms" : " s");
+        return DurationText.of(Duration.ofNanos(
+                BigDecimal.valueOf(duration.toNanos()).round(DIGITS).longValue()));
     }
 }

@@ -68,6 +68,6 @@ public final class JunitHooks {
     private static AssertionError timedOut(Duration timeout, @Nullable Supplier<String> message) {
         var text = message == null ? null : message.get();
         return new AssertionFailedError((text == null || text.isBlank() ? "" : text + " ==> ")
-                + "execution timed out after " + timeout.toMillis() + " ms of virtual time");
+                + "execution timed out after " + DurationText.of(timeout) + " of virtual time");
     }
 }

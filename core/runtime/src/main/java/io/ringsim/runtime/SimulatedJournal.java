@@ -90,8 +90,8 @@ public final class SimulatedJournal {
      */
     public void latency(Duration minimum, Duration meanExtra) {
         if (minimum.isNegative() || meanExtra.isNegative()) {
-            throw new IllegalArgumentException(
-                    "the journal's latency must not be negative, but is " + minimum + " plus " + meanExtra);
+            throw new IllegalArgumentException("the journal's latency must not be negative, but is "
+                    + DurationText.of(minimum) + " plus " + DurationText.of(meanExtra));
         }
         database.latency(minimum, meanExtra);
     }

@@ -94,8 +94,8 @@ final class Watchdog {
         var stack = thread.getStackTrace();
         var violation = new WorldViolation((stuck == null ? "an event" : stuck.subject())
                 + " has not finished its turn after "
-                + soFar.toMillis() / 1e3
-                + "s of real time: it is looping or blocked, which stalls the whole simulation."
+                + DurationText.of(Duration.ofMillis(soFar.toMillis()))
+                + " of real time: it is looping or blocked, which stalls the whole simulation."
                 + " To allow more time, set SimulationSettings.turnTimeout(Duration)" + Simulation.missingAgentHint());
         violation.setStackTrace(stack);
         if (LOG.isErrorEnabled()) {

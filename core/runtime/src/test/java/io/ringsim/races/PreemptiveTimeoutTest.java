@@ -32,7 +32,7 @@ class PreemptiveTimeoutTest {
         assertThatThrownBy(() ->
                         assertTimeoutPreemptively(ofSeconds(5), () -> new CompletableFuture<>().join(), "no reply"))
                 .isInstanceOf(AssertionError.class)
-                .hasMessage("no reply ==> execution timed out after 5000 ms of virtual time");
+                .hasMessage("no reply ==> execution timed out after 5s of virtual time");
     }
 
     @Test

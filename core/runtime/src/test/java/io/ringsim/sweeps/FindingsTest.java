@@ -261,7 +261,7 @@ class FindingsTest {
         assertThat(outcome.failure)
                 .contains(
                         "guard is blocked in CountDownLatch.await",
-                        "visitor has waited for 3 s",
+                        "visitor has waited for 3s",
                         "guard has yet to process bob");
     }
 }

@@ -156,7 +156,7 @@ public record GossipSettings(
         seeds = List.copyOf(seeds);
         if (clusterName.isEmpty() || partitioner.isEmpty() || interval.toMillis() < 1) {
             throw new IllegalArgumentException("gossip needs a cluster name, a partitioner and an interval of at least"
-                    + " 1 ms: '" + clusterName + "', '" + partitioner + "', " + Amounts.duration(interval));
+                    + " 1ms: '" + clusterName + "', '" + partitioner + "', " + Amounts.duration(interval));
         }
     }
 

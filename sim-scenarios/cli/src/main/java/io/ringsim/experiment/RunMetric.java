@@ -62,13 +62,12 @@ public record RunMetric(String name, Unit unit) {
                 .toPlainString();
     }
 
+    /** Rounds to three significant digits, or from a minute on to seconds. */
     private static String time(double seconds) {
-        if (seconds >= 60) {
-            return Amounts.duration(Duration.ofSeconds(Math.round(seconds)));
-        }
-        return seconds >= 1
-                ? rounded(seconds).toPlainString() + "s"
-                : rounded(seconds * 1e3).toPlainString() + "ms";
+        return Amounts.duration(
+                seconds >= 60
+                        ? Duration.ofSeconds(Math.round(seconds))
+                        : Duration.ofNanos(rounded(seconds * 1e9).longValue()));
     }
 
     private static BigDecimal rounded(double value) {

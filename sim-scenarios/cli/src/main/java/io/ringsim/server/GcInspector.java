@@ -75,7 +75,8 @@ final class GcInspector implements AutoCloseable {
             levelOf(collection.getGcName(), Duration.ofMillis(info.getDuration()))
                     .ifPresent(level -> log.accept(
                             level,
-                            collection.getGcName() + " paused the process for " + info.getDuration() + "ms ("
+                            collection.getGcName() + " paused the process for "
+                                    + Amounts.duration(Duration.ofMillis(info.getDuration())) + " ("
                                     + collection.getGcCause() + "); heap " + heap(info.getMemoryUsageBeforeGc())
                                     + " -> " + heap(info.getMemoryUsageAfterGc())));
         }

@@ -35,7 +35,8 @@ class GcInspectorTest {
             inspector.start();
             ManagementFactory.getMemoryMXBean().gc();
 
-            assertThat(lines.poll(1, TimeUnit.MINUTES)).matches(".+ paused the process for \\d+ms .*; heap .+ -> .+");
+            assertThat(lines.poll(1, TimeUnit.MINUTES))
+                    .matches(".+ paused the process for [\\d.]+m?s .*; heap .+ -> .+");
         }
     }
 }

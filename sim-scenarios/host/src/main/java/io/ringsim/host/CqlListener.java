@@ -10,6 +10,7 @@ import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.Receive;
 import akka.actor.typed.javadsl.TimerScheduler;
 import io.ringsim.cql.server.CqlServer;
+import io.ringsim.data.Amounts;
 import io.ringsim.ring.NodeId;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -134,7 +135,7 @@ final class CqlListener extends AbstractBehavior<CqlListener.Command> {
 
     private Behavior<Command> scheduleRetry(String problem, CqlServer.Closed result) {
         if (!isAwaited && !problem.equals(lastProblem)) {
-            getContext().getLog().error("{}: {}. Retrying every {}s", node, problem, RETRY.toSeconds());
+            getContext().getLog().error("{}: {}. Retrying every {}", node, problem, Amounts.duration(RETRY));
             lastProblem = problem;
         }
         isAwaited = false;

@@ -9,6 +9,7 @@ import io.ringsim.cql.server.DirectSession;
 import io.ringsim.cql.type.CqlValue;
 import io.ringsim.data.Cell;
 import io.ringsim.host.GatewayMessage.Action;
+import io.ringsim.input.Units;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -83,7 +84,8 @@ public final class Table<K, V> {
      */
     public Table<K, V> withTtl(Duration ttl) {
         if (ttl.toSeconds() < 1 || ttl.toSeconds() > Cell.MAX_TTL || ttl.toNanosPart() != 0) {
-            throw new IllegalArgumentException("a TTL has whole seconds, from 1 second to 20 years, not " + ttl);
+            throw new IllegalArgumentException(
+                    "a TTL has whole seconds, from 1 second to 20 years, not " + Units.formatDuration(ttl));
         }
         return with(new Options(options.level(), (int) ttl.toSeconds(), options.readsBeforeWrite()));
     }

@@ -1,5 +1,6 @@
 package io.ringsim.scenario;
 
+import io.ringsim.data.Amounts;
 import io.ringsim.gossip.FailureDetector;
 import io.ringsim.host.Profile;
 import io.ringsim.input.Units;
@@ -94,7 +95,8 @@ public record ModelPlugins(
         var silence = detector.get().maxSilence();
         if (silence.isNegative() || silence.compareTo(Duration.ofDays(365)) > 0) {
             throw DETECTORS.invalidResult(
-                    detector.name(), "returned " + silence + " from maxSilence; return 0 to 365 days");
+                    detector.name(),
+                    "returned " + Amounts.duration(silence) + " from maxSilence; return 0 to 365 days");
         }
         return silence;
     }

@@ -1,5 +1,6 @@
 package io.ringsim.sim;
 
+import io.ringsim.data.Amounts;
 import java.time.Duration;
 import java.util.function.Consumer;
 import org.apiguardian.api.API;
@@ -30,7 +31,8 @@ public final class InjectedFault {
      */
     public void during(Duration duration) {
         if (duration.isNegative() || duration.isZero()) {
-            throw new IllegalArgumentException("the duration of a fault must be positive, but is " + duration);
+            throw new IllegalArgumentException(
+                    "the duration of a fault must be positive, but is " + Amounts.duration(duration));
         }
         ring.directly(() -> endAfter.accept(duration));
     }

@@ -7,6 +7,7 @@ import akka.actor.typed.Behavior;
 import io.ringsim.client.ConsistencyLevel;
 import io.ringsim.client.ReadOutcome;
 import io.ringsim.client.WriteOutcome;
+import io.ringsim.data.Amounts;
 import io.ringsim.data.Mutation;
 import io.ringsim.data.PartitionQuery;
 import io.ringsim.host.HostSettings.Tuning;
@@ -499,7 +500,8 @@ public final class SimulatedNode {
      */
     public RunningOperation drainAndRestart(Duration downtime) {
         if (downtime.isNegative()) {
-            throw new IllegalArgumentException("the downtime must not be negative, but is " + downtime);
+            throw new IllegalArgumentException(
+                    "the downtime must not be negative, but is " + Amounts.duration(downtime));
         }
         process();
         return ring.route(run -> run.restart(this, downtime), () -> ring.restart(this, downtime));

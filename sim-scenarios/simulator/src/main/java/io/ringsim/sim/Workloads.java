@@ -1,6 +1,7 @@
 package io.ringsim.sim;
 
 import io.ringsim.check.DataLocation;
+import io.ringsim.data.Amounts;
 import io.ringsim.data.Key;
 import io.ringsim.data.Partition;
 import io.ringsim.data.TableId;
@@ -373,7 +374,7 @@ final class Workloads {
                 && ring.node(node).disk() instanceof RowsNodeDisk disk) {
             var period = periodic.period();
             var unsafe = ring.now().minus(disk.faultHistory().oldestUnsynced(period.plus(period.dividedBy(2))));
-            var reason = node + " crashed, and it fsyncs its commit log only every " + period.toMillis() + " ms";
+            var reason = node + " crashed, and it fsyncs its commit log only every " + Amounts.duration(period);
             ring.recordLoss(node, unsafe, false);
             for (var clients : running) {
                 var copies = new TreeMap<Key, Partition>();

@@ -1,5 +1,6 @@
 package io.ringsim.storage.commitlog;
 
+import io.ringsim.data.Amounts;
 import java.time.Duration;
 import org.apiguardian.api.API;
 
@@ -49,7 +50,8 @@ public record CommitLogSettings(
                     + " bytes, and growAhead and spareSegments must not be negative");
         }
         if (appendDelay.isNegative()) {
-            throw new IllegalArgumentException("appendDelay must not be negative, but is " + appendDelay);
+            throw new IllegalArgumentException(
+                    "appendDelay must not be negative, but is " + Amounts.duration(appendDelay));
         }
     }
 

@@ -3,6 +3,7 @@ package io.ringsim.streaming.files;
 import akka.actor.typed.ActorSystem;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
+import io.ringsim.data.Amounts;
 import io.ringsim.input.Suggestion;
 import io.ringsim.streaming.StreamingSettings;
 import java.time.Duration;
@@ -38,8 +39,8 @@ public record FileStreamingSettings(
     public FileStreamingSettings {
         require(window >= 1 << 20 && window <= 64 << 20, "window must be from 1 MiB to 64 MiB", window);
         require(maxRetries >= 0, "max-retries must not be negative", maxRetries);
-        require(!resumeTimeout.isNegative(), "resume-timeout must not be negative", resumeTimeout);
-        require(idleTimeout.toSeconds() >= 1, "idle-timeout must be at least 1s", idleTimeout);
+        require(!resumeTimeout.isNegative(), "resume-timeout must not be negative", Amounts.duration(resumeTimeout));
+        require(idleTimeout.toSeconds() >= 1, "idle-timeout must be at least 1s", Amounts.duration(idleTimeout));
         long lowest = CHECKS_PER_TIMEOUT * (long) FileTail.CONTENT_BYTES / idleTimeout.toSeconds();
         require(
                 throughput == 0 || throughput >= lowest,

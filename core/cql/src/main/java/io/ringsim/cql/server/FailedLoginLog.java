@@ -1,5 +1,6 @@
 package io.ringsim.cql.server;
 
+import io.ringsim.data.Amounts;
 import java.time.Duration;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -36,8 +37,8 @@ final class FailedLoginLog {
 
     private synchronized void endInterval() {
         if (failures > LINES_PER_INTERVAL) {
-            log.accept((failures - LINES_PER_INTERVAL) + " more failed logins in the last " + INTERVAL.toSeconds()
-                    + " s; the last was from " + lastClient);
+            log.accept((failures - LINES_PER_INTERVAL) + " more failed logins in the last " + Amounts.duration(INTERVAL)
+                    + "; the last was from " + lastClient);
         }
         failures = 0;
     }

@@ -72,7 +72,7 @@ class CqlAuthenticatorTest {
         assertThat(log)
                 .hasSize(FailedLoginLog.LINES_PER_INTERVAL + 2)
                 .startsWith("Failed login of user 'eve?ERROR forged' from 10.0.0.7: unknown user or wrong password")
-                .contains("90 more failed logins in the last 10 s; the last was from 10.0.0.7")
+                .contains("90 more failed logins in the last 10s; the last was from 10.0.0.7")
                 .noneMatch(line -> line.contains("guess"));
     }
 }

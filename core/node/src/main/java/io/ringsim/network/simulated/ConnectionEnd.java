@@ -1,5 +1,6 @@
 package io.ringsim.network.simulated;
 
+import io.ringsim.runtime.DurationText;
 import io.ringsim.runtime.EventQueue;
 import java.time.Duration;
 import java.util.Comparator;
@@ -166,7 +167,7 @@ final class ConnectionEnd {
         retry = null;
         if (wire.now() >= deadline) {
             lose(flow.to + " acknowledged nothing for "
-                    + LatencyText.format(Duration.ofNanos(wire.userTimeout(flow.channel))));
+                    + DurationText.of(Duration.ofNanos(wire.userTimeout(flow.channel))));
         } else {
             retransmit(unacknowledged.poll());
         }

@@ -1,5 +1,6 @@
 package io.ringsim.network.simulated;
 
+import io.ringsim.runtime.DurationText;
 import java.time.Duration;
 import org.apiguardian.api.API;
 
@@ -34,7 +35,7 @@ public sealed interface Latency {
 
         @Override
         public String toString() {
-            return LatencyText.format(value);
+            return DurationText.of(value);
         }
     }
 
@@ -62,7 +63,7 @@ public sealed interface Latency {
 
         @Override
         public String toString() {
-            return "uniform(" + LatencyText.format(min) + ", " + LatencyText.format(max) + ")";
+            return "uniform(" + DurationText.of(min) + ", " + DurationText.of(max) + ")";
         }
     }
 
@@ -90,7 +91,7 @@ public sealed interface Latency {
 
         @Override
         public String toString() {
-            return "lognormal(p50=" + LatencyText.format(p50) + ", p99=" + LatencyText.format(p99) + ")";
+            return "lognormal(p50=" + DurationText.of(p50) + ", p99=" + DurationText.of(p99) + ")";
         }
     }
 
@@ -116,14 +117,14 @@ public sealed interface Latency {
 
         @Override
         public String toString() {
-            return "exponential(mean=" + LatencyText.format(mean) + ")";
+            return "exponential(mean=" + DurationText.of(mean) + ")";
         }
     }
 
     private static void requireAtLeast(Duration least, Duration value, String name) {
         if (value.compareTo(least) < 0) {
             throw new IllegalArgumentException(
-                    name + " must be at least " + LatencyText.format(least) + ", not " + LatencyText.format(value));
+                    name + " must be at least " + DurationText.of(least) + ", not " + DurationText.of(value));
         }
     }
 }

@@ -84,7 +84,7 @@ public record NetworkSettings(
      * The TCP timeouts of reliable channels. Immutable.
      *
      * @param retransmissionTimeout how long beyond the round-trip time the sender waits for an acknowledgement before
-     *     it retransmits; doubles with each retry; at least 1 ms (Linux: 200 ms)
+     *     it retransmits; doubles with each retry; at least 1ms (Linux: 200 ms)
      * @param retransmissionTimeoutMax the upper limit of the exponential backoff (Linux: 120 s)
      * @param userTimeout how long data may remain unacknowledged before the sender closes the connection
      *     (cassandra.yaml's {@code internode_tcp_user_timeout}: 30 s)
@@ -108,7 +108,7 @@ public record NetworkSettings(
             userTimeouts = Collections.unmodifiableSortedMap(new TreeMap<>(userTimeouts));
             if (retransmissionTimeout.compareTo(Duration.ofMillis(1)) < 0) {
                 throw new IllegalArgumentException(
-                        "retransmissionTimeout must be at least 1 ms, not " + Amounts.duration(retransmissionTimeout));
+                        "retransmissionTimeout must be at least 1ms, not " + Amounts.duration(retransmissionTimeout));
             }
         }
 

@@ -16,11 +16,11 @@ class LatencyTest {
 
     @Test
     void isPrintedAsInScenarioFiles() {
-        assertThat(new Latency.Constant(Duration.ZERO)).hasToString("0ns");
+        assertThat(new Latency.Constant(Duration.ZERO)).hasToString("0s");
         assertThat(new Latency.Constant(Duration.ofNanos(1_500_000))).hasToString("1500us");
         assertThat(new Latency.Constant(Duration.ofSeconds(2))).hasToString("2s");
         assertThat(new Latency.Constant(Duration.ofHours(3))).hasToString("3h");
-        assertThat(new Latency.Uniform(Duration.ZERO, Duration.ofMinutes(1))).hasToString("uniform(0ns, 1m)");
+        assertThat(new Latency.Uniform(Duration.ZERO, Duration.ofMinutes(1))).hasToString("uniform(0s, 1m)");
         assertThat(LOG_NORMAL).hasToString("lognormal(p50=300us, p99=4ms)");
     }
 

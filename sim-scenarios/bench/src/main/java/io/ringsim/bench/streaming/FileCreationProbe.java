@@ -1,6 +1,7 @@
 package io.ringsim.bench.streaming;
 
 import io.ringsim.bench.harness.BenchFolder;
+import io.ringsim.data.Amounts;
 import io.ringsim.runtime.RealWorld;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -30,9 +31,8 @@ final class FileCreationProbe {
         try {
             var perFile = perFile();
             if (perFile.compareTo(SLOW) > 0) {
-                progress.accept(
-                        "creating a file takes " + perFile.toNanos() / 1_000 + " us, which lowers the ratios for"
-                                + " small SSTables; ext4 is slow for six minutes after many deletions, as in a build");
+                progress.accept("creating a file takes " + Amounts.duration(perFile) + ", which lowers the ratios for"
+                        + " small SSTables; ext4 is slow for six minutes after many deletions, as in a build");
             }
         } catch (IOException failed) {
             throw new UncheckedIOException(failed);

@@ -11,6 +11,7 @@ import akka.stream.stage.GraphStage;
 import akka.stream.stage.GraphStageLogic;
 import akka.stream.stage.TimerGraphStageLogic;
 import akka.util.ByteString;
+import io.ringsim.data.Amounts;
 import io.ringsim.network.guard.ByteQueue;
 import io.ringsim.network.guard.ConnectionSlots;
 import java.nio.ByteOrder;
@@ -185,7 +186,7 @@ final class FrameGuard extends GraphStage<FlowShape<ByteString, ByteString>> {
         public void onTimer(Object key) {
             isRetry = true;
             if (key == MAGIC && !hasPassedFrame) {
-                refuse("completed no handshake within " + headerTimeout.toSeconds() + "s");
+                refuse("completed no handshake within " + Amounts.duration(headerTimeout));
             }
         }
 

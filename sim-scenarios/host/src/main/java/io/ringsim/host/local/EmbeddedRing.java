@@ -27,6 +27,7 @@ import io.ringsim.cql.statement.StatementStep;
 import io.ringsim.cql.syntax.Statement;
 import io.ringsim.cql.syntax.SyntaxError;
 import io.ringsim.cql.system.CqlClusterInfo;
+import io.ringsim.data.Amounts;
 import io.ringsim.data.TableId;
 import io.ringsim.data.TableMetadata;
 import io.ringsim.host.CqlHooks;
@@ -405,7 +406,7 @@ public final class EmbeddedRing implements AutoCloseable {
         for (var problem = pending.get(); problem.isPresent(); problem = pending.get()) {
             if (System.nanoTime() - deadline > 0) {
                 throw new IllegalStateException(
-                        problem.get() + " after " + TIMEOUT.toSeconds() + "s; is the machine overloaded?");
+                        problem.get() + " after " + Amounts.duration(TIMEOUT) + "; is the machine overloaded?");
             }
             LockSupport.parkNanos(POLL_INTERVAL.toNanos());
         }
@@ -781,12 +782,12 @@ public final class EmbeddedRing implements AutoCloseable {
     public synchronized void advanceClock(Duration duration) {
         if (duration.isNegative()) {
             throw new IllegalArgumentException(
-                    "the clock only moves forward; use a positive duration, not " + duration);
+                    "the clock only moves forward; use a positive duration, not " + Amounts.duration(duration));
         }
         var remaining = Duration.between(now(), CLOCK_MAX);
         if (duration.compareTo(remaining) > 0) {
             throw new IllegalArgumentException("the clock cannot pass " + CLOCK_MAX + "; advance it by at most "
-                    + remaining.toDays() + " days, or start a new ring");
+                    + Amounts.duration(remaining) + ", or start a new ring");
         }
         var offset = Clock.of(host).offset().plus(duration);
         clockOffset.write(Collections.max(List.of(offset, Clock.of(host).timestampOffset())));

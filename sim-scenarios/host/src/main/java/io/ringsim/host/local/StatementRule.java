@@ -12,6 +12,7 @@ import io.ringsim.cql.response.CqlResponse;
 import io.ringsim.cql.server.Interceptor.CqlRequest;
 import io.ringsim.cql.statement.BoundStatement;
 import io.ringsim.cql.statement.ConsistencyCodes;
+import io.ringsim.data.Amounts;
 import io.ringsim.host.local.StatementSelector.Access;
 import io.ringsim.host.local.StatementSelector.Verb;
 import java.time.Duration;
@@ -70,7 +71,7 @@ public record StatementRule(String statements, OptionalInt node, OptionalInt tim
             throw new IllegalArgumentException("a rule must apply at least once, not " + times.getAsInt() + " times");
         }
         if (delay.isNegative() || (effect == Effect.DELAY && delay.isZero())) {
-            throw new IllegalArgumentException("the delay must be positive, not " + delay.toMillis() + " ms");
+            throw new IllegalArgumentException("the delay must be positive, not " + Amounts.duration(delay));
         }
     }
 

@@ -1,5 +1,6 @@
 package io.ringsim.scenario.check;
 
+import io.ringsim.data.Amounts;
 import io.ringsim.ring.NodeId;
 import io.ringsim.scenario.FaultTarget;
 import io.ringsim.scenario.Impact;
@@ -51,7 +52,7 @@ final class FailedStreams {
                                 isInTime(fault, failure.session(), faults) && explains(fault, failure, sessions)))
                 .map(Failure::session)
                 .map(session -> "the stream session of " + session.node() + " with " + session.peer() + " failed at "
-                        + session.ended().toMillis() / 1_000.0 + "s, but no fault affected it: " + session.failure())
+                        + Amounts.timestamp(session.ended()) + ", but no fault affected it: " + session.failure())
                 .toList();
     }
 

@@ -1,5 +1,6 @@
 package io.ringsim.scenario.check;
 
+import io.ringsim.data.Amounts;
 import io.ringsim.host.HostSettings.Tuning;
 import io.ringsim.network.Channel;
 import io.ringsim.network.WireMessage;
@@ -121,10 +122,10 @@ public final class SendingRates implements NetworkObserver {
         }
         return Optional.of(String.format(
                 Locale.ROOT,
-                "%s sent %d bytes in %.1fs, but the limit is %d bytes per second",
+                "%s sent %d bytes in %s, but the limit is %d bytes per second",
                 node,
                 sent.bytes(),
-                sent.seconds(),
+                Amounts.duration(Duration.ofMillis(Math.round(sent.seconds() * 1e3))),
                 limit.bytesPerSecond()));
     }
 }

@@ -1,5 +1,6 @@
 package io.ringsim.scenario.check;
 
+import io.ringsim.data.Amounts;
 import io.ringsim.scenario.Impact;
 import io.ringsim.scenario.log.RunResult.FaultRun;
 import io.ringsim.scenario.log.SessionLog.Silence;
@@ -27,9 +28,8 @@ final class SilentPeers {
                 .filter(silence -> !timeout.isZero() && silence.duration().compareTo(limit) > 0)
                 .filter(silence -> faults.stream().noneMatch(fault -> explains(fault, silence)))
                 .map(silence -> silence.node() + " received nothing from " + silence.peer() + " for "
-                        + silence.duration().toMillis() / 1_000.0 + "s starting at "
-                        + silence.from().toMillis() / 1_000.0
-                        + "s and kept waiting; the socket timeout is " + timeout.toMillis() / 1_000.0 + "s")
+                        + Amounts.duration(silence.duration()) + " starting at " + Amounts.timestamp(silence.from())
+                        + " and kept waiting; the socket timeout is " + Amounts.duration(timeout))
                 .toList();
     }
 

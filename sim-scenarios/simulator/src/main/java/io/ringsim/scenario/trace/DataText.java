@@ -14,6 +14,7 @@ import io.ringsim.data.RangeQuery;
 import io.ringsim.data.Row;
 import io.ringsim.data.Slice;
 import io.ringsim.data.TableId;
+import io.ringsim.input.Units;
 import io.ringsim.runtime.VirtualClock;
 import io.ringsim.sim.SimulatedRing;
 import io.ringsim.workload.Clients;
@@ -25,7 +26,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
@@ -48,16 +48,12 @@ final class DataText {
         return VirtualClock.EPOCH.plus(ring.simulation().now().minus(ring.now()));
     }
 
-    /** Formats a write timestamp as the time since the start of the run, to the microsecond: {@code 1m02.345678s}. */
+    /** Formats a write timestamp as the time since the start of the run, to the microsecond: {@code 1m2.345678s}. */
     String timestamp(long micros) {
         if (micros < beganMicros - RELATIVE_MICROS_MAX || micros > beganMicros + RELATIVE_MICROS_MAX) {
             return Long.toString(micros);
         }
-        var time = Duration.of(Math.abs(micros - beganMicros), ChronoUnit.MICROS);
-        String format = time.toHours() > 0 ? "%1$dh%2$02dm%3$02d" : time.toMinutes() > 0 ? "%2$dm%3$02d" : "%3$d";
-        return (micros < beganMicros ? "-" : "")
-                + String.format(Locale.ROOT, format, time.toHours(), time.toMinutesPart(), time.toSecondsPart())
-                + String.format(Locale.ROOT, ".%06ds", time.toNanosPart() / 1_000);
+        return Units.formatDuration(Duration.of(micros - beganMicros, ChronoUnit.MICROS));
     }
 
     /** Formats the rows and tombstones of a partition, without its key. Rows with equal content are listed together. */

@@ -1,4 +1,4 @@
-import { escape, timestamp } from './format.js';
+import { duration, escape, timestamp } from './format.js';
 import { geometryOf, positionOf } from './layout.js';
 import { fill, put } from './page.js';
 
@@ -9,7 +9,7 @@ const ROW = 30;
 const TIMES = 76;
 const LIFELINE = 56;
 
-const elapsed = micros => micros < 1e6 ? `${(micros / 1000).toFixed(2)}ms` : `${(micros / 1e6).toFixed(2)}s`;
+const elapsed = micros => duration(micros / 1000);
 const colourOf = (request, hop) => `color:var(--${hop.arrived < 0 || hop.failed ? 'fault' : hop.to === request.node && hop.from || !hop.to ? 'good' : 'link'})`;
 
 function arrow(hop, [x1, y1], [x2, y2]) {

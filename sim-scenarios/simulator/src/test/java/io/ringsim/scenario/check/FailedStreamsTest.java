@@ -63,7 +63,7 @@ class FailedStreamsTest {
         for (Fault unrelated :
                 List.of(new Pause(N9, Optional.empty()), new ClockSkew(N9, Duration.ofSeconds(1), Optional.empty()))) {
             assertThat(withoutCause(FailureCause.OTHER, fault(unrelated.impact(), unrelated.target(), 0, 600)))
-                    .containsExactly("the stream session of n1 with n2 failed at 160.0s, but no fault affected it:"
+                    .containsExactly("the stream session of n1 with n2 failed at 2m40s, but no fault affected it:"
                             + " n2 violated the stream protocol");
         }
     }

@@ -36,6 +36,6 @@ class SendingRatesTest {
         assertThat(tooFast(session("n2", 90_000_000, 0), session("n3", 90_000_000, 10)))
                 .isEmpty();
         assertThat(tooFast(session("n2", 90_000_000, 0), session("n3", 90_000_000, 0)))
-                .containsExactly("n1 sent 180000000 bytes in 10.0s, but the limit is 10000000 bytes per second");
+                .containsExactly("n1 sent 180000000 bytes in 10s, but the limit is 10000000 bytes per second");
     }
 }

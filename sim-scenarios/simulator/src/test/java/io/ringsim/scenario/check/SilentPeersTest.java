@@ -38,8 +38,8 @@ class SilentPeersTest {
     void aNodeMayWaitUntilItsNextTimeoutCheck() {
         assertThat(tooLong(silence(10, 40))).isEmpty();
         assertThat(tooLong(silence(10, 50)))
-                .containsExactly("n1 received nothing from n2 for 40.0s starting at 10.0s and kept waiting;"
-                        + " the socket timeout is 20.0s");
+                .containsExactly("n1 received nothing from n2 for 40s starting at 10s and kept waiting;"
+                        + " the socket timeout is 20s");
     }
 
     @Test
