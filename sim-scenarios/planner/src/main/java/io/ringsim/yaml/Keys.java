@@ -38,7 +38,8 @@ public final class Keys {
         if (value instanceof Yaml.Mapping mapping) {
             return Optional.of(new Keys(mapping, path, problems));
         }
-        error(problems, value.place(), path + " must be a mapping", "use key: value pairs");
+        var advice = value instanceof Yaml.Scalar word ? Suggestion.advice(word.text()) : Optional.<String>empty();
+        error(problems, value.place(), path + " must be a mapping", advice.orElse("use key: value pairs"));
         return Optional.empty();
     }
 
@@ -162,6 +163,11 @@ public final class Keys {
 
     public void error(String key, String what, String remedy) {
         error(problems, placeOfValue(key), what, remedy);
+    }
+
+    /** Reports an error at the position of the whole mapping. */
+    public void error(String what, String remedy) {
+        problems.error(place(), what, remedy);
     }
 
     /** Reports every key that was never requested as unknown. A misspelled key is not also reported as missing. */

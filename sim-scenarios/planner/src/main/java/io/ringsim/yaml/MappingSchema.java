@@ -61,11 +61,6 @@ public record MappingSchema(Map<String, String> keys, List<String> required, Lis
         return "{ \"anyOf\": " + present(keys) + " }";
     }
 
-    /** Returns a constraint that allows at most one of the two keys. */
-    public static String notBoth(String one, String other) {
-        return "{ \"not\": { \"required\": " + texts(List.of(one, other)) + " } }";
-    }
-
     private static String present(String... keys) {
         return list(Stream.of(keys).map(key -> "{ \"required\": " + texts(List.of(key)) + " }"));
     }
@@ -73,6 +68,16 @@ public record MappingSchema(Map<String, String> keys, List<String> required, Lis
     /** Returns an enum type with the given values. */
     public static String enumOf(List<String> words) {
         return "{ \"enum\": " + texts(words) + " }";
+    }
+
+    /** Returns a type that accepts the values of both types. */
+    public static String either(String type, String other) {
+        return "{ \"anyOf\": " + list(Stream.of(type(type), type(other))) + " }";
+    }
+
+    /** Returns a type that accepts one value of the given type, or a list of at least one. */
+    public static String oneOrMore(String type) {
+        return either(type, "{ \"type\": \"array\", \"minItems\": 1, \"items\": " + type(type) + " }");
     }
 
     private static String texts(List<String> texts) {

@@ -1,9 +1,10 @@
 package io.ringsim.scenario.file;
 
 import io.ringsim.input.MalformedText;
-import io.ringsim.input.Problems;
 import io.ringsim.input.Units;
 import io.ringsim.network.simulated.Latency;
+import io.ringsim.scenario.ScenarioSymbols;
+import io.ringsim.scenario.syntax.KeyType;
 import io.ringsim.yaml.Keys;
 import io.ringsim.yaml.Yaml;
 import java.time.Duration;
@@ -12,42 +13,26 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Reads and writes network latency distributions. */
-record Latencies(Problems problems) {
+final class Latencies {
+    static final KeyType<Latency> TYPE = new KeyType<>("latency", Latencies::read, Latencies::write);
+
     private static final Pattern CALL =
             Pattern.compile("(\\w+)\\s*\\(\\s*(\\w+)\\s*=\\s*([^,\\s]+)\\s*,\\s*(\\w+)\\s*=\\s*([^)\\s]+)\\s*\\)");
     private static final Pattern EXPONENTIAL = Pattern.compile("exponential\\s*\\(\\s*mean\\s*=\\s*([^)\\s]+)\\s*\\)");
     private static final String LATENCIES =
             "use 300us, lognormal(p50=300us, p99=4ms), uniform(min=1ms, max=2ms) or exponential(mean=1ms)";
 
-    Latency read(Keys keys, String key, Latency fallback) {
-        Optional<Yaml> value = keys.value(key);
-        if (value.isPresent() && value.get() instanceof Yaml.Mapping) {
-            return keys.map(key).map(map -> latencyMap(map, fallback)).orElse(fallback);
+    private Latencies() {}
+
+    private static Optional<Latency> read(Keys keys, String key, ScenarioSymbols known) {
+        if (keys.value(key).orElse(null) instanceof Yaml.Mapping) {
+            keys.error(key, key + " must be a single value", LATENCIES);
+            return Optional.empty();
         }
-        return keys.read(key, Latencies::read).orElse(fallback);
+        return keys.read(key, Latencies::parse);
     }
 
-    private Latency latencyMap(Keys keys, Latency fallback) {
-        Optional<Duration> p50 = keys.read("p50", Units::time);
-        Optional<Duration> p99 = keys.read("p99", Units::time);
-        Optional<Duration> min = keys.read("min", Units::time);
-        Optional<Duration> max = keys.read("max", Units::time);
-        keys.finish();
-        try {
-            if (p50.isPresent() && p99.isPresent() && min.isEmpty() && max.isEmpty()) {
-                return logNormal(p50.get(), p99.get());
-            }
-            if (min.isPresent() && max.isPresent() && p50.isEmpty() && p99.isEmpty()) {
-                return uniform(min.get(), max.get());
-            }
-            Keys.error(problems, keys.place(), "latency is incomplete", LATENCIES);
-        } catch (MalformedText invalid) {
-            Keys.error(problems, keys.place(), invalid.description(), invalid.remedy());
-        }
-        return fallback;
-    }
-
-    static Latency read(String text) {
+    private static Latency parse(String text) {
         Matcher call = CALL.matcher(text.strip());
         if (!text.contains("(")) {
             return new Latency.Constant(Units.time(text));
@@ -85,7 +70,7 @@ record Latencies(Problems problems) {
         return new Latency.Uniform(min, max);
     }
 
-    static String write(Latency latency) {
+    private static String write(Latency latency) {
         if (latency instanceof Latency.LogNormal distribution) {
             return "lognormal(p50=" + Units.formatDuration(distribution.p50()) + ", p99="
                     + Units.formatDuration(distribution.p99()) + ")";
