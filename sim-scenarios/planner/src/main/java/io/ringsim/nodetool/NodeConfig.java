@@ -81,7 +81,7 @@ public record NodeConfig(
      */
     public record Topology(
             List<String> keys, OptionalInt allocationFactor, String allocationKeyspace, String defaultCompaction) {
-        static final Topology NONE = new Topology(List.of(), OptionalInt.empty(), "", "");
+        public static final Topology NONE = new Topology(List.of(), OptionalInt.empty(), "", "");
 
         public Topology {
             keys = List.copyOf(keys);

@@ -1,8 +1,7 @@
 /**
  * Parsers that build a ring from nodetool output and Cassandra configuration files. They read {@code nodetool ring},
- * {@code status} and {@code describering} of Cassandra 1.1 to 5, {@code cassandra.yaml}, and the
- * {@code storage-conf.xml} of 0.6. Pasted output may include prompts, email quoting and log prefixes. The entry point
- * is {@link io.ringsim.nodetool.RingFiles}.
+ * {@code status} and {@code describering} of Cassandra 1.1 to 5, and {@code cassandra.yaml}. Pasted output may include
+ * prompts, email quoting and log prefixes. The entry point is {@link io.ringsim.nodetool.RingFiles}.
  */
 @API(status = API.Status.INTERNAL)
 @NullMarked

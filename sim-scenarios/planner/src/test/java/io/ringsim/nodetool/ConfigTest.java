@@ -9,6 +9,7 @@ import io.ringsim.input.BadInput;
 import io.ringsim.input.Problems;
 import io.ringsim.input.Source;
 import io.ringsim.input.Units;
+import io.ringsim.storageconf.StorageConf;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;

@@ -1,6 +1,7 @@
-package io.ringsim.nodetool;
+package io.ringsim.storageconf;
 
 import io.ringsim.input.MalformedText;
+import io.ringsim.nodetool.NodeConfig;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.List;

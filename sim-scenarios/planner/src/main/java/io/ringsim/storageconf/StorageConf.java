@@ -1,4 +1,4 @@
-package io.ringsim.nodetool;
+package io.ringsim.storageconf;
 
 import io.ringsim.data.TableMetadata;
 import io.ringsim.input.BadInput;
@@ -7,6 +7,7 @@ import io.ringsim.input.Problems;
 import io.ringsim.input.Source;
 import io.ringsim.input.SourceSpan;
 import io.ringsim.input.Suggestion;
+import io.ringsim.nodetool.NodeConfig;
 import io.ringsim.ring.Partitioner;
 import io.ringsim.storage.engine.SyncMode;
 import io.ringsim.storage.table.ResourceLimits.CacheFractions;

@@ -1,4 +1,4 @@
-package io.ringsim.nodetool;
+package io.ringsim.storageconf;
 
 import io.ringsim.input.Problems;
 import io.ringsim.input.Source;

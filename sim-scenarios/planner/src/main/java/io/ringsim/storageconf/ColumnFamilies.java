@@ -1,4 +1,4 @@
-package io.ringsim.nodetool;
+package io.ringsim.storageconf;
 
 import io.ringsim.data.ComparatorType;
 import io.ringsim.data.TableId;
