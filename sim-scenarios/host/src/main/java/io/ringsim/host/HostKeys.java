@@ -85,9 +85,16 @@ public final class HostKeys {
     }
 
     /** Implements {@link HostSettings#create}. */
-    static HostSettings embedded(ActorSystem<?> system) {
+    static HostSettings embedded(ActorSystem<?> system, Config overrides) {
         var problems = new Problems();
-        var keys = new HostKeys(ROOT, system.settings().config().getConfig(ROOT), problems, Optional.of(system));
+        var config = overrides
+                .withFallback(system.settings().config().getConfig(ROOT))
+                .resolve();
+        var keys = new HostKeys(ROOT, config, problems, Optional.of(system));
+        Stream.of("request-timeout", "follow-cluster", "remove-after", "repair-interval")
+                .filter(overrides.root()::containsKey)
+                .forEach(key -> keys.invalid(
+                        key, "cannot be overridden for one host", "set it in the configuration of the actor system"));
         var settings = keys.settings();
         if (settings.channels().isPresent()) { // otherwise all traffic uses the Artery that the application owns
             keys.checkInternodeTls("");

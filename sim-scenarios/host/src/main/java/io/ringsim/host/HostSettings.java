@@ -1,6 +1,8 @@
 package io.ringsim.host;
 
 import akka.actor.typed.ActorSystem;
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigFactory;
 import io.ringsim.coordinator.CoordinatorSettings;
 import io.ringsim.cql.server.CqlAccessSettings;
 import io.ringsim.data.TableMetadata;
@@ -25,7 +27,7 @@ import java.util.TreeMap;
 import org.apiguardian.api.API;
 
 /**
- * The settings of a {@link RingHost}. Start with {@link #create}, and change values with the {@code with} methods.
+ * The settings of a {@link RingHost}. {@link #create} reads them from the keys of {@code ringsim.host}.
  * Immutable and thread-safe.
  *
  * @param ring the settings that must be the same on all hosts of the ring
@@ -195,6 +197,14 @@ public record HostSettings(
                     Profile.RINGSIM.requests());
         }
 
+        /** {@return the streaming settings in effect} Limits for entire SSTables apply only if those are streamed. */
+        public StreamingSettings streamingInEffect() {
+            var limits = streaming.throughput();
+            return engine.streamEntireSSTables()
+                    ? streaming
+                    : streaming.withThroughput(limits.outbound(), limits.interDc());
+        }
+
         /** {@return a copy with other storage engine settings} */
         public Tuning with(EngineSettings changed) {
             return new Tuning(changed, streaming, operations, requests);
@@ -289,7 +299,18 @@ public record HostSettings(
      *     in {@code ringsim node}
      */
     public static HostSettings create(ActorSystem<?> system) {
-        return HostKeys.embedded(system);
+        return create(system, ConfigFactory.empty());
+    }
+
+    /**
+     * Reads the settings as {@link #create(ActorSystem)} does, with other values for some keys.
+     *
+     * @param overrides keys of {@code ringsim.host} without that prefix, such as {@code ring-delay = 10s}
+     * @throws IllegalArgumentException also if a key applies to the whole actor system: {@code request-timeout},
+     *     {@code follow-cluster}, {@code remove-after} or {@code repair-interval}
+     */
+    public static HostSettings create(ActorSystem<?> system, Config overrides) {
+        return HostKeys.embedded(system, overrides);
     }
 
     /** {@return the name of the host: the name of its first node, without a suffix such as {@code -1}} */

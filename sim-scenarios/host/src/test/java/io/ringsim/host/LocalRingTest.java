@@ -11,6 +11,7 @@ import akka.actor.typed.ActorSystem;
 import akka.actor.typed.Props;
 import akka.actor.typed.SupervisorStrategy;
 import akka.actor.typed.javadsl.Behaviors;
+import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigUtil;
 import io.ringsim.host.RingException.Kind;
 import io.ringsim.ring.NodeId;
@@ -63,6 +64,17 @@ class LocalRingTest {
 
     private List<CqlRow> cql(String statement, @Nullable Object... values) {
         return members.await(ring.execute(statement, QUORUM, values));
+    }
+
+    @Test
+    void keysCanBeOverriddenInCodeUnlessTheyApplyToTheWholeSystem() {
+        var settings = HostSettings.create(system, ConfigFactory.parseString("ring-delay = 7s"));
+
+        assertThat(SettingTable.RING_DELAY.get(settings.tuning())).hasSeconds(7);
+        assertThat(settings.nodes()).hasSize(3);
+        assertThatThrownBy(() ->
+                        HostSettings.create(system, ConfigFactory.parseString("ring-dilay = 7s, request-timeout = 5s")))
+                .hasMessageContainingAll("did you mean ring-delay?", "request-timeout: cannot be overridden");
     }
 
     @Test

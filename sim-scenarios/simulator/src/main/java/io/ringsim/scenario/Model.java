@@ -77,11 +77,7 @@ public record Model(
 
     /** Returns the streaming settings in effect. Limits for entire SSTables apply only if those are streamed. */
     public StreamingSettings streaming() {
-        var streaming = tuning.streaming();
-        var limits = streaming.throughput();
-        return tuning.engine().streamEntireSSTables()
-                ? streaming
-                : streaming.withThroughput(limits.outbound(), limits.interDc());
+        return tuning.streamingInEffect();
     }
 
     /** Returns a copy with the given tuning. */

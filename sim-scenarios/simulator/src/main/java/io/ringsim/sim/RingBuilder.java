@@ -1,7 +1,12 @@
 package io.ringsim.sim;
 
 import io.ringsim.data.TableId;
+import io.ringsim.host.HostSettings.Tuning;
 import io.ringsim.host.Profile;
+import io.ringsim.host.Setting;
+import io.ringsim.host.SettingTable;
+import io.ringsim.input.MalformedText;
+import io.ringsim.input.Suggestion;
 import io.ringsim.ring.Keyspace;
 import io.ringsim.ring.Location;
 import io.ringsim.ring.NodeId;
@@ -12,6 +17,7 @@ import io.ringsim.runtime.SeedRun;
 import io.ringsim.runtime.SimulationSettings;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 
@@ -24,6 +30,7 @@ public final class RingBuilder {
     private static final TableId TABLE = new TableId("ks", "t");
 
     private final int nodes;
+    private final Map<String, String> values = new TreeMap<>();
     private Partitioner partitioner = Profile.RINGSIM.partitioner();
     private int tokens = Profile.RINGSIM.numTokens();
     private Profile profile = Profile.RINGSIM;
@@ -118,6 +125,29 @@ public final class RingBuilder {
         return settings(RingSettings.of(profile));
     }
 
+    /**
+     * Sets a setting of all nodes, whatever the profile is, as in {@code set("model.ring_delay", "10s")}. The network,
+     * the hardware and plug-ins are set through {@code RingScenario}.
+     *
+     * @param key the key of a scenario file
+     * @param value the value, with its unit; {@link #start} checks it
+     * @throws IllegalArgumentException if the key is not a setting of a node
+     */
+    public RingBuilder set(String key, String value) {
+        var known = SettingTable.all().stream().map(RingBuilder::keyOf).toList();
+        if (!known.contains(key)) {
+            throw new IllegalArgumentException(
+                    "'" + key + "' is not a setting of a node, and other keys need a RingScenario; "
+                            + Suggestion.remedy(key, known));
+        }
+        values.put(key, value);
+        return this;
+    }
+
+    private static String keyOf(Setting<?> setting) {
+        return "model." + setting.name();
+    }
+
     /** Sets the subsystem settings. The default is {@link RingSettings#defaults}. */
     public RingBuilder settings(RingSettings other) {
         settings = other;
@@ -128,13 +158,32 @@ public final class RingBuilder {
      * Starts the ring, and runs the simulation until all members are NORMAL.
      *
      * @return the running ring, which the caller must close
+     * @throws IllegalArgumentException if a value of {@link #set} is invalid, or has no effect with the profile
      * @throws IllegalStateException if the members do not come up
      */
     public SimulatedRing start() {
         var ring = SimulatedRing.start(
-                design(), settings, SimulationSettings.defaults().seed(seed));
+                design(),
+                values.isEmpty() ? settings : settings.tuned(tuning()),
+                SimulationSettings.defaults().seed(seed));
         ring.allocateTokensWith(allocator());
         return ring;
+    }
+
+    private Tuning tuning() {
+        var tuning = settings.tuning();
+        for (var setting : SettingTable.all()) {
+            var key = keyOf(setting);
+            try {
+                tuning = values.containsKey(key) ? setting.read(values.get(key), tuning, profile) : tuning;
+            } catch (MalformedText invalid) {
+                throw new IllegalArgumentException(
+                        key + ": " + invalid.description() + "; " + invalid.remedy(), invalid);
+            } catch (Setting.NoEffect unused) {
+                throw new IllegalArgumentException(unused.description(key) + "; " + unused.remedy(), unused);
+            }
+        }
+        return tuning;
     }
 
     private TokenAllocator allocator() {

@@ -100,6 +100,18 @@ public record RingSettings(
         return tuning.engine();
     }
 
+    /**
+     * Returns a copy of a profile's settings with the node settings that a user has set by key. A profile without
+     * consistent range movement cannot gain it.
+     */
+    public RingSettings tuned(Tuning other) {
+        var operations = other.operations();
+        boolean isStrict = operations().consistentRangeMovement() && operations.consistentRangeMovement();
+        return with(other.with(other.streamingInEffect()).with(operations.withConsistentRangeMovement(isStrict)))
+                .with(storage.withCleanupThroughput(other.engine().compaction().throughput())
+                        .with(storage.model().withEntireSSTables(other.engine().streamEntireSSTables())));
+    }
+
     /** {@return a copy with the given settings of each node's subsystems} */
     public RingSettings with(Tuning other) {
         return new RingSettings(policy, other, membership, cluster, gossip, storage, network, costs);

@@ -11,6 +11,7 @@ import akka.actor.typed.ActorSystem;
 import akka.actor.typed.Extension;
 import akka.actor.typed.ExtensionId;
 import akka.actor.typed.Props;
+import com.typesafe.config.Config;
 import io.ringsim.network.remote.HostNetwork;
 import io.ringsim.network.remote.HostNetworkSettings;
 import io.ringsim.ring.NodeId;
@@ -76,7 +77,7 @@ public final class FileStreaming implements Extension {
 
     private FileStreaming(ActorSystem<?> system) {
         this.system = system;
-        this.settings = FileStreamingSettings.create(system);
+        this.settings = FileStreamingSettings.from(system.settings().config());
         this.calls = new FileSetCalls(system);
         start();
         CoordinatedShutdown.get(system)
@@ -98,11 +99,21 @@ public final class FileStreaming implements Extension {
     /**
      * Overrides the configured settings, and starts the extension if it is stopped. Idempotent.
      *
-     * @param changed the settings, usually derived from {@link FileStreamingSettings#create}
+     * @param overrides keys of {@code ringsim.file-streaming} without that prefix, such as {@code throughput = 0}
+     * @throws IllegalArgumentException if a value is out of range, or the key is {@code dispatcher}
+     * @throws com.typesafe.config.ConfigException if a key is unknown or has the wrong type
      * @throws IllegalStateException if sets are offered or being fetched with other settings, or the system is shutting
      *     down
      */
-    public synchronized FileStreaming init(FileStreamingSettings changed) {
+    public synchronized FileStreaming init(Config overrides) {
+        if (overrides.root().containsKey("dispatcher")) {
+            throw new IllegalArgumentException(
+                    "dispatcher cannot be overridden; set it in the configuration of the actor system");
+        }
+        var changed = FileStreamingSettings.from(overrides
+                .atPath(FileStreamingSettings.PATH)
+                .withFallback(system.settings().config())
+                .resolve());
         if (running != null && !changed.equals(settings)) {
             if (!running.offers.isEmpty() || !unfinished(running).isEmpty()) {
                 throw new IllegalStateException(

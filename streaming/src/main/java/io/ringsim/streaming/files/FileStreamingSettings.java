@@ -1,6 +1,5 @@
 package io.ringsim.streaming.files;
 
-import akka.actor.typed.ActorSystem;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
 import io.ringsim.input.Suggestion;
@@ -23,7 +22,7 @@ import java.util.TreeMap;
  * @param idleTimeout how long a session or a write may make no progress; at least 1 second
  *     (default 1 minute)
  */
-public record FileStreamingSettings(
+record FileStreamingSettings(
         long throughput, long window, int maxRetries, Duration resumeTimeout, Duration idleTimeout) {
     static final String PATH = "ringsim.file-streaming";
     private static final List<String> KEYS =
@@ -35,7 +34,7 @@ public record FileStreamingSettings(
      *
      * @throws IllegalArgumentException if a value is out of range, or the throughput is so low that sessions time out
      */
-    public FileStreamingSettings {
+    FileStreamingSettings {
         require(window >= 1 << 20 && window <= 64 << 20, "window must be from 1 MiB to 64 MiB", window);
         require(maxRetries >= 0, "max-retries must not be negative", maxRetries);
         require(!resumeTimeout.isNegative(), "resume-timeout must not be negative", resumeTimeout);
@@ -53,16 +52,6 @@ public record FileStreamingSettings(
         }
     }
 
-    /**
-     * {@return the settings in the configuration of an actor system}
-     *
-     * @throws ConfigException if a key is unknown or a value has the wrong type
-     * @throws IllegalArgumentException if a value is out of range
-     */
-    public static FileStreamingSettings create(ActorSystem<?> system) {
-        return from(system.settings().config());
-    }
-
     static FileStreamingSettings from(Config root) {
         var config = root.getConfig(PATH);
         new TreeMap<>(config.root()).forEach((key, value) -> {
@@ -77,56 +66,6 @@ public record FileStreamingSettings(
                 config.getInt("max-retries"),
                 config.getDuration("resume-timeout"),
                 config.getDuration("idle-timeout"));
-    }
-
-    /**
-     * {@return a copy with another {@link #throughput()}}
-     *
-     * @param changed the bytes per second that this member sends over all transfers, or 0 for no limit
-     * @throws IllegalArgumentException if the value is out of range
-     */
-    public FileStreamingSettings withThroughput(long changed) {
-        return new FileStreamingSettings(changed, window, maxRetries, resumeTimeout, idleTimeout);
-    }
-
-    /**
-     * {@return a copy with another {@link #window()}}
-     *
-     * @param changed the bytes in flight to this member per transfer, from 1 MiB to 64 MiB
-     * @throws IllegalArgumentException if the value is out of range
-     */
-    public FileStreamingSettings withWindow(long changed) {
-        return new FileStreamingSettings(throughput, changed, maxRetries, resumeTimeout, idleTimeout);
-    }
-
-    /**
-     * {@return a copy with another {@link #maxRetries()}}
-     *
-     * @param changed how many times one stream session may request corrupt content again; at least 0
-     * @throws IllegalArgumentException if the value is out of range
-     */
-    public FileStreamingSettings withMaxRetries(int changed) {
-        return new FileStreamingSettings(throughput, window, changed, resumeTimeout, idleTimeout);
-    }
-
-    /**
-     * {@return a copy with another {@link #resumeTimeout()}}
-     *
-     * @param changed how long an interrupted transfer keeps trying to resume; not negative
-     * @throws IllegalArgumentException if the value is out of range
-     */
-    public FileStreamingSettings withResumeTimeout(Duration changed) {
-        return new FileStreamingSettings(throughput, window, maxRetries, changed, idleTimeout);
-    }
-
-    /**
-     * {@return a copy with another {@link #idleTimeout()}}
-     *
-     * @param changed how long a session or a write may make no progress; at least 1 second
-     * @throws IllegalArgumentException if the value is out of range
-     */
-    public FileStreamingSettings withIdleTimeout(Duration changed) {
-        return new FileStreamingSettings(throughput, window, maxRetries, resumeTimeout, changed);
     }
 
     StreamingSettings forSessions() {

@@ -16,14 +16,9 @@ class FileStreamingSettingsTest {
     }
 
     @Test
-    void codeAndConfigurationSetTheSameValues() {
+    void everyKeyIsRead() {
         assertThat(parse("throughput = 0, window = 2 MiB, max-retries = 7, resume-timeout = 0, idle-timeout = 5s"))
-                .isEqualTo(parse("")
-                        .withThroughput(0)
-                        .withWindow(2 << 20)
-                        .withMaxRetries(7)
-                        .withResumeTimeout(Duration.ZERO)
-                        .withIdleTimeout(Duration.ofSeconds(5)));
+                .isEqualTo(new FileStreamingSettings(0, 2 << 20, 7, Duration.ZERO, Duration.ofSeconds(5)));
     }
 
     @Test

@@ -128,7 +128,7 @@ class FileStreamingTest {
 
     @Test
     void failsWhenTheRetriesAreUsedUp() {
-        FileStreaming.get(receiver).init(FileStreamingSettings.create(receiver).withMaxRetries(0));
+        FileStreaming.get(receiver).init(ConfigFactory.parseString("max-retries = 0"));
         corruptAfter(50_000);
 
         assertFails(fetch(), Reason.CORRUPT, "'a/b/large' arrived corrupt");
@@ -240,12 +240,13 @@ class FileStreamingTest {
     @Test
     void aRunningTransferKeepsItsTargetAndItsSettings() {
         var first = fetchPartly();
-        var settings = FileStreamingSettings.create(receiver);
 
         assertThatThrownBy(fetch().result().toCompletableFuture()::join).hasMessageContaining("another transfer");
-        assertThatThrownBy(() -> FileStreaming.get(receiver).init(settings.withThroughput(0)))
+        assertThatThrownBy(() -> FileStreaming.get(receiver).init(ConfigFactory.parseString("throughput = 0")))
                 .hasMessageContaining("in use");
-        FileStreaming.get(receiver).init(settings);
+        assertThatThrownBy(() -> FileStreaming.get(receiver).init(ConfigFactory.parseString("dispatcher {}")))
+                .hasMessageContaining("cannot be overridden");
+        FileStreaming.get(receiver).init(ConfigFactory.empty());
 
         assertCopied(first);
     }

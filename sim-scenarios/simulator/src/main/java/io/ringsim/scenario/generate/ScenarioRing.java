@@ -257,13 +257,9 @@ public record ScenarioRing(
 
     private static RingSettings settings(Scenario scenario) {
         var model = scenario.model();
-        var profile = scenario.profile();
-        var defaults = RingSettings.of(profile);
-        var operations = model.tuning()
-                .operations()
-                .withSources(model.plugins().newSourcePolicy())
-                .withConsistentRangeMovement(isStrict(profile, model));
-        var settings = defaults.with(model.tuning().with(operations).with(model.streaming()))
+        var defaults = RingSettings.of(scenario.profile());
+        var operations = model.tuning().operations().withSources(model.plugins().newSourcePolicy());
+        var settings = defaults.tuned(model.tuning().with(operations))
                 .with(scenario.membership())
                 .with(model.scheduling())
                 .with(cluster(defaults.cluster(), model))
@@ -337,18 +333,14 @@ public record ScenarioRing(
     /** Returns the storage settings with the disk and the compaction throttle of a model. */
     public static StorageSettings storage(StorageSettings defaults, Model model) {
         var disk = model.disk();
-        var engine = model.tuning().engine();
         return defaults.withSpeed(disk.read().bytesPerSecond(), disk.write().bytesPerSecond())
                 .withCapacity(disk.capacity())
-                .withCapacities(disk.capacities())
-                .withCleanupThroughput(engine.compaction().throughput())
-                .with(defaults.model().withEntireSSTables(engine.streamEntireSSTables()));
+                .withCapacities(disk.capacities());
     }
 
     /** Returns whether a joining node must stream each range from the replica that loses it. */
     public static boolean isStrict(Profile profile, Model model) {
-        return profile.operations().consistentRangeMovement()
-                && model.tuning().operations().consistentRangeMovement();
+        return RingSettings.of(profile).tuned(model.tuning()).operations().consistentRangeMovement();
     }
 
     private static NetworkSettings network(NetworkSettings defaults, Model.Network network) {
