@@ -692,16 +692,6 @@
           <failOnWarnings>true</failOnWarnings>
           <!-- The internal types of the API packages. -->
           <sourceFileExcludes>
-            <exclude>io/ringsim/client/RequestListener.java</exclude>
-            <exclude>io/ringsim/client/RequestTrace.java</exclude>
-            <exclude>io/ringsim/client/TraceStep.java</exclude>
-            <exclude>io/ringsim/client/TracedRequest.java</exclude>
-            <exclude>io/ringsim/data/Amounts.java</exclude>
-            <exclude>io/ringsim/data/MerkleTree.java</exclude>
-            <exclude>io/ringsim/data/Purge.java</exclude>
-            <exclude>io/ringsim/data/RangeTombstoneMarker.java</exclude>
-            <exclude>io/ringsim/data/Unfiltered.java</exclude>
-            <exclude>io/ringsim/data/UnfilteredRows.java</exclude>
             <exclude>io/ringsim/host/CqlHooks.java</exclude>
             <exclude>io/ringsim/host/DataDirectories.java</exclude>
             <exclude>io/ringsim/host/DataFormat.java</exclude>
@@ -714,11 +704,13 @@
             <exclude>io/ringsim/host/LiveRing.java</exclude>
             <exclude>io/ringsim/host/NodeHooks.java</exclude>
             <exclude>io/ringsim/host/ObservedNode.java</exclude>
+            <exclude>io/ringsim/host/Profile.java</exclude>
             <exclude>io/ringsim/host/Readiness.java</exclude>
             <exclude>io/ringsim/host/Setting.java</exclude>
             <exclude>io/ringsim/host/SettingTable.java</exclude>
             <exclude>io/ringsim/host/SimulatedHostDisks.java</exclude>
             <exclude>io/ringsim/host/UsersFile.java</exclude>
+            <exclude>io/ringsim/node/ClientCommand.java</exclude>
             <exclude>io/ringsim/node/Launch.java</exclude>
             <exclude>io/ringsim/node/MembershipObserver.java</exclude>
             <exclude>io/ringsim/node/NodeSettings.java</exclude>
@@ -729,39 +721,56 @@
             <exclude>io/ringsim/plugin/InvalidPluginOptions.java</exclude>
             <exclude>io/ringsim/plugin/PluginException.java</exclude>
             <exclude>io/ringsim/plugin/PluginKind.java</exclude>
+            <exclude>io/ringsim/ring/CassandraTokenAllocator.java</exclude>
             <exclude>io/ringsim/ring/CustomStrategy.java</exclude>
+            <exclude>io/ringsim/ring/DatacenterShardStrategy.java</exclude>
+            <exclude>io/ringsim/ring/Endpoint.java</exclude>
+            <exclude>io/ringsim/ring/EverywhereStrategy.java</exclude>
             <exclude>io/ringsim/ring/GrowingRing.java</exclude>
+            <exclude>io/ringsim/ring/KeyspaceRanges.java</exclude>
+            <exclude>io/ringsim/ring/LegacyReplicaOrder.java</exclude>
+            <exclude>io/ringsim/ring/LocalStrategy.java</exclude>
             <exclude>io/ringsim/ring/NaiveReplicas.java</exclude>
             <exclude>io/ringsim/ring/NodeSet.java</exclude>
+            <exclude>io/ringsim/ring/OldNetworkTopologyStrategy.java</exclude>
+            <exclude>io/ringsim/ring/PendingRanges.java</exclude>
             <exclude>io/ringsim/ring/Proximity.java</exclude>
+            <exclude>io/ringsim/ring/RingView.java</exclude>
+            <exclude>io/ringsim/ring/SimpleStrategy.java</exclude>
+            <exclude>io/ringsim/ring/Status.java</exclude>
+            <exclude>io/ringsim/ring/TopologyRules.java</exclude>
             <exclude>io/ringsim/runtime/*Hooks.java</exclude>
             <exclude>io/ringsim/runtime/BlockingCode.java</exclude>
+            <exclude>io/ringsim/runtime/BuildTool.java</exclude>
             <exclude>io/ringsim/runtime/BusyTime.java</exclude>
             <exclude>io/ringsim/runtime/DurationText.java</exclude>
+            <exclude>io/ringsim/runtime/EventQueue.java</exclude>
+            <exclude>io/ringsim/runtime/FaultChoices.java</exclude>
             <exclude>io/ringsim/runtime/RealTime.java</exclude>
-            <exclude>io/ringsim/runtime/Stages.java</exclude>
-            <exclude>io/ringsim/runtime/VirtualDevice.java</exclude>
-            <exclude>io/ringsim/runtime/BuildTool.java</exclude>
-            <exclude>io/ringsim/runtime/SweepCoverage.java</exclude>
+            <exclude>io/ringsim/runtime/SeedRange.java</exclude>
             <exclude>io/ringsim/runtime/SeedRun.java</exclude>
+            <exclude>io/ringsim/runtime/Stages.java</exclude>
             <exclude>io/ringsim/runtime/Sublists.java</exclude>
             <exclude>io/ringsim/runtime/Sweep.java</exclude>
+            <exclude>io/ringsim/runtime/SweepCoverage.java</exclude>
             <exclude>io/ringsim/runtime/SweepProperties.java</exclude>
             <exclude>io/ringsim/runtime/TestIdentity.java</exclude>
+            <exclude>io/ringsim/runtime/VirtualClock.java</exclude>
+            <exclude>io/ringsim/runtime/VirtualDevice.java</exclude>
             <exclude>io/ringsim/runtime/WorldActorSystem.java</exclude>
-            <exclude>io/ringsim/runtime/FaultChoices.java</exclude>
             <exclude>io/ringsim/runtime/WorldBarrier.java</exclude>
             <exclude>io/ringsim/runtime/WorldCompletionService.java</exclude>
             <exclude>io/ringsim/runtime/WorldForkJoinPool.java</exclude>
             <exclude>io/ringsim/runtime/WorldPublisher.java</exclude>
-            <exclude>io/ringsim/runtime/WorldScheduledPool.java</exclude>
-            <exclude>io/ringsim/runtime/WorldSynchronousQueue.java</exclude>
             <exclude>io/ringsim/runtime/WorldRandom.java</exclude>
+            <exclude>io/ringsim/runtime/WorldScheduledPool.java</exclude>
             <exclude>io/ringsim/runtime/WorldSecureRandom.java</exclude>
+            <exclude>io/ringsim/runtime/WorldSynchronousQueue.java</exclude>
             <exclude>io/ringsim/runtime/WorldThreadPool.java</exclude>
             <exclude>io/ringsim/runtime/WorldTimer.java</exclude>
             <exclude>io/ringsim/runtime/junit/AgentLoader.java</exclude>
             <exclude>io/ringsim/runtime/junit/SeededTests.java</exclude>
+            <exclude>io/ringsim/runtime/junit/Seeds.java</exclude>
             <exclude>io/ringsim/sim/CqlClient.java</exclude>
             <exclude>io/ringsim/sim/CqlReply.java</exclude>
             <exclude>io/ringsim/sim/DiskObserver.java</exclude>
@@ -769,10 +778,18 @@
             <exclude>io/ringsim/sim/HostConfigs.java</exclude>
             <exclude>io/ringsim/sim/HostLayout.java</exclude>
             <exclude>io/ringsim/sim/LibraryConfig.java</exclude>
+            <exclude>io/ringsim/sim/MembershipKind.java</exclude>
+            <exclude>io/ringsim/sim/NodeBacklog.java</exclude>
+            <exclude>io/ringsim/sim/NodeDisk.java</exclude>
+            <exclude>io/ringsim/sim/NodeResource.java</exclude>
+            <exclude>io/ringsim/sim/RingDesign.java</exclude>
             <exclude>io/ringsim/sim/RingDriver.java</exclude>
+            <exclude>io/ringsim/sim/RingSettings.java</exclude>
+            <exclude>io/ringsim/sim/ServiceCosts.java</exclude>
             <exclude>io/ringsim/sim/Shutdown.java</exclude>
             <exclude>io/ringsim/sim/SimulatedHost.java</exclude>
             <exclude>io/ringsim/sim/StreamLedger.java</exclude>
+            <exclude>io/ringsim/sim/TableTraffic.java</exclude>
             <exclude>io/ringsim/sim/TokenAllocation.java</exclude>
             <exclude>io/ringsim/sim/UnreadableDisk.java</exclude>
           </sourceFileExcludes>

@@ -6,7 +6,6 @@ import io.ringsim.sim.Invariant;
 import io.ringsim.sim.SimulatedRing;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.TreeSet;
 
 /** Requires every running member to mark at most {@code max_down} of its peers down. */
 public final class EnoughNodesUp implements Invariant {
@@ -26,9 +25,7 @@ public final class EnoughNodesUp implements Invariant {
     public List<String> violations(SimulatedRing ring) {
         var violations = new ArrayList<String>();
         for (var state : ring.nodeStates()) {
-            var down = new TreeSet<>(state.knowledge().view().ring().nodes());
-            down.removeAll(state.knowledge().up());
-            down.remove(state.node());
+            var down = state.down();
             if (state.mode() == Mode.NORMAL && down.size() > maxDown) {
                 violations.add(state.node() + " marks " + down + " down");
             }

@@ -4,10 +4,8 @@ import io.ringsim.data.TableId;
 import io.ringsim.streaming.StreamMessage.Received;
 import io.ringsim.streaming.StreamMessage.Retry;
 import io.ringsim.streaming.StreamMessage.StreamFinished;
-import org.apiguardian.api.API;
 
 /** The version of Cassandra's streaming protocol that both ends of a session use. */
-@API(status = API.Status.EXPERIMENTAL)
 public enum StreamProtocol {
     /**
      * Cassandra 0.6: StreamRequest, StreamInitiate and StreamInitiateDone. Files are sent one at a time, each

@@ -3,7 +3,6 @@ package io.ringsim.streaming;
 import io.ringsim.data.Amounts;
 import java.time.Duration;
 import java.util.Optional;
-import org.apiguardian.api.API;
 
 /**
  * The streaming settings of a node, named after their cassandra.yaml equivalents where those exist. Immutable. Start
@@ -19,7 +18,6 @@ import org.apiguardian.api.API;
  * @param timeouts the session timeouts
  * @param chunks the chunk and window sizes for content sent over the messaging network
  */
-@API(status = API.Status.EXPERIMENTAL)
 public record StreamingSettings(
         StreamProtocol protocol,
         int maxStreamingRetries,

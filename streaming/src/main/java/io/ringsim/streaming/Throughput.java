@@ -2,7 +2,6 @@ package io.ringsim.streaming;
 
 import java.util.Optional;
 import java.util.stream.LongStream;
-import org.apiguardian.api.API;
 
 /**
  * The outbound streaming rate limits of a node, in bytes per second over all its sessions. A limit of 0 means
@@ -13,7 +12,6 @@ import org.apiguardian.api.API;
  * @param entire separate limits for entire SSTables, which then do not count against the other two
  *     ({@code entire_sstable_stream_throughput_outbound} of Cassandra 4.1); empty by default
  */
-@API(status = API.Status.EXPERIMENTAL)
 public record Throughput(long outbound, long interDc, Optional<Throughput> entire) {
     /** No rate limits. */
     public static final Throughput UNLIMITED = of(0, 0);

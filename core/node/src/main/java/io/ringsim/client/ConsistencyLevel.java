@@ -6,6 +6,7 @@ import io.ringsim.ring.ReplicationStrategy;
 import io.ringsim.ring.TokenRing;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.apiguardian.api.API;
 
 /**
  * The number of replicas that must respond before a read or write succeeds.
@@ -13,6 +14,7 @@ import java.util.TreeMap;
  * <p>The number depends on the replication factor, not on the size of the cluster: with a replication factor of 3, a
  * quorum is 2 even in a single-node cluster. Corresponds to Cassandra's {@code db.ConsistencyLevel}.
  */
+@API(status = API.Status.EXPERIMENTAL)
 public enum ConsistencyLevel {
     /** Any node; for writes only. Storing a hint for a replica that is down counts as success. */
     ANY,
@@ -43,6 +45,7 @@ public enum ConsistencyLevel {
      *
      * @param datacenter the coordinator's datacenter
      */
+    @API(status = API.Status.INTERNAL)
     public int required(ReplicationStrategy replication, TokenRing ring, String datacenter) {
         return switch (this) {
             case ANY, ONE, LOCAL_ONE -> 1;
@@ -63,6 +66,7 @@ public enum ConsistencyLevel {
     }
 
     /** {@return the quorum size of a datacenter, or of all replicas if the strategy has no per-datacenter factors} */
+    @API(status = API.Status.INTERNAL)
     public static int quorumOf(ReplicationStrategy replication, TokenRing ring, String datacenter) {
         return quorum(
                 countsDatacenters(replication)
@@ -74,6 +78,7 @@ public enum ConsistencyLevel {
      * {@return a new map of the non-zero replication factors by datacenter name} The map is empty if the strategy has
      * no per-datacenter factors.
      */
+    @API(status = API.Status.INTERNAL)
     public static SortedMap<String, Integer> datacenters(ReplicationStrategy replication) {
         var factors = new TreeMap<String, Integer>();
         if (replication instanceof NetworkTopologyStrategy topology) {

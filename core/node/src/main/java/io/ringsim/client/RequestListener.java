@@ -23,7 +23,6 @@ public interface RequestListener {
     }
 
     /** The result category of a client request. */
-    @API(status = API.Status.EXPERIMENTAL)
     enum Result {
         /** The request succeeded. */
         OK,

@@ -1,5 +1,5 @@
 /** Consistency levels, and the outcomes and traces of client requests. */
-@API(status = API.Status.EXPERIMENTAL)
+@API(status = API.Status.INTERNAL)
 @NullMarked
 package io.ringsim.client;
 

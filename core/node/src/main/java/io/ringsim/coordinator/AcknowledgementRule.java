@@ -1,12 +1,9 @@
 package io.ringsim.coordinator;
 
-import org.apiguardian.api.API;
-
 /**
  * The rule that determines how pending replicas affect the number of acknowledgements that a write requires, if the ring
  * comes from gossip. If it comes from the metadata log, the level must be met among both the old and the new replicas.
  */
-@API(status = API.Status.EXPERIMENTAL)
 public enum AcknowledgementRule {
     /**
      * Each pending replica raises the required number by one, so that the consistency level is met both before and

@@ -2,7 +2,6 @@ package io.ringsim.coordinator;
 
 import java.time.Duration;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 
 /**
  * The timeouts and replication options of a coordinator. Immutable.
@@ -19,7 +18,6 @@ import org.apiguardian.api.API;
  *     for each)
  * @param routing speculative retry and the dynamic snitch (default: both, as in profile {@code ringsim})
  */
-@API(status = API.Status.EXPERIMENTAL)
 public record CoordinatorSettings(
         Duration writeRequestTimeout,
         Duration readRequestTimeout,

@@ -1,7 +1,6 @@
 package io.ringsim.coordinator;
 
 import java.time.Duration;
-import org.apiguardian.api.API;
 
 /**
  * The settings of hinted handoff. Immutable.
@@ -15,7 +14,6 @@ import org.apiguardian.api.API;
  *     ({@code max_hints_size_per_host}, default 8 GiB)
  * @param coversRejections whether a replica that rejects a successful write, as with a full disk, gets a hint too (default true)
  */
-@API(status = API.Status.EXPERIMENTAL)
 public record HintSettings(
         Duration window, long bytesPerSecond, Duration period, long maxBytes, boolean coversRejections) {
     /** An effectively unlimited hint window (ten years), because Cassandra 0.6 has no such limit. */

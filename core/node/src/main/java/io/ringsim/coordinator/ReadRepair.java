@@ -1,7 +1,5 @@
 package io.ringsim.coordinator;
 
-import org.apiguardian.api.API;
-
 /**
  * The settings of background read repair, which also compares the replicas that a read did not contact. Contacted
  * replicas are always repaired, regardless of these settings. Immutable.
@@ -9,7 +7,6 @@ import org.apiguardian.api.API;
  * @param probability the probability that a read triggers a background read repair, from 0 to 1
  * @param isLocal whether only replicas in the coordinator's datacenter are compared
  */
-@API(status = API.Status.EXPERIMENTAL)
 public record ReadRepair(double probability, boolean isLocal) {
     /** No background read repair, as in Cassandra 4.0 and later. */
     public static final ReadRepair NONE = new ReadRepair(0, true);

@@ -2,7 +2,6 @@ package io.ringsim.coordinator;
 
 import io.ringsim.data.SpeculativeRetry;
 import java.time.Duration;
-import org.apiguardian.api.API;
 
 /**
  * How a coordinator keeps slow replicas from delaying reads: speculative retry and the dynamic snitch. Immutable.
@@ -15,7 +14,6 @@ import org.apiguardian.api.API;
  * @param resetInterval the interval at which the snitch forgets all latencies, so that a slow replica is tried again;
  *     positive ({@code dynamic_snitch_reset_interval})
  */
-@API(status = API.Status.EXPERIMENTAL)
 public record ReadRouting(
         Speculation speculation,
         SpeculativeRetry speculativeRetry,
@@ -23,7 +21,6 @@ public record ReadRouting(
         double badnessThreshold,
         Duration resetInterval) {
     /** The rules of speculative retry. */
-    @API(status = API.Status.EXPERIMENTAL)
     public enum Speculation {
         /** No read speculates, as before Cassandra 2.0.2. */
         NONE,

@@ -17,6 +17,7 @@ import java.util.List;
 import org.apiguardian.api.API;
 
 /** A client request to a node, which the node passes to its coordinator. */
+@API(status = API.Status.INTERNAL)
 public sealed interface ClientCommand extends Node.Command {
     /** {@return the equivalent coordinator command} */
     @API(status = API.Status.INTERNAL)

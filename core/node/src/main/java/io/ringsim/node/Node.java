@@ -30,10 +30,13 @@ import io.ringsim.operation.Repairs;
 import io.ringsim.operation.Request;
 import io.ringsim.operation.RingKnowledge;
 import io.ringsim.ring.Endpoint;
+import io.ringsim.ring.Keyspace;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.RingView;
 import io.ringsim.ring.Status;
+import io.ringsim.ring.TokenRing;
 import io.ringsim.runtime.Clock;
+import io.ringsim.schema.KeyspaceDefinition;
 import io.ringsim.schema.Schema;
 import io.ringsim.schema.SchemaOutcome;
 import io.ringsim.spi.LocalStore;
@@ -114,6 +117,7 @@ public final class Node extends AbstractBehavior<Node.Command> {
      *
      * @param from the schema that the change is based on; the change is not applied if the current schema differs
      */
+    @API(status = API.Status.INTERNAL)
     public record ChangeSchema(Schema from, Schema to, ActorRef<? super SchemaOutcome> replyTo) implements Command {}
 
     /**
@@ -153,9 +157,37 @@ public final class Node extends AbstractBehavior<Node.Command> {
     public record State(
             NodeId node,
             Mode mode,
-            RingKnowledge knowledge,
+            @API(status = API.Status.INTERNAL) RingKnowledge knowledge,
             @API(status = API.Status.INTERNAL) NodeRecord record,
-            Schema schema) {}
+            @API(status = API.Status.INTERNAL) Schema schema) {
+        /** {@return the members and their tokens, as the node knows them} */
+        public TokenRing ring() {
+            return knowledge.view().ring();
+        }
+
+        /** {@return the other members that the node marks down, as an immutable list in name order} */
+        public List<NodeId> down() {
+            return ring().nodes().stream()
+                    .filter(knowledge.alive(node).negate())
+                    .sorted()
+                    .toList();
+        }
+
+        /** {@return the nodes that are bootstrapping, as an immutable list in name order} */
+        public List<NodeId> joining() {
+            return List.copyOf(knowledge.view().joiners().keySet());
+        }
+
+        /** {@return the members that are leaving, as an immutable list in name order} */
+        public List<NodeId> leaving() {
+            return List.copyOf(knowledge.view().leaving());
+        }
+
+        /** {@return the keyspaces of the node's schema with their replication, as an immutable list} */
+        public List<Keyspace> keyspaces() {
+            return schema.keyspaces().stream().map(KeyspaceDefinition::keyspace).toList();
+        }
+    }
 
     /** An event that a node publishes about its mode, operations and streams. */
     public sealed interface Event {}

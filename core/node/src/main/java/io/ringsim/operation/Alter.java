@@ -95,6 +95,7 @@ public record Alter(NodeId node, Optional<String> keyspace, int replicas, Option
      *
      * @param rules the rules that define the system keyspaces
      */
+    @API(status = API.Status.INTERNAL)
     public List<Keyspace> applyTo(List<Keyspace> keyspaces, TopologyRules rules) {
         var all = new LinkedHashMap<String, Keyspace>();
         keyspaces.forEach(each -> all.put(each.name(), each));
@@ -154,6 +155,7 @@ public record Alter(NodeId node, Optional<String> keyspace, int replicas, Option
     }
 
     @Override
+    @API(status = API.Status.INTERNAL)
     public Duration fixedDelay(OperationSettings settings) {
         return PROPAGATION_DELAY;
     }

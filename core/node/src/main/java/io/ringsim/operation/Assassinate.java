@@ -58,6 +58,7 @@ public record Assassinate(NodeId node) implements Request {
     }
 
     @Override
+    @API(status = API.Status.INTERNAL)
     public Duration fixedDelay(OperationSettings settings) {
         return settings.ringDelay();
     }

@@ -61,6 +61,7 @@ public record Bootstrap(NodeId node, Location location, List<Token> tokens, Opti
     }
 
     @Override
+    @API(status = API.Status.INTERNAL)
     public Duration fixedDelay(OperationSettings settings) {
         return settings.pendingRangeDelay();
     }

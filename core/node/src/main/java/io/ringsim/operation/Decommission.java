@@ -53,6 +53,7 @@ public record Decommission(NodeId node, boolean force) implements Request {
     }
 
     @Override
+    @API(status = API.Status.INTERNAL)
     public Duration fixedDelay(OperationSettings settings) {
         return settings.leavingDelay().plus(settings.leftDelay());
     }

@@ -33,6 +33,7 @@ public record Drain(NodeId node) implements Request {
     }
 
     @Override
+    @API(status = API.Status.INTERNAL)
     public Duration fixedDelay(OperationSettings settings) {
         return ANNOUNCE_DELAY;
     }

@@ -52,6 +52,7 @@ public record Move(NodeId node, Token token) implements Request {
     }
 
     @Override
+    @API(status = API.Status.INTERNAL)
     public Duration fixedDelay(OperationSettings settings) {
         return settings.pendingRangeDelay();
     }

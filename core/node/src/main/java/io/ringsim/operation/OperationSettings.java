@@ -35,7 +35,6 @@ import org.apiguardian.api.API;
  *     that a quorum acknowledged; otherwise from one replica, as in Cassandra (default true)
  * @param rules the checks and system keyspaces of a Cassandra version (default {@link TopologyRules#RINGSIM})
  */
-@API(status = API.Status.EXPERIMENTAL)
 public record OperationSettings(
         Duration ringDelay,
         Duration replaceDelay,

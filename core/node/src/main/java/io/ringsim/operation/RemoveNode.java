@@ -62,6 +62,7 @@ public record RemoveNode(NodeId node) implements Request {
     }
 
     @Override
+    @API(status = API.Status.INTERNAL)
     public Duration fixedDelay(OperationSettings settings) {
         return settings.ringDelay();
     }

@@ -33,6 +33,7 @@ public record Replace(NodeId node, NodeId replaced, Location location) implement
     }
 
     @Override
+    @API(status = API.Status.INTERNAL)
     public List<Status> statuses() {
         return node.equals(replaced) ? List.of(Status.HIBERNATE, Status.NORMAL) : kind().statuses;
     }
@@ -60,6 +61,7 @@ public record Replace(NodeId node, NodeId replaced, Location location) implement
     }
 
     @Override
+    @API(status = API.Status.INTERNAL)
     public Duration fixedDelay(OperationSettings settings) {
         return settings.pendingRangeDelay().plus(settings.replaceDelay());
     }

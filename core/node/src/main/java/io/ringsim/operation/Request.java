@@ -61,6 +61,7 @@ public interface Request {
      * {@return the gossip statuses that the node passes through, in order, as an unmodifiable list} The list is empty
      * if the operation does not change the node's status.
      */
+    @API(status = API.Status.INTERNAL)
     default List<Status> statuses() {
         return kind().statuses;
     }
@@ -96,6 +97,7 @@ public interface Request {
     }
 
     /** {@return the total of the operation's fixed delays, excluding streaming time} */
+    @API(status = API.Status.INTERNAL)
     default Duration fixedDelay(OperationSettings settings) {
         return Duration.ZERO;
     }

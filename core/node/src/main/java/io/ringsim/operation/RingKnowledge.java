@@ -31,7 +31,6 @@ import org.apiguardian.api.API;
  * @param loads the load that each node reported, in bytes; tracked only by a node that chooses its token by load
  * @param topology the part of the metadata log from which the view is derived; empty if the view comes from gossip
  */
-@API(status = API.Status.EXPERIMENTAL)
 public record RingKnowledge(
         RingView view,
         SortedSet<NodeId> up,

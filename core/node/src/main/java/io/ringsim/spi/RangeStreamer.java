@@ -146,7 +146,7 @@ public interface RangeStreamer {
             long bytesSent,
             long bytesReceived,
             int retries,
-            List<Transfer> done) {
+            @API(status = API.Status.INTERNAL) List<Transfer> done) {
         /** Creates the result with an immutable copy of the list. */
         public SessionResult {
             done = List.copyOf(done);

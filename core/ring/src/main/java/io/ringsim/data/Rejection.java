@@ -3,14 +3,12 @@ package io.ringsim.data;
 import org.apiguardian.api.API;
 
 /** The reason why a node did not serve a read or write. {@code toString} returns the message for the client. Immutable. */
-@API(status = API.Status.EXPERIMENTAL)
 public sealed interface Rejection {
     /**
      * The table was dropped or truncated, so the schema of the request's sender is out of date.
      *
      * @param table the incarnation that the request addressed
      */
-    @API(status = API.Status.EXPERIMENTAL)
     record ObsoleteTable(TableId table) implements Rejection {
         @Override
         public String toString() {
@@ -32,7 +30,6 @@ public sealed interface Rejection {
      *
      * @param node the name of the coordinator
      */
-    @API(status = API.Status.EXPERIMENTAL)
     record NotAMember(String node) implements Rejection {
         @Override
         public String toString() {
@@ -45,7 +42,6 @@ public sealed interface Rejection {
      *
      * @param message the message for the client
      */
-    @API(status = API.Status.EXPERIMENTAL)
     record Overloaded(String message) implements Rejection {
         @Override
         public String toString() {
@@ -59,7 +55,6 @@ public sealed interface Rejection {
      * @param rows the number of live rows that reached the limit
      * @param limit the limit in bytes
      */
-    @API(status = API.Status.EXPERIMENTAL)
     record ReadTooLarge(int rows, long limit) implements Rejection {
         @Override
         public String toString() {
@@ -73,7 +68,6 @@ public sealed interface Rejection {
      *
      * @param message the message for the client
      */
-    @API(status = API.Status.EXPERIMENTAL)
     record Other(String message) implements Rejection {
         @Override
         public String toString() {

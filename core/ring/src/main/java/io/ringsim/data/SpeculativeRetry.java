@@ -6,13 +6,11 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.function.DoubleFunction;
 import java.util.regex.Pattern;
-import org.apiguardian.api.API;
 
 /**
  * The table option {@code speculative_retry}: how long a read waits for the replicas that it chose before it asks one
  * more. Immutable. [service/reads/SpeculativeRetryPolicy]
  */
-@API(status = API.Status.EXPERIMENTAL)
 public final class SpeculativeRetry {
     /** Never asks another replica. Also spelled {@code NONE}. */
     public static final SpeculativeRetry NEVER = new SpeculativeRetry(Kind.NEVER, 0, 0);

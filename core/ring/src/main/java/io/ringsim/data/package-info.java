@@ -1,5 +1,5 @@
 /** Immutable value types for stored data: partitions, rows, cells, tombstones and table metadata. */
-@API(status = API.Status.EXPERIMENTAL)
+@API(status = API.Status.INTERNAL)
 @NullMarked
 package io.ringsim.data;
 

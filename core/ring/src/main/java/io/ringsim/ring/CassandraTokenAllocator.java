@@ -12,6 +12,7 @@ import org.apiguardian.api.API;
  * {@code TokenAllocation#allocate}: they depend only on the ring, except that the first token of a datacenter is random.
  * Ranges of an order-preserving partitioner have no size, so all of its tokens are random. Immutable and thread-safe.
  */
+@API(status = API.Status.INTERNAL)
 public final class CassandraTokenAllocator implements TokenAllocator {
     /** The value of {@code allocate_tokens_for_local_replication_factor} in the cassandra.yaml that Cassandra ships. */
     public static final int DEFAULT_REPLICATION_FACTOR = 3;

@@ -3,6 +3,7 @@ package io.ringsim.ring;
 import java.util.Collections;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.apiguardian.api.API;
 
 /**
  * The predecessor of {@link NetworkTopologyStrategy} in Cassandra 0.7 beta; 0.6 had an earlier strategy of the same
@@ -11,6 +12,7 @@ import java.util.TreeMap;
  *
  * @param datacenters the replication factor by datacenter name; unlisted datacenters get no replicas
  */
+@API(status = API.Status.INTERNAL)
 public record DatacenterShardStrategy(SortedMap<String, Integer> datacenters) implements ReplicationStrategy {
     /**
      * Validates and copies the map.

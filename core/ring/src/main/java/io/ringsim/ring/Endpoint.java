@@ -1,6 +1,7 @@
 package io.ringsim.ring;
 
 import java.util.List;
+import org.apiguardian.api.API;
 
 /**
  * The state of one node as disseminated by the membership protocol, like Cassandra's {@code EndpointState}. Immutable.
@@ -14,6 +15,7 @@ import java.util.List;
  * @param schema the schema version of the node, followed by {@code @epoch/hash} unless its metadata epoch is 0
  * @param load the size of the live data that the node reports, in bytes
  */
+@API(status = API.Status.INTERNAL)
 public record Endpoint(
         NodeId node,
         Location location,

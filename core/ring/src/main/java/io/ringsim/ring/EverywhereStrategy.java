@@ -2,8 +2,10 @@ package io.ringsim.ring;
 
 import java.util.Collections;
 import java.util.SortedMap;
+import org.apiguardian.api.API;
 
 /** The replication strategy that makes every node a replica of all data. */
+@API(status = API.Status.INTERNAL)
 public record EverywhereStrategy() implements ReplicationStrategy {
     @Override
     public String name() {

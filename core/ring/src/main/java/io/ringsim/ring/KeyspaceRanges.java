@@ -1,8 +1,10 @@
 package io.ringsim.ring;
 
 import java.util.List;
+import org.apiguardian.api.API;
 
 /** Token ranges that apply to all tables of a keyspace. Immutable. */
+@API(status = API.Status.INTERNAL)
 public record KeyspaceRanges(String keyspace, List<TokenRange> ranges) {
     /** Creates the value with an immutable copy of the list. */
     public KeyspaceRanges {

@@ -6,12 +6,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import org.apiguardian.api.API;
 
 /**
  * The order in which Cassandra before 3.10 lists the replicas of {@link NetworkTopologyStrategy}. The set of replicas
  * is the same as in later versions, but a node whose rack already has a replica is listed after the first node of every
  * rack.
  */
+@API(status = API.Status.INTERNAL)
 public final class LegacyReplicaOrder {
     /** The progress of replica selection in one datacenter. */
     private static final class Datacenter {

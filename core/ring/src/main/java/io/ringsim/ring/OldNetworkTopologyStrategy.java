@@ -1,6 +1,7 @@
 package io.ringsim.ring;
 
 import java.util.SortedMap;
+import org.apiguardian.api.API;
 
 /**
  * The replication strategy called RackAwareStrategy in Cassandra 0.6. The first replica is the token's owner. The next
@@ -9,6 +10,7 @@ import java.util.SortedMap;
  *
  * @param replicationFactor the total number of replicas
  */
+@API(status = API.Status.INTERNAL)
 public record OldNetworkTopologyStrategy(int replicationFactor) implements ReplicationStrategy {
     /**
      * Validates the replication factor.

@@ -8,6 +8,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  * <p>A replacement node joins at the tokens of the member that it replaces. If it is in the same rack, all of that
  * member's ranges are pending for it. The member remains their natural replica until the replacement completes.
  */
+@API(status = API.Status.INTERNAL)
 public final class PendingRanges {
     /** Limits the combinations of concurrent moves. Moves beyond this number are assumed to complete together. */
     private static final int MAX_INDEPENDENT_MOVES = 4;

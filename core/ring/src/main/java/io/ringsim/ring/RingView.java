@@ -23,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Equal views that derive from the same first view are one instance, and so are their rings. Recent transitions are
  * cached, and derived values are computed once per instance, so the nodes of a simulation share that work.
  */
+@API(status = API.Status.INTERNAL)
 public final class RingView {
     /**
      * The size of the transition cache. Even when a thousand nodes receive updates in different orders, they pass

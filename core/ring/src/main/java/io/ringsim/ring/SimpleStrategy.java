@@ -1,6 +1,7 @@
 package io.ringsim.ring;
 
 import java.util.SortedMap;
+import org.apiguardian.api.API;
 
 /**
  * The replication strategy that places replicas on the token's owner and the next distinct nodes on the ring. Called
@@ -8,6 +9,7 @@ import java.util.SortedMap;
  *
  * @param replicationFactor the total number of replicas
  */
+@API(status = API.Status.INTERNAL)
 public record SimpleStrategy(int replicationFactor) implements ReplicationStrategy {
     /**
      * Validates the replication factor.

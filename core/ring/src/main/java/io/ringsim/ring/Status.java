@@ -1,6 +1,9 @@
 package io.ringsim.ring;
 
+import org.apiguardian.api.API;
+
 /** The status that a node announces for its place in the ring (the STATUS application state). */
+@API(status = API.Status.INTERNAL)
 public enum Status {
     /** The node is bootstrapping. It has tokens and receives writes as a pending replica, but serves no reads. */
     BOOT,

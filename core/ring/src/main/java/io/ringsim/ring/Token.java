@@ -1,6 +1,7 @@
 package io.ringsim.ring;
 
 import java.math.BigInteger;
+import org.apiguardian.api.API;
 
 /**
  * A position on the ring. Each token type belongs to one {@link Partitioner}, and tokens of different types are not
@@ -22,6 +23,7 @@ public sealed interface Token extends Comparable<Token> {
      *
      * @param value the hash; {@link Long#MIN_VALUE} is the minimum token
      */
+    @API(status = API.Status.INTERNAL)
     record LongToken(long value) implements Token {
         private static final LongToken MINIMUM = new LongToken(Long.MIN_VALUE);
 
@@ -46,6 +48,7 @@ public sealed interface Token extends Comparable<Token> {
      *
      * @param value the hash, from 0 to 2^127; -1 is the minimum token
      */
+    @API(status = API.Status.INTERNAL)
     record BigIntegerToken(BigInteger value) implements Token {
         private static final BigIntegerToken MINIMUM = new BigIntegerToken(BigInteger.ONE.negate());
 
@@ -70,6 +73,7 @@ public sealed interface Token extends Comparable<Token> {
      *
      * @param value the key as a string; the empty string is the minimum token
      */
+    @API(status = API.Status.INTERNAL)
     record StringToken(String value) implements Token {
         private static final StringToken MINIMUM = new StringToken("");
 
@@ -95,6 +99,7 @@ public sealed interface Token extends Comparable<Token> {
      * @param hex the key in lower-case hexadecimal, which sorts like the unsigned bytes; the empty string is the
      *     minimum token
      */
+    @API(status = API.Status.INTERNAL)
     record BytesToken(String hex) implements Token {
         private static final BytesToken MINIMUM = new BytesToken("");
 

@@ -7,7 +7,7 @@ import org.apiguardian.api.API;
  * The checks of topology operations that differ between Cassandra versions. They include the replicated system
  * keyspaces, which hold almost no data but can prevent an operation like any other keyspace.
  */
-@API(status = API.Status.EXPERIMENTAL)
+@API(status = API.Status.INTERNAL)
 public enum TopologyRules {
     /** RingSim: no system keyspaces; a decommission must keep the replication factor. */
     RINGSIM,

@@ -4,9 +4,7 @@
  *
  * <p>Start with {@link io.ringsim.ring.TokenRing}, which maps the {@linkplain io.ringsim.ring.Token tokens} of a
  * {@linkplain io.ringsim.ring.Partitioner partitioner} to nodes. A {@link io.ringsim.ring.ReplicationStrategy} computes
- * the replicas of a token. A {@link io.ringsim.ring.RingView} is one node's view of the ring, including topology
- * changes in progress, and determines the {@link io.ringsim.ring.PendingRanges}. Planning a change yields a
- * {@link io.ringsim.ring.movement.RangeMovement} or a {@link io.ringsim.ring.movement.Refusal}.
+ * the replicas of a token.
  */
 @API(status = API.Status.EXPERIMENTAL)
 @NullMarked

@@ -2,7 +2,7 @@
  * Immutable value types for the keyspaces and tables that the nodes of a cluster agree on. Start with
  * {@link io.ringsim.schema.Schema}.
  */
-@API(status = API.Status.EXPERIMENTAL)
+@API(status = API.Status.INTERNAL)
 @NullMarked
 package io.ringsim.schema;
 

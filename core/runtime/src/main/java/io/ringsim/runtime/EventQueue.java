@@ -8,6 +8,7 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 import scala.concurrent.ExecutionContext;
 
@@ -19,6 +20,7 @@ import scala.concurrent.ExecutionContext;
  * cost more than comparisons beyond a few thousand events. Cancelled events stay in the heap until they are due or make
  * up more than half of it.
  */
+@API(status = API.Status.INTERNAL)
 public final class EventQueue {
     private static final int ARITY = 4;
     private static final int MIN_CAPACITY = 64;

@@ -5,6 +5,7 @@ import java.util.function.LongSupplier;
 import org.apiguardian.api.API;
 
 /** A clock that advances only when the simulation moves it. Not thread-safe. */
+@API(status = API.Status.INTERNAL)
 public final class VirtualClock implements Clock {
     /** The wall-clock time at which every simulation starts: 2026-01-01T00:00:00Z. */
     public static final Instant EPOCH = Instant.parse("2026-01-01T00:00:00Z");

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
+import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,6 +39,7 @@ public final class VirtualNetwork {
     private static final Pattern IP = Pattern.compile("[0-9.]+|.*:.*");
 
     /** A custom model of the latency and reachability between hosts. Install it with {@link VirtualNetwork#follow}. */
+    @API(status = API.Status.INTERNAL)
     public interface Links {
         /**
          * Checks whether a link is down in one direction.
@@ -143,6 +145,7 @@ public final class VirtualNetwork {
      * Delegates latency and packet loss to a custom model, which replaces {@link #latency} and {@link #loss}. Links
      * that the model reports as cut are down in addition to those cut here.
      */
+    @API(status = API.Status.INTERNAL)
     public void follow(Links links) {
         this.links = links;
     }

@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
-import org.apiguardian.api.API;
 
 /**
  * The settings of Cassandra's gossip protocol. Start from {@link #defaults} (Cassandra 2.1) or another profile.
@@ -22,7 +21,6 @@ import org.apiguardian.api.API;
  * @param interval the time between gossip rounds; 1 s in all profiles
  * @param rules the behavior that differs between Cassandra versions
  */
-@API(status = API.Status.EXPERIMENTAL)
 public record GossipSettings(
         List<NodeId> seeds,
         String clusterName,

@@ -1,13 +1,11 @@
 package io.ringsim.gossip.cassandra;
 
 import java.util.SortedMap;
-import org.apiguardian.api.API;
 
 /**
  * The Cassandra serialization format that decides the sizes of gossip messages. With {@link #V0_6}, a simulated ring also
  * serializes all of its messages.
  */
-@API(status = API.Status.EXPERIMENTAL)
 public enum WireFormat {
     /**
      * Cassandra 0.6: each message is a packet with a magic number and headers, and application states have string keys.

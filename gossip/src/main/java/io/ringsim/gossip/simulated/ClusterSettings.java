@@ -6,7 +6,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
-import org.apiguardian.api.API;
 
 /**
  * The settings of the simulated model of Akka Cluster. The defaults are Akka's, with Distributed Data tuned for ring
@@ -27,7 +26,6 @@ import org.apiguardian.api.API;
  *     ({@code cassandra.failed_bootstrap_timeout_ms}); 60 s by default
  * @param leftExpiry how long the state of a node that has left is kept; 3 days by default, as in Cassandra
  */
-@API(status = API.Status.EXPERIMENTAL)
 public record ClusterSettings(
         List<NodeId> contactPoints,
         Duration contactRetry,

@@ -45,16 +45,16 @@ import org.apiguardian.api.API;
  *     cluster, the host stores data whatever the role is
  */
 public record HostSettings(
-        RingSettings ring,
+        @API(status = API.Status.INTERNAL) RingSettings ring,
         Location location,
         SortedMap<NodeId, Location> locations,
         Path directory,
         SortedMap<NodeId, List<Token>> nodes,
-        Joining joining,
-        Tuning tuning,
+        @API(status = API.Status.INTERNAL) Joining joining,
+        @API(status = API.Status.INTERNAL) Tuning tuning,
         Optional<DataChannelSettings> channels,
-        DiskWarnings warnings,
-        Optional<ClientPorts> clients,
+        @API(status = API.Status.INTERNAL) DiskWarnings warnings,
+        @API(status = API.Status.INTERNAL) Optional<ClientPorts> clients,
         Optional<String> role) {
     /**
      * The settings that must be the same on all hosts of a ring. Immutable.
@@ -63,6 +63,7 @@ public record HostSettings(
      * @param keyspaces the keyspaces that exist from the start
      * @param schema the tables that exist from the start
      */
+    @API(status = API.Status.INTERNAL)
     public record RingSettings(
             String cluster, Partitioner partitioner, List<Keyspace> keyspaces, List<TableMetadata> schema) {
         /** Copies the lists into unmodifiable ones. */
@@ -91,6 +92,7 @@ public record HostSettings(
      * @param initialHosts how many hosts without a ring must meet to found one, or 0 if only {@link RingHost.Init} founds
      *     it. If empty (the default), all seeds must meet
      */
+    @API(status = API.Status.INTERNAL)
     public record Joining(
             boolean bootstrap,
             boolean seed,
@@ -183,6 +185,7 @@ public record HostSettings(
      * @param operations the delays and rules of topology operations
      * @param requests the request timeouts, hints and read repair
      */
+    @API(status = API.Status.INTERNAL)
     public record Tuning(
             EngineSettings engine,
             StreamingSettings streaming,
@@ -232,6 +235,7 @@ public record HostSettings(
      * @param freeBytes the free space, in bytes, at or below which to warn
      * @param sync the duration of a commit log fsync at or above which to warn
      */
+    @API(status = API.Status.INTERNAL)
     public record DiskWarnings(long freeBytes, Duration sync) {
         /** {@return the defaults: 1 GiB and 1 second} */
         public static DiskWarnings defaults() {
@@ -248,6 +252,7 @@ public record HostSettings(
      *     report to clients
      * @param admission the authentication, TLS and limits for clients
      */
+    @API(status = API.Status.INTERNAL)
     public record ClientPorts(
             String bindAddress,
             int first,
@@ -276,6 +281,7 @@ public record HostSettings(
      * @param host the name of the host; its nodes are named {@code host-1}, {@code host-2} and so on
      * @return the settings, without CQL ports and without channels for streamed files
      */
+    @API(status = API.Status.INTERNAL)
     public static HostSettings of(RingSettings ring, String host, Location location, int nodes, Path directory) {
         return new HostSettings(
                 ring,
@@ -395,44 +401,52 @@ public record HostSettings(
     }
 
     /** {@return a copy with other ring settings} */
+    @API(status = API.Status.INTERNAL)
     public HostSettings with(RingSettings changed) {
         return new HostSettings(
                 changed, location, locations, directory, nodes, joining, tuning, channels, warnings, clients, role);
     }
 
     /** {@return a copy with other settings for joining nodes} */
+    @API(status = API.Status.INTERNAL)
     public HostSettings with(Joining changed) {
         return new HostSettings(
                 ring, location, locations, directory, nodes, changed, tuning, channels, warnings, clients, role);
     }
 
     /** {@return a copy with other settings for all subsystems} */
+    @API(status = API.Status.INTERNAL)
     public HostSettings with(Tuning changed) {
         return new HostSettings(
                 ring, location, locations, directory, nodes, joining, changed, channels, warnings, clients, role);
     }
 
     /** {@return a copy with other storage engine settings} */
+    @API(status = API.Status.INTERNAL)
     public HostSettings with(EngineSettings changed) {
         return with(tuning.with(changed));
     }
 
     /** {@return a copy with other streaming settings} */
+    @API(status = API.Status.INTERNAL)
     public HostSettings with(StreamingSettings changed) {
         return with(tuning.with(changed));
     }
 
     /** {@return a copy with other settings for topology operations} */
+    @API(status = API.Status.INTERNAL)
     public HostSettings with(OperationSettings changed) {
         return with(tuning.with(changed));
     }
 
     /** {@return a copy with other settings for client requests} */
+    @API(status = API.Status.INTERNAL)
     public HostSettings with(CoordinatorSettings changed) {
         return with(tuning.with(changed));
     }
 
     /** {@return a copy with other thresholds for disk warnings} */
+    @API(status = API.Status.INTERNAL)
     public HostSettings with(DiskWarnings changed) {
         return new HostSettings(
                 ring, location, locations, directory, nodes, joining, tuning, channels, changed, clients, role);
@@ -470,6 +484,7 @@ public record HostSettings(
     }
 
     /** {@return a copy whose nodes accept CQL clients} */
+    @API(status = API.Status.INTERNAL)
     public HostSettings with(ClientPorts ports) {
         return new HostSettings(
                 ring,

@@ -13,11 +13,13 @@ import io.ringsim.streaming.StreamingSettings;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import org.apiguardian.api.API;
 
 /**
  * A named set of rules and default settings: those of a deployed RingSim ring, or those of a Cassandra version. Hosts,
  * scenario files and simulated rings all take their defaults from {@link #RINGSIM}.
  */
+@API(status = API.Status.INTERNAL)
 public enum Profile {
     /**
      * A deployed RingSim ring, and the default. It has the rules of Cassandra 4.1, except that the cluster layer replaces

@@ -262,7 +262,7 @@ public final class RingHost {
     public record State(
             Phase phase,
             List<HostedNode> nodes,
-            List<Endpoint> endpoints,
+            @API(status = API.Status.INTERNAL) List<Endpoint> endpoints,
             List<String> netstats,
             @API(status = API.Status.INTERNAL) HostMetrics metrics) {
         /** Copies the lists into unmodifiable ones. */

@@ -3,8 +3,10 @@ package io.ringsim.sim;
 import java.util.Arrays;
 import java.util.Locale;
 import java.util.Optional;
+import org.apiguardian.api.API;
 
 /** The membership protocol that the nodes of a simulated ring use. */
+@API(status = API.Status.INTERNAL)
 public enum MembershipKind {
     /** A lightweight model of Akka Cluster with Distributed Data. */
     CLUSTER,

@@ -18,6 +18,7 @@ import org.apiguardian.api.API;
  * The disk of a simulated node, with methods to inspect it and to inject faults. The disk survives crashes and restarts
  * of the node. It holds tables with rows, size-only tables, or both. Not thread-safe.
  */
+@API(status = API.Status.INTERNAL)
 public interface NodeDisk {
     /**
      * {@return the storage behavior for a starting node} No other process may be using the disk.

@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import org.apiguardian.api.API;
 
 /**
  * Builds a simple {@link SimulatedRing}: nodes n1, n2, ... spread over racks r1 to r3 of datacenter dc1, and one
@@ -149,6 +150,7 @@ public final class RingBuilder {
     }
 
     /** Sets the subsystem settings. The default is {@link RingSettings#defaults}. */
+    @API(status = API.Status.INTERNAL)
     public RingBuilder settings(RingSettings other) {
         settings = other;
         return this;

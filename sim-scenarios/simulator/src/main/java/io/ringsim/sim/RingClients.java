@@ -133,6 +133,7 @@ public final class RingClients {
     }
 
     /** {@return an unmodifiable view of the consistency anomalies found so far, in order of detection} */
+    @API(status = API.Status.INTERNAL)
     public List<Anomaly> anomalies() {
         return Collections.unmodifiableList(anomalies);
     }

@@ -35,6 +35,7 @@ import org.apiguardian.api.API;
  * @param tables the size-only tables; must be empty if there are row tables
  * @param rowTables the tables with real rows
  */
+@API(status = API.Status.INTERNAL)
 public record RingDesign(
         Partitioner partitioner,
         List<Member> members,

@@ -14,6 +14,7 @@ import io.ringsim.storage.engine.SyncMode;
 import io.ringsim.storage.sized.StorageSettings;
 import io.ringsim.streaming.StreamingSettings;
 import java.util.List;
+import org.apiguardian.api.API;
 
 /**
  * The settings of all subsystems of a simulated ring. Start from {@link #defaults} and change parts with the
@@ -30,6 +31,7 @@ import java.util.List;
  * @param network the latency, loss and bandwidth of the network
  * @param costs the CPU of each node, and the cost of requests and streams
  */
+@API(status = API.Status.INTERNAL)
 public record RingSettings(
         SchedulingPolicy policy,
         Tuning tuning,

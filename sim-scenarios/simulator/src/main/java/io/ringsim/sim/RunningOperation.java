@@ -58,6 +58,7 @@ public final class RunningOperation {
 
     /** {@return whether the node has begun the operation by itself} A host retries a join until it succeeds, and a
      * Cassandra node repeats an unfinished join at each start. */
+    @API(status = API.Status.INTERNAL)
     public boolean isAutomatic() {
         return isAutomatic;
     }
@@ -216,16 +217,19 @@ public final class RunningOperation {
     }
 
     /** {@return whether the operation can change replica placement, which is true of all but repair, cleanup and flush} */
+    @API(status = API.Status.INTERNAL)
     public boolean movesRanges() {
         return !has(Effect.MAINTENANCE) && !isRestart();
     }
 
     /** {@return whether this is a completed repair of all the node's data} */
+    @API(status = API.Status.INTERNAL)
     public boolean hasRepaired() {
         return hasCompleted() && isFor(new Repair(node, RepairOptions.ALL));
     }
 
     /** {@return whether the operation's node has the given status once the operation has completed} */
+    @API(status = API.Status.INTERNAL)
     public boolean leadsTo(Status status) {
         return request.map(Request::statuses)
                 .filter(statuses -> !statuses.isEmpty() && statuses.get(statuses.size() - 1) == status)

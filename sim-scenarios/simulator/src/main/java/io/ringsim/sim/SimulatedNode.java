@@ -134,8 +134,14 @@ public final class SimulatedNode {
     }
 
     /** {@return the node's current disk} */
+    @API(status = API.Status.INTERNAL)
     public NodeDisk disk() {
         return disk;
+    }
+
+    /** {@return the bytes of data on the node's disk} */
+    public long diskBytes() {
+        return disk().bytes();
     }
 
     /** {@return the last operation mode that the node reported, even if it has crashed since} */
@@ -149,6 +155,7 @@ public final class SimulatedNode {
     }
 
     /** {@return whether the node's process terminated by itself and is about to be restarted automatically} */
+    @API(status = API.Status.INTERNAL)
     public boolean startsAgain() {
         return startsAgain;
     }
@@ -273,6 +280,7 @@ public final class SimulatedNode {
      *
      * @throws IllegalStateException if the node is not running
      */
+    @API(status = API.Status.INTERNAL)
     public ClientRequest<WriteOutcome> write(Mutation mutation, ConsistencyLevel level) {
         return ring.request(this, WriteOutcome.class, replyTo -> new ClientCommand.Write(mutation, level, replyTo));
     }
@@ -283,6 +291,7 @@ public final class SimulatedNode {
      * @param query the partition to read
      * @throws IllegalStateException if the node is not running
      */
+    @API(status = API.Status.INTERNAL)
     public ClientRequest<ReadOutcome> read(PartitionQuery query, ConsistencyLevel level) {
         return ring.request(this, ReadOutcome.class, replyTo -> new ClientCommand.Read(query, level, replyTo));
     }
@@ -583,6 +592,7 @@ public final class SimulatedNode {
      * {@return the cumulative service time that was asked of a resource, in nanoseconds} It grows faster than the clock
      * under overload.
      */
+    @API(status = API.Status.INTERNAL)
     public long demandNanos(NodeResource resource) {
         long now = ring.simulation().clock().nanos();
         return switch (resource) {

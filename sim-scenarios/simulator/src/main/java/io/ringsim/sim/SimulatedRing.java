@@ -40,7 +40,6 @@ import io.ringsim.ring.TokenRing;
 import io.ringsim.runtime.Probes;
 import io.ringsim.runtime.Simulation;
 import io.ringsim.runtime.SimulationSettings;
-import io.ringsim.schema.KeyspaceDefinition;
 import io.ringsim.spi.Maintenance;
 import io.ringsim.spi.Membership;
 import io.ringsim.spi.NodeRecord;
@@ -197,6 +196,7 @@ public final class SimulatedRing implements AutoCloseable {
      * @return the running ring, which the caller must close
      * @throws IllegalStateException if the members do not come up
      */
+    @API(status = API.Status.INTERNAL)
     public static SimulatedRing start(RingDesign design, RingSettings settings, SimulationSettings simulationSettings) {
         return start(design, settings, simulationSettings, UnaryOperator.identity());
     }
@@ -263,16 +263,19 @@ public final class SimulatedRing implements AutoCloseable {
     }
 
     /** {@return whether the nodes run on whole hosts, with the code that is deployed} */
+    @API(status = API.Status.INTERNAL)
     public boolean hasHosts() {
         return settings.membership() == MembershipKind.AKKA_CLUSTER;
     }
 
     /** {@return the membership protocol of the nodes} */
+    @API(status = API.Status.INTERNAL)
     public MembershipKind membership() {
         return settings.membership();
     }
 
     /** {@return whether the nodes have a storage engine, and not only size-only tables} A host always has one. */
+    @API(status = API.Status.INTERNAL)
     public boolean storesRows() {
         return design.hasRows() || hasHosts();
     }
@@ -1047,12 +1050,7 @@ public final class SimulatedRing implements AutoCloseable {
      * initial design if no node is running. Other nodes may disagree during a schema change.
      */
     public List<Keyspace> keyspaces() {
-        return nodeStates().stream()
-                .findFirst()
-                .map(state -> state.schema().keyspaces().stream()
-                        .map(KeyspaceDefinition::keyspace)
-                        .toList())
-                .orElse(design.keyspaces());
+        return nodeStates().stream().findFirst().map(Node.State::keyspaces).orElse(design.keyspaces());
     }
 
     /**
@@ -1125,6 +1123,7 @@ public final class SimulatedRing implements AutoCloseable {
     }
 
     /** {@return the initial design, which does not reflect later changes} */
+    @API(status = API.Status.INTERNAL)
     public RingDesign design() {
         return design;
     }
@@ -1329,6 +1328,7 @@ public final class SimulatedRing implements AutoCloseable {
      * {@return the number of operations that have ended} This takes constant time, so it suits a {@link #runUntil}
      * condition.
      */
+    @API(status = API.Status.INTERNAL)
     public int endedOperations() {
         return operations.size() - unfinished.size();
     }

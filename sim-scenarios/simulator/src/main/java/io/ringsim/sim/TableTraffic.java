@@ -2,6 +2,7 @@ package io.ringsim.sim;
 
 import io.ringsim.client.ConsistencyLevel;
 import io.ringsim.workload.RequestRate;
+import org.apiguardian.api.API;
 
 /**
  * The background traffic of a size-only table. It occupies CPUs, disks and network interfaces, but sends no messages.
@@ -12,6 +13,7 @@ import io.ringsim.workload.RequestRate;
  * @param rowBytes the bytes that a request reads or writes
  * @param level the consistency level of all requests
  */
+@API(status = API.Status.INTERNAL)
 public record TableTraffic(RequestRate reads, RequestRate writes, int rowBytes, ConsistencyLevel level) {
     /** No requests, with the defaults of a scenario file: rows of 1 KiB, and LOCAL_QUORUM. */
     public static final TableTraffic NONE = new TableTraffic(0, 0, 1 << 10, ConsistencyLevel.LOCAL_QUORUM);

@@ -1,7 +1,6 @@
 package io.ringsim.workload;
 
 import java.time.Duration;
-import org.apiguardian.api.API;
 
 /**
  * A response that contradicts earlier responses or the requested consistency level. Immutable.
@@ -11,7 +10,6 @@ import org.apiguardian.api.API;
  * @param message a description of the requests involved: clients, values, times, coordinators and responding replicas
  * @param toleranceReason the reason why the settings permit this anomaly; empty if they do not
  */
-@API(status = API.Status.EXPERIMENTAL)
 public record Anomaly(Kind kind, Duration at, String key, String message, String toleranceReason) {
     /** The kinds of anomalies. */
     public enum Kind {

@@ -15,7 +15,6 @@ import org.apiguardian.api.API;
  * @param ended the virtual time of the response or timeout; equal to {@code began} while the attempt is open
  * @param result the result, as seen by the client
  */
-@API(status = API.Status.EXPERIMENTAL)
 public record Attempt(
         int client,
         WorkloadRequest request,

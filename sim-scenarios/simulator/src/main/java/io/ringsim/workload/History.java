@@ -15,11 +15,11 @@ import org.apiguardian.api.API;
 @API(status = API.Status.EXPERIMENTAL)
 public record History(
         Workload workload,
-        List<MeasuredRequest> requests,
-        List<String> keys,
-        List<Attempt> attempts,
-        List<Anomaly> anomalies,
-        List<String> unread) {
+        @API(status = API.Status.INTERNAL) List<MeasuredRequest> requests,
+        @API(status = API.Status.INTERNAL) List<String> keys,
+        @API(status = API.Status.INTERNAL) List<Attempt> attempts,
+        @API(status = API.Status.INTERNAL) List<Anomaly> anomalies,
+        @API(status = API.Status.INTERNAL) List<String> unread) {
 
     /** Creates a history with immutable copies of the lists. */
     public History {

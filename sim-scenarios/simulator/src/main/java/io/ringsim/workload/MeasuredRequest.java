@@ -4,7 +4,6 @@ import io.ringsim.client.ConsistencyLevel;
 import io.ringsim.client.RequestListener;
 import java.time.Duration;
 import java.util.Optional;
-import org.apiguardian.api.API;
 
 /**
  * A client request from its arrival to its final outcome, with all its retries and pages. All client metrics are
@@ -18,7 +17,6 @@ import org.apiguardian.api.API;
  * @param error the kind of the last attempt's error, such as {@code timeout}; empty if the request succeeded
  * @param content the key and version; empty for counter, conditional, queue and CQL requests
  */
-@API(status = API.Status.EXPERIMENTAL)
 public record MeasuredRequest(
         String workload,
         RequestType type,

@@ -47,6 +47,7 @@ public record RequestStats(
      *
      * @param requests the requests, in any order
      */
+    @API(status = API.Status.INTERNAL)
     public static RequestStats of(List<MeasuredRequest> requests, Predicate<MeasuredRequest> filter) {
         var selected = requests.stream().filter(filter).toList();
         long[] nanos = selected.stream()

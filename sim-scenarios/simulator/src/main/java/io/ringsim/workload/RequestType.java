@@ -1,9 +1,6 @@
 package io.ringsim.workload;
 
-import org.apiguardian.api.API;
-
 /** The types of client request, in the order of reports. */
-@API(status = API.Status.EXPERIMENTAL)
 public enum RequestType {
     /** A write or deletion in one partition. */
     WRITE("write"),

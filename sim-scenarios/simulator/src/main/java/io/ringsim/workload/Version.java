@@ -1,7 +1,5 @@
 package io.ringsim.workload;
 
-import org.apiguardian.api.API;
-
 /**
  * The version of a key that a write or deletion creates. Readers see the greatest version: the later timestamp wins,
  * and at equal timestamps a deletion wins, then the greater value. Immutable.
@@ -9,7 +7,6 @@ import org.apiguardian.api.API;
  * @param timestamp the write timestamp, in microseconds since the epoch
  * @param number the write's number, unique within a workload; the written value starts with it
  */
-@API(status = API.Status.EXPERIMENTAL)
 public record Version(long timestamp, boolean isDeletion, long number) implements Comparable<Version> {
     @Override
     public int compareTo(Version other) {

@@ -36,7 +36,7 @@ import org.apiguardian.api.API;
  */
 @API(status = API.Status.EXPERIMENTAL)
 public record Workload(
-        TableId table,
+        @API(status = API.Status.INTERNAL) TableId table,
         int clients,
         RequestRate rate,
         Mix mix,
@@ -163,6 +163,12 @@ public record Workload(
      * {@link Mix#DEFAULTS} and {@link KeyChoice#DEFAULTS}. It uses a 12 s timeout, {@link ClientPolicy#DEFAULTS}, 1% equal timestamps and
      * 100-byte values, lasts at least 30 s, and sends requests at a fixed rate.
      */
+    public static Workload on(String keyspace, String table) {
+        return on(new TableId(keyspace, table));
+    }
+
+    /** Returns the {@linkplain #on(String, String) default workload} on a table. */
+    @API(status = API.Status.INTERNAL)
     public static Workload on(TableId table) {
         return new Workload(
                 table,
@@ -322,6 +328,7 @@ public record Workload(
     /**
      * {@return the consistency levels of the requests of a type, as an immutable list; empty if the workload sends none}
      */
+    @API(status = API.Status.INTERNAL)
     public List<ConsistencyLevel> levelsOf(RequestType type) {
         boolean writes = generator.isPresent() || mix.writes() + mix.deletes() > 0;
         boolean reads = generator.isPresent() || mix.writes() + mix.deletes() < 1;

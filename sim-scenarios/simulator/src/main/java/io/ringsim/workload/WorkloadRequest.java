@@ -24,6 +24,7 @@ public sealed interface WorkloadRequest {
      * @param key the index of the key
      * @param together the writes to other keys in the same logged batch; empty if this is not a batch
      */
+    @API(status = API.Status.INTERNAL)
     record Write(long number, int key, ConsistencyLevel level, Version version, List<Write> together)
             implements WorkloadRequest {
         /** Creates a write with an immutable copy of the batch. */
@@ -50,6 +51,7 @@ public sealed interface WorkloadRequest {
      * @param from for a range read, the index of the key after whose token the range starts; the range ends at
      *     {@code key}
      */
+    @API(status = API.Status.INTERNAL)
     record Read(long number, int key, ConsistencyLevel level, OptionalInt from) implements WorkloadRequest {
         /**
          * Creates a single-key read.

@@ -2,6 +2,7 @@ package io.ringsim.verification;
 
 import static java.util.Comparator.comparing;
 import static java.util.stream.Collectors.joining;
+import static java.util.stream.Collectors.toCollection;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.core.domain.JavaClass;
@@ -13,7 +14,9 @@ import java.lang.reflect.Field;
 import java.lang.reflect.Member;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.Type;
+import java.util.ArrayDeque;
 import java.util.List;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
@@ -36,12 +39,78 @@ class PublicApiTest {
 
     private static final Pattern TYPE_NAME = Pattern.compile("(?:[a-z]\\w*\\.)+[A-Z][\\w$]*");
 
+    private static final Pattern QUALIFIED_NAME = Pattern.compile("\\w+(\\.\\w+)+");
+    private static final Pattern CODE = Pattern.compile("(?s:```.*?```)|`[^`\n]+`");
+
     static final List<Class<?>> TYPES = MainClasses.ALL.stream()
             .filter(type -> !type.getSimpleName().equals("package-info"))
             .<Class<?>>map(JavaClass::reflect)
             .filter(PublicApiTest::isApi)
             .sorted(comparing(Class::getName))
             .toList();
+
+    /** The pages that teach the API. */
+    static final List<String> GUIDES = Repository.files()
+            .filter(file -> file.matches("README\\.md|docs/guides/.*\\.md"))
+            .toList();
+
+    @Test
+    void theApiHasAtMost200Types() {
+        assertThat(TYPES).hasSizeLessThanOrEqualTo(200);
+    }
+
+    @Test
+    void everyTypeAppearsInAGuideOrAnExampleOrInTheSignatureOfOneThatDoes() {
+        var shown = shownCode();
+        var unreached = new TreeMap<String, Class<?>>();
+        TYPES.forEach(type -> unreached.put(type.getName(), type));
+        var reached = TYPES.stream()
+                .filter(type -> appearsIn(shown, type))
+                .map(Class::getName)
+                .collect(toCollection(ArrayDeque::new));
+
+        while (!reached.isEmpty()) {
+            var type = unreached.remove(reached.remove());
+            if (type != null) {
+                namedBy(type).forEach(reached::add);
+            }
+        }
+
+        assertThat(unreached.keySet())
+                .as("types to show in a guide or an example, or to make internal")
+                .isEmpty();
+    }
+
+    /** Returns the Java blocks and the inline code of the guides, and the examples' imports and qualified names. */
+    private static String shownCode() {
+        var inGuides = GUIDES.stream()
+                .flatMap(page -> CODE.matcher(Repository.read(page)).results())
+                .map(MatchResult::group)
+                .filter(code -> !code.startsWith("```") || code.startsWith("```java"));
+        var inExamples = Repository.files()
+                .filter(file -> file.matches("examples/.*\\.java"))
+                .flatMap(file -> QUALIFIED_NAME.matcher(Repository.read(file)).results())
+                .map(MatchResult::group);
+        return Stream.concat(inGuides, inExamples).collect(joining("\n"));
+    }
+
+    /** A nested type must be named with its owner, because names such as {@code Event} occur in many types. */
+    private static boolean appearsIn(String code, Class<?> type) {
+        var name = type.getCanonicalName().substring(type.getPackageName().length() + 1);
+        return Pattern.compile("(?<![\\w.])(" + type.getPackageName() + "\\.)?" + name + "\\b")
+                .matcher(code)
+                .find();
+    }
+
+    /** Returns the types in the declaration, the {@code permits} clause and the members of a type. */
+    private static Stream<String> namedBy(Class<?> type) {
+        var named = Stream.concat(Stream.of(declaration(type)), signatures(type))
+                .flatMap(signature -> TYPE_NAME.matcher(signature).results())
+                .map(MatchResult::group);
+        return type.isSealed()
+                ? Stream.concat(named, Stream.of(type.getPermittedSubclasses()).map(Class::getName))
+                : named;
+    }
 
     @Test
     void everyPackageDeclaresWhetherItIsApi() {

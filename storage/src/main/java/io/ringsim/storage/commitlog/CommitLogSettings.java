@@ -1,7 +1,6 @@
 package io.ringsim.storage.commitlog;
 
 import java.time.Duration;
-import org.apiguardian.api.API;
 
 /**
  * The disk and memory settings of a commit log. Immutable.
@@ -19,7 +18,6 @@ import org.apiguardian.api.API;
  * @param appendDelay the time that a write waits between its append and the memtable, so that a simulated write can
  *     overlap a flush; not negative, and zero for a real node
  */
-@API(status = API.Status.EXPERIMENTAL)
 public record CommitLogSettings(
         int segmentSize,
         long totalSpace,

@@ -1,12 +1,9 @@
 package io.ringsim.storage.commitlog;
 
-import org.apiguardian.api.API;
-
 /**
  * How commit log replay handles corrupt entries that had been fsynced. A torn write at the end of the log is not
  * corruption.
  */
-@API(status = API.Status.EXPERIMENTAL)
 public enum ReplayPolicy {
     /** Fails the replay with an error, so that no data is lost silently. */
     STOP,

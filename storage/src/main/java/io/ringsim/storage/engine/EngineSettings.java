@@ -6,7 +6,6 @@ import io.ringsim.storage.table.MemtableLimits;
 import io.ringsim.storage.table.ResourceLimits;
 import java.time.Duration;
 import java.util.function.Consumer;
-import org.apiguardian.api.API;
 
 /**
  * The settings of a storage engine. Immutable.
@@ -26,7 +25,6 @@ import org.apiguardian.api.API;
  * @param autoSnapshot the rules for the snapshot before a table is dropped or truncated
  * @param limits the concurrency limits and buffer sizes
  */
-@API(status = API.Status.EXPERIMENTAL)
 public record EngineSettings(
         SyncMode sync,
         CommitLogSettings commitLog,

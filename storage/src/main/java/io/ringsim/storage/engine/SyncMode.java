@@ -2,13 +2,11 @@ package io.ringsim.storage.engine;
 
 import io.ringsim.data.Amounts;
 import java.time.Duration;
-import org.apiguardian.api.API;
 
 /**
  * The policy for when the commit log is fsynced and when a write is acknowledged. Corresponds to Cassandra's
  * {@code commitlog_sync}. All modes are immutable.
  */
-@API(status = API.Status.EXPERIMENTAL)
 public sealed interface SyncMode {
     /**
      * The mode that fsyncs the commit log periodically. A write is acknowledged once it is written to the operating

@@ -2,13 +2,11 @@ package io.ringsim.storage.sized;
 
 import java.util.Arrays;
 import java.util.Optional;
-import org.apiguardian.api.API;
 
 /**
  * The compaction strategy of a size-only table. It determines the tokens that each SSTable spans. An SSTable streams
  * entirely only if one receiver requests all of those tokens ({@code CassandraOutgoingFile#contained}).
  */
-@API(status = API.Status.EXPERIMENTAL)
 public enum Compaction {
     /** SizeTieredCompactionStrategy, the default: every SSTable spans all ranges of its node. */
     SIZE_TIERED("STCS", "SizeTieredCompactionStrategy"),

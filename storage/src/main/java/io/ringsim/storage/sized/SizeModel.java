@@ -1,7 +1,5 @@
 package io.ringsim.storage.sized;
 
-import org.apiguardian.api.API;
-
 /**
  * The parameters that estimate the bytes streamed for SSTable sections when only SSTable sizes are known. Immutable.
  *
@@ -20,7 +18,6 @@ import org.apiguardian.api.API;
  * @param components the number of component files per SSTable; positive. An SSTable that is sent entire counts as this
  *     many files.
  */
-@API(status = API.Status.EXPERIMENTAL)
 public record SizeModel(int dataPerMille, int chunkBytes, boolean entireSSTables, int components) {
     /**
      * Validates the parameters.

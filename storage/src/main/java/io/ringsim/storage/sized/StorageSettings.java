@@ -6,7 +6,6 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import org.apiguardian.api.API;
 
 /**
  * The capacity and speed of the disk of a size-only store. Immutable.
@@ -20,7 +19,6 @@ import org.apiguardian.api.API;
  * @param cleanupBytesPerSecond the throttle of a cleanup ({@code compaction_throughput}); 0 for no limit
  * @param checksStreamSpace whether a stream that does not fit is rejected at its start, as in Cassandra 5.0
  */
-@API(status = API.Status.EXPERIMENTAL)
 public record StorageSettings(
         SizeModel model,
         long readBytesPerSecond,

@@ -1,7 +1,5 @@
 package io.ringsim.storage.table;
 
-import org.apiguardian.api.API;
-
 /**
  * The compaction settings of a storage engine. Immutable.
  *
@@ -10,7 +8,6 @@ import org.apiguardian.api.API;
  * @param throughput the limit on the bytes per second that a compaction reads, or 0 for no limit; Cassandra's
  *     {@code compaction_throughput}
  */
-@API(status = API.Status.EXPERIMENTAL)
 public record CompactionSettings(SizeTiered strategy, boolean automatic, long throughput) {
     /**
      * Validates the settings.

@@ -3,7 +3,6 @@ package io.ringsim.storage.table;
 import io.ringsim.data.Amounts;
 import io.ringsim.storage.memtable.Memtable;
 import java.time.Duration;
-import org.apiguardian.api.API;
 
 /**
  * The limits of a single memtable. The memtable is flushed when it reaches any of them. Immutable.
@@ -13,7 +12,6 @@ import org.apiguardian.api.API;
  * @param age the maximum time since the memtable was created; positive. Cassandra 0.6's
  *     {@code MemtableFlushAfterMinutes}.
  */
-@API(status = API.Status.EXPERIMENTAL)
 public record MemtableLimits(long bytes, long operations, Duration age) {
     /**
      * Validates the limits.

@@ -4,7 +4,6 @@ import io.ringsim.data.TableId;
 import java.util.Collections;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import org.apiguardian.api.API;
 
 /**
  * The concurrency limits, buffer sizes and relative cache sizes of a storage engine, each with the name that it has in
@@ -23,7 +22,6 @@ import org.apiguardian.api.API;
  *     ({@code RowWarningThresholdInMB})
  * @param cacheFractions the tables whose cache capacities follow their size
  */
-@API(status = API.Status.EXPERIMENTAL)
 public record ResourceLimits(
         int concurrentReads,
         int concurrentWrites,

@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.ToLongFunction;
-import org.apiguardian.api.API;
 
 /**
  * The parameters of size-tiered compaction, which merges SSTables of similar size once there are enough of them.
@@ -17,7 +16,6 @@ import org.apiguardian.api.API;
  *     {@code bucketLow}
  * @param minSSTableSize the size in bytes below which all SSTables share one bucket
  */
-@API(status = API.Status.EXPERIMENTAL)
 public record SizeTiered(int minThreshold, int maxThreshold, double bucketLow, double bucketHigh, long minSSTableSize) {
     /**
      * Validates the parameters.

@@ -1,13 +1,11 @@
 package io.ringsim.network.simulated;
 
 import java.time.Duration;
-import org.apiguardian.api.API;
 
 /**
  * The distribution of one-way network latency, excluding the transmission time that depends on message size.
  * {@code toString} returns the syntax of scenario files. Immutable.
  */
-@API(status = API.Status.EXPERIMENTAL)
 public sealed interface Latency {
     /** {@return the median latency} */
     Duration median();

@@ -1,7 +1,5 @@
 package io.ringsim.network.simulated;
 
-import org.apiguardian.api.API;
-
 /**
  * The latency and fault rates of a link in one direction. Each probability is between 0 and 1, and applies to each
  * message independently. Immutable.
@@ -11,7 +9,6 @@ import org.apiguardian.api.API;
  * @param duplication the probability that a datagram is delivered twice
  * @param reordering the probability that a message is delayed, so that later datagrams can overtake it
  */
-@API(status = API.Status.EXPERIMENTAL)
 public record LinkQuality(Latency latency, double loss, double duplication, double reordering) {
     /**
      * Validates the probabilities.

@@ -6,7 +6,6 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import org.apiguardian.api.API;
 
 /**
  * The settings of a simulated network. The defaults describe a typical cluster. Immutable.
@@ -18,7 +17,6 @@ import org.apiguardian.api.API;
  * @param ingress the inbound bandwidth of each node, in bytes per second; positive
  * @param tcp the TCP timeouts of reliable channels
  */
-@API(status = API.Status.EXPERIMENTAL)
 public record NetworkSettings(
         LinkQuality sameRack,
         LinkQuality sameDatacenter,

@@ -24,6 +24,7 @@ public record MissingData(NodeId replica, String keyspace, List<TokenRange> rang
     }
 
     /** {@return the data that is missing if the given transfers do not happen, grouped by receiver and keyspace} */
+    @API(status = API.Status.INTERNAL)
     public static List<MissingData> of(List<Transfer> transfers, String reason) {
         var places = new TreeMap<NodeId, TreeMap<String, List<TokenRange>>>();
         transfers.forEach(transfer -> places.computeIfAbsent(transfer.to(), any -> new TreeMap<>())

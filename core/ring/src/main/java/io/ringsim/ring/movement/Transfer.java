@@ -4,10 +4,8 @@ import io.ringsim.ring.NodeId;
 import io.ringsim.ring.TokenRange;
 import java.util.Collection;
 import java.util.List;
-import org.apiguardian.api.API;
 
 /** One token range of one keyspace to be streamed from one node to another. Immutable. */
-@API(status = API.Status.EXPERIMENTAL)
 public record Transfer(String keyspace, TokenRange range, NodeId from, NodeId to) {
     @Override
     public String toString() {
