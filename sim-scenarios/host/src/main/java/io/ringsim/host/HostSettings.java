@@ -1,6 +1,8 @@
 package io.ringsim.host;
 
 import akka.actor.typed.ActorSystem;
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigFactory;
 import io.ringsim.coordinator.CoordinatorSettings;
 import io.ringsim.cql.server.CqlAccessSettings;
 import io.ringsim.data.TableMetadata;
@@ -25,7 +27,7 @@ import java.util.TreeMap;
 import org.apiguardian.api.API;
 
 /**
- * The settings of a {@link RingHost}. Start with {@link #create}, and change values with the {@code with} methods.
+ * The settings of a {@link RingHost}. {@link #create} reads them from the keys of {@code ringsim.host}.
  * Immutable and thread-safe.
  *
  * @param ring the settings that must be the same on all hosts of the ring
@@ -43,16 +45,16 @@ import org.apiguardian.api.API;
  *     cluster, the host stores data whatever the role is
  */
 public record HostSettings(
-        RingSettings ring,
+        @API(status = API.Status.INTERNAL) RingSettings ring,
         Location location,
         SortedMap<NodeId, Location> locations,
         Path directory,
         SortedMap<NodeId, List<Token>> nodes,
-        Joining joining,
-        Tuning tuning,
+        @API(status = API.Status.INTERNAL) Joining joining,
+        @API(status = API.Status.INTERNAL) Tuning tuning,
         Optional<DataChannelSettings> channels,
-        DiskWarnings warnings,
-        Optional<ClientPorts> clients,
+        @API(status = API.Status.INTERNAL) DiskWarnings warnings,
+        @API(status = API.Status.INTERNAL) Optional<ClientPorts> clients,
         Optional<String> role) {
     /**
      * The settings that must be the same on all hosts of a ring. Immutable.
@@ -61,6 +63,7 @@ public record HostSettings(
      * @param keyspaces the keyspaces that exist from the start
      * @param schema the tables that exist from the start
      */
+    @API(status = API.Status.INTERNAL)
     public record RingSettings(
             String cluster, Partitioner partitioner, List<Keyspace> keyspaces, List<TableMetadata> schema) {
         /** Copies the lists into unmodifiable ones. */
@@ -89,6 +92,7 @@ public record HostSettings(
      * @param initialHosts how many hosts without a ring must meet to found one, or 0 if only {@link RingHost.Init} founds
      *     it. If empty (the default), all seeds must meet
      */
+    @API(status = API.Status.INTERNAL)
     public record Joining(
             boolean bootstrap,
             boolean seed,
@@ -181,6 +185,7 @@ public record HostSettings(
      * @param operations the delays and rules of topology operations
      * @param requests the request timeouts, hints and read repair
      */
+    @API(status = API.Status.INTERNAL)
     public record Tuning(
             EngineSettings engine,
             StreamingSettings streaming,
@@ -193,6 +198,14 @@ public record HostSettings(
                     Profile.RINGSIM.streaming(),
                     Profile.RINGSIM.operations(),
                     Profile.RINGSIM.requests());
+        }
+
+        /** {@return the streaming settings in effect} Limits for entire SSTables apply only if those are streamed. */
+        public StreamingSettings streamingInEffect() {
+            var limits = streaming.throughput();
+            return engine.streamEntireSSTables()
+                    ? streaming
+                    : streaming.withThroughput(limits.outbound(), limits.interDc());
         }
 
         /** {@return a copy with other storage engine settings} */
@@ -222,6 +235,7 @@ public record HostSettings(
      * @param freeBytes the free space, in bytes, at or below which to warn
      * @param sync the duration of a commit log fsync at or above which to warn
      */
+    @API(status = API.Status.INTERNAL)
     public record DiskWarnings(long freeBytes, Duration sync) {
         /** {@return the defaults: 1 GiB and 1 second} */
         public static DiskWarnings defaults() {
@@ -238,6 +252,7 @@ public record HostSettings(
      *     report to clients
      * @param admission the authentication, TLS and limits for clients
      */
+    @API(status = API.Status.INTERNAL)
     public record ClientPorts(
             String bindAddress,
             int first,
@@ -266,6 +281,7 @@ public record HostSettings(
      * @param host the name of the host; its nodes are named {@code host-1}, {@code host-2} and so on
      * @return the settings, without CQL ports and without channels for streamed files
      */
+    @API(status = API.Status.INTERNAL)
     public static HostSettings of(RingSettings ring, String host, Location location, int nodes, Path directory) {
         return new HostSettings(
                 ring,
@@ -289,7 +305,18 @@ public record HostSettings(
      *     in {@code ringsim node}
      */
     public static HostSettings create(ActorSystem<?> system) {
-        return HostKeys.embedded(system);
+        return create(system, ConfigFactory.empty());
+    }
+
+    /**
+     * Reads the settings as {@link #create(ActorSystem)} does, with other values for some keys.
+     *
+     * @param overrides keys of {@code ringsim.host} without that prefix, such as {@code ring-delay = 10s}
+     * @throws IllegalArgumentException also if a key applies to the whole actor system: {@code request-timeout},
+     *     {@code follow-cluster}, {@code remove-after} or {@code repair-interval}
+     */
+    public static HostSettings create(ActorSystem<?> system, Config overrides) {
+        return HostKeys.embedded(system, overrides);
     }
 
     /** {@return the name of the host: the name of its first node, without a suffix such as {@code -1}} */
@@ -374,44 +401,52 @@ public record HostSettings(
     }
 
     /** {@return a copy with other ring settings} */
+    @API(status = API.Status.INTERNAL)
     public HostSettings with(RingSettings changed) {
         return new HostSettings(
                 changed, location, locations, directory, nodes, joining, tuning, channels, warnings, clients, role);
     }
 
     /** {@return a copy with other settings for joining nodes} */
+    @API(status = API.Status.INTERNAL)
     public HostSettings with(Joining changed) {
         return new HostSettings(
                 ring, location, locations, directory, nodes, changed, tuning, channels, warnings, clients, role);
     }
 
     /** {@return a copy with other settings for all subsystems} */
+    @API(status = API.Status.INTERNAL)
     public HostSettings with(Tuning changed) {
         return new HostSettings(
                 ring, location, locations, directory, nodes, joining, changed, channels, warnings, clients, role);
     }
 
     /** {@return a copy with other storage engine settings} */
+    @API(status = API.Status.INTERNAL)
     public HostSettings with(EngineSettings changed) {
         return with(tuning.with(changed));
     }
 
     /** {@return a copy with other streaming settings} */
+    @API(status = API.Status.INTERNAL)
     public HostSettings with(StreamingSettings changed) {
         return with(tuning.with(changed));
     }
 
     /** {@return a copy with other settings for topology operations} */
+    @API(status = API.Status.INTERNAL)
     public HostSettings with(OperationSettings changed) {
         return with(tuning.with(changed));
     }
 
     /** {@return a copy with other settings for client requests} */
+    @API(status = API.Status.INTERNAL)
     public HostSettings with(CoordinatorSettings changed) {
         return with(tuning.with(changed));
     }
 
     /** {@return a copy with other thresholds for disk warnings} */
+    @API(status = API.Status.INTERNAL)
     public HostSettings with(DiskWarnings changed) {
         return new HostSettings(
                 ring, location, locations, directory, nodes, joining, tuning, channels, changed, clients, role);
@@ -449,6 +484,7 @@ public record HostSettings(
     }
 
     /** {@return a copy whose nodes accept CQL clients} */
+    @API(status = API.Status.INTERNAL)
     public HostSettings with(ClientPorts ports) {
         return new HostSettings(
                 ring,
