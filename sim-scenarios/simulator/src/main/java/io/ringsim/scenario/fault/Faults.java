@@ -154,7 +154,7 @@ public final class Faults {
     public static Fault parse(String text, SimulatedRing ring, Model model) {
         var problems = new Problems();
         Optional<Fault> fault = Yaml.read(Source.of("step", text), problems)
-                .flatMap(yaml -> Keys.of(yaml, "the step", problems))
+                .flatMap(yaml -> Keys.of(OldSpellings.translate(yaml, problems), "the step", problems))
                 .filter(step -> step.has("do") || step.require("fault", "use { fault: crash, node: n3 }"))
                 .flatMap(step -> {
                     var known = new ScenarioSymbols(problems);

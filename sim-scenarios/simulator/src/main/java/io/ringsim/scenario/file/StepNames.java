@@ -39,8 +39,5 @@ final class StepNames {
                 .orElseGet(() -> Suggestion.remedy(name, TimelineReader.OPERATIONS));
     }
 
-    /** Returns the remedy for an operation that is given as a fault. */
-    static String remedyForFault(String operation) {
-        return "use do: " + operation + (operation.equals("restart") ? ", or do: start for a node that is down" : "");
-    }
+
 }

@@ -22,6 +22,7 @@ import io.ringsim.scenario.Statement;
 import io.ringsim.scenario.Step;
 import io.ringsim.scenario.condition.Conditions;
 import io.ringsim.scenario.fault.Faults;
+import io.ringsim.scenario.fault.OldSpellings;
 import io.ringsim.scenario.fault.Start;
 import io.ringsim.sim.MembershipKind;
 import io.ringsim.workload.Workload;
@@ -72,7 +73,7 @@ final class TimelineReader {
 
     List<Step> read(List<Yaml> items) {
         var keys = new ArrayList<Keys>();
-        items.forEach(item -> Keys.of(item, "timeline", known.problems())
+        items.forEach(item -> Keys.of(OldSpellings.translate(item, known.problems()), "timeline", known.problems())
                 .map(StepNames::normalized)
                 .ifPresent(keys::add));
         var joining = new LinkedHashMap<Keys, List<List<Step.Action>>>();
@@ -421,7 +422,7 @@ final class TimelineReader {
         Optional<String> name = step.text("fault");
         var operation = name.flatMap(StepNames::operationFor);
         if (name.isPresent() && operation.isPresent()) {
-            step.error("fault", "fault '" + name.get() + "' is not known", StepNames.remedyForFault(operation.get()));
+            step.error("fault", "fault '" + name.get() + "' is not known", "use do: " + operation.get());
             step.forEach((key, value) -> {});
             return Optional.empty();
         }

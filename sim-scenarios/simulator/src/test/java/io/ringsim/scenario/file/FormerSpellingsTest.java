@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.ringsim.input.BadInput;
 import io.ringsim.input.Problems;
 import io.ringsim.input.Source;
+import io.ringsim.scenario.Step;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -20,17 +21,9 @@ class FormerSpellingsTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            fault: partition, groups: [[n1], [n2]]             | did you mean between?
-            fault: loss, rate: 1%, groups: [[n1], [n2]]        | did you mean between?
-            fault: reset, groups: [[n1], [n2]]                 | did you mean between?
-            fault: partition, host: n1                         | did you mean between?
-            fault: pause, host: n1                             | did you mean node?
-            do: create, table: u, via: n1                      | did you mean node?
-            do: replace, host: n1                              | did you mean dead?
             do: decommission, node: n1, resume: true           | use do: resume
             do: rolling-restart, pause: 5s                     | did you mean gap?
             fault: delay, delay: 1s                            | did you mean latency?
-            fault: restart, node: n1                           | do: start for a node that is down
             fault: drop-message, message: READ                 | did you mean loss?
             fault: delay-message, message: READ, latency: 1s   | did you mean delay?
             fault: duplicate-message, message: READ            | did you mean duplicate?
@@ -59,6 +52,30 @@ class FormerSpellingsTest {
     @CsvSource({"level: QUORUM, consistency", "datacenter: dc1, dc"})
     void aFormerSelectorIsOneErrorThatShowsTheNewKey(String selector, String key) {
         assertOneError("expect: [{ p99: 1s, " + selector + " }]\nworkload: {}", "did you mean " + key + "?");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            fault: partition, groups: [[n1], [n2]] | fault: partition, between: [[n1], [n2]]
+            fault: partition, host: n1             | fault: partition, between: [n1, all]
+            fault: pause, host: n1                 | fault: pause, node: n1
+            do: flush, via: n1                     | do: flush, node: n1
+            do: replace, host: n1                  | do: replace, dead: n1
+            fault: restart, node: n1               | do: start, node: n1
+            """)
+    void aWidelyUsedFormerStepStillWorksWithAWarning(String former, String current) {
+        var problems = new Problems();
+
+        assertThat(timeline(former, problems)).isEqualTo(timeline(current, new Problems()));
+        assertThat(problems.warnings()).anyMatch(warning -> warning.toString().contains("old spelling"));
+    }
+
+    private static List<Step.Action> timeline(String keys, Problems problems) {
+        var source = Source.of(
+                "old.yaml", RING + "timeline: [{ at: 0s, fault: crash, node: n1 }, { at: 1s, " + keys + " }]");
+        return ScenarioReader.read(source, Path.of("."), List.of(), problems).timeline().stream()
+                .map(Step::action)
+                .toList();
     }
 
     private static void assertOneError(String line, String remedy) {
