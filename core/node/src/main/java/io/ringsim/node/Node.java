@@ -387,51 +387,41 @@ public final class Node extends AbstractBehavior<Node.Command> {
                 .onMessage(Operate.class, this::onOperate)
                 .onMessage(ForceRemoval.class, force -> tellOperation(Operation.Force.INSTANCE))
                 .onMessage(CancelOperation.class, cancel -> tellOperation(new Operation.Cancel(cancel.reason())))
-                .onMessage(ClientCommand.class, command -> coordinate(command.toCoordinatorCommand(ringSnapshot())))
-                .onMessage(GetState.class, target -> {
-                    target.replyTo().tell(localState.state());
-                    return this;
-                })
+                .onMessage(ClientCommand.class, this::onClientCommand)
+                .onMessage(GetState.class, this::onGetState)
                 .onMessage(Watch.class, this::onWatch)
                 .onMessage(Reconfigure.class, this::onReconfigure)
                 .onMessage(ChangeSchema.class, this::onChangeSchema)
                 .onMessage(Resign.class, resign -> onMetadata(new MetadataLog.Resigning(resign.replyTo())))
-                .onMessage(PeerRequest.class, target -> onPeerRequest(target.message()))
+                .onMessage(PeerRequest.class, request -> onPeerRequest(request.message()))
                 .onMessage(MetadataLog.Event.class, this::onMetadata)
-                .onMessage(WrappedMembershipEvent.class, update -> {
-                    if (update.event() instanceof Membership.GenerationRaised raised) {
-                        generation = raised.generation();
-                        localState.save(localState.record().withGeneration(generation));
-                    }
-                    metadata.onMembership(update.event());
-                    return this;
-                })
+                .onMessage(WrappedMembershipEvent.class, update -> onMembershipEvent(update.event()))
                 .onMessage(WrappedOperationEvent.class, update -> onOperation(update.event()))
-                .onMessage(WrappedRepairEvent.class, update -> {
-                    var streamed = update.streamed();
-                    watcher.tell(new StreamedForPeer(settings.node(), streamed.repair(), streamed.event()));
-                    return this;
-                })
-                .onMessage(WrappedStreamEvent.class, update -> {
-                    watcher.tell(new Streamed(settings.node(), update.event()));
-                    return this;
-                })
-                .onMessage(WrappedRemovalEvent.class, update -> {
-                    var streamed = update.streamed();
-                    watcher.tell(new StreamedForPeer(settings.node(), streamed.removal(), streamed.event()));
-                    return this;
-                })
+                .onMessage(WrappedRepairEvent.class, update -> onRepairStreamed(update.streamed()))
+                .onMessage(WrappedStreamEvent.class, update -> report(new Streamed(settings.node(), update.event())))
+                .onMessage(WrappedRemovalEvent.class, update -> onRemovalStreamed(update.streamed()))
                 .onSignal(ChildFailed.class, Node::onChildFailed)
-                .onSignal(Terminated.class, ended -> {
-                    localState.unwatch(ended.getRef());
-                    return this;
-                })
+                .onSignal(Terminated.class, this::onTerminated)
                 .build();
+    }
+
+    private Behavior<Command> onClientCommand(ClientCommand command) {
+        return coordinate(command.toCoordinatorCommand(ringSnapshot()));
+    }
+
+    private Behavior<Command> onGetState(GetState request) {
+        request.replyTo().tell(localState.state());
+        return this;
     }
 
     private Behavior<Command> onWatch(Watch watch) {
         getContext().watch(watch.watcher());
         localState.watch(watch.watcher());
+        return this;
+    }
+
+    private Behavior<Command> onTerminated(Terminated signal) {
+        localState.unwatch(signal.getRef());
         return this;
     }
 
@@ -449,6 +439,29 @@ public final class Node extends AbstractBehavior<Node.Command> {
 
     private Behavior<Command> onMetadata(MetadataLog.Event event) {
         metadata.on(event);
+        return this;
+    }
+
+    /** Passes the event to the metadata log, which hands it back through {@link MetadataEffects#onMembership}. */
+    private Behavior<Command> onMembershipEvent(Membership.Event event) {
+        if (event instanceof Membership.GenerationRaised raised) {
+            generation = raised.generation();
+            localState.save(localState.record().withGeneration(generation));
+        }
+        metadata.onMembership(event);
+        return this;
+    }
+
+    private Behavior<Command> onRepairStreamed(Repairs.Streamed streamed) {
+        return report(new StreamedForPeer(settings.node(), streamed.repair(), streamed.event()));
+    }
+
+    private Behavior<Command> onRemovalStreamed(Removals.Streamed streamed) {
+        return report(new StreamedForPeer(settings.node(), streamed.removal(), streamed.event()));
+    }
+
+    private Behavior<Command> report(Event event) {
+        watcher.tell(event);
         return this;
     }
 
@@ -553,7 +566,7 @@ public final class Node extends AbstractBehavior<Node.Command> {
 
     private Behavior<Command> onOperate(Operate command) {
         var request = command.request();
-        var rejection = target().rejectionReason(request);
+        var rejection = preconditions().rejectionReason(request);
         if (rejection.isPresent()) {
             command.replyTo().tell(new Operation.Refused(rejection.get()));
             return this;
@@ -588,7 +601,7 @@ public final class Node extends AbstractBehavior<Node.Command> {
         return this;
     }
 
-    private OperationPreconditions target() {
+    private OperationPreconditions preconditions() {
         return new OperationPreconditions(
                 settings.node(),
                 settings.location(),
