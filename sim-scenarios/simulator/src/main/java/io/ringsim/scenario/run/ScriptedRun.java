@@ -45,6 +45,7 @@ public final class ScriptedRun implements RingDriver, AutoCloseable {
             String keys, int index, Duration at, Step.Action action, List<FaultInjector.ActiveFault> started) {}
 
     private final RingRun run;
+    private final RunParts parts;
     private final SimulatedRing ring;
     private final List<Injection> injections = new ArrayList<>();
 
@@ -53,7 +54,8 @@ public final class ScriptedRun implements RingDriver, AutoCloseable {
 
     public ScriptedRun(Scenario scenario, long seed, RunListener listener) {
         run = new RingRun(scenario, seed, listener, UnaryOperator.identity());
-        ring = run.ring();
+        parts = run.parts();
+        ring = parts.ring;
         ring.driveWith(this);
     }
 
@@ -63,7 +65,7 @@ public final class ScriptedRun implements RingDriver, AutoCloseable {
 
     /** Returns the scenario with the steps so far. */
     public Scenario scenario() {
-        return run.scenario();
+        return parts.scenario();
     }
 
     /** Ends the run, and returns its result. Unless the test has failed, the ring first settles. */
@@ -129,10 +131,10 @@ public final class ScriptedRun implements RingDriver, AutoCloseable {
         var keys = new StepText(scenario().ring()).keysOf(action);
         var at = ring.now();
         int index = scenario().timeline().size();
-        var before = run.faults().active();
+        var before = parts.faults.active();
         run.amend(timeline -> timeline.add(new Step(new Step.At(at), action)));
         run.runInteractive(action);
-        var started = run.faults().active().stream()
+        var started = parts.faults.active().stream()
                 .filter(fault -> !before.contains(fault))
                 .toList();
         var injection = new Injection(keys, index, at, action, started);
@@ -149,9 +151,9 @@ public final class ScriptedRun implements RingDriver, AutoCloseable {
         var limited = read(injection.keys(), key + "=" + Units.formatDuration(lasted.isZero() ? INSTANT : lasted))
                 .get(0);
         for (var fault : injection.started()) {
-            if (run.faults().active().contains(fault)) {
+            if (parts.faults.active().contains(fault)) {
                 run.amend(timeline -> timeline.set(injection.index(), new Step(new Step.At(injection.at()), limited)));
-                run.faults().end(fault, delay);
+                parts.faults.end(fault, delay);
             }
         }
     }
@@ -165,7 +167,7 @@ public final class ScriptedRun implements RingDriver, AutoCloseable {
                 end(injection, Duration.ZERO);
             }
         }
-        run.faults().end(matches); // those of the scenario's own timeline
+        parts.faults.end(matches); // those of the scenario's own timeline
     }
 
     @Override
@@ -181,14 +183,14 @@ public final class ScriptedRun implements RingDriver, AutoCloseable {
                         .get(0);
         boolean asksForToken =
                 scenario().model().plugins().choosesTokenByLoad(scenario().profile());
-        ring.setTokenOrigin(node, RingRun.generatedOrigin(scenario()));
+        ring.setTokenOrigin(node, RunParts.generatedOrigin(scenario()));
         return add(
                 node,
                 join.location(),
                 asksForToken
                         ? List.of()
                         : ring.newTokens(
-                                run.tokenAllocator(),
+                                parts.tokenAllocator(),
                                 node,
                                 join.location(),
                                 join.numTokens(),
@@ -199,7 +201,7 @@ public final class ScriptedRun implements RingDriver, AutoCloseable {
     @Override
     public SimulatedNode add(NodeId node, Location location, List<Token> tokens) {
         beforeStep();
-        run.health().added(node);
+        parts.health.added(node);
         return ring.add(node, location, tokens);
     }
 
@@ -235,7 +237,7 @@ public final class ScriptedRun implements RingDriver, AutoCloseable {
 
     @Override
     public List<String> activeFaults() {
-        return run.faults().active().stream().map(Object::toString).toList();
+        return parts.faults.active().stream().map(Object::toString).toList();
     }
 
     private List<Step.Action> read(String keys, String... overrides) {
