@@ -1,17 +1,12 @@
 package io.ringsim.streaming.files;
 
-import static java.util.Objects.requireNonNull;
-
-import akka.Done;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
-import akka.actor.typed.javadsl.AbstractBehavior;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Adapter;
+import akka.actor.typed.javadsl.BehaviorBuilder;
 import akka.actor.typed.javadsl.Behaviors;
-import akka.actor.typed.javadsl.Receive;
 import akka.util.ByteString;
-import io.ringsim.data.Amounts;
 import io.ringsim.network.remote.HostNetworkSettings;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Token.LongToken;
@@ -26,7 +21,8 @@ import io.ringsim.streaming.files.FileTransfer.Step;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.CompletionStage;
+import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -34,20 +30,26 @@ import org.jspecify.annotations.Nullable;
  * Runs one {@link FileTransfer}. A first stream session fetches the listing, and a second one the content. If a session
  * is interrupted, a new one requests the bytes that are still missing. The target commits when none are missing.
  *
- * <p>A session and a call to the target end independently of each other. Each handler records its event, and
- * {@link #advance} starts the next action once the target is idle.
+ * <pre>
+ * idle --> inSession --> idle --> committing
+ *              |--> backingOff --> idle         the session was interrupted
+ *              '--> probing                     and the member has had its time
+ * any failure --> failing --> aborting
+ * </pre>
+ *
+ * <p>A session and a call to the {@link FetchTarget} end independently of each other, so every state also handles the
+ * target's answer. All states ignore the messages of earlier sessions.
  */
-final class FileFetch extends AbstractBehavior<FileFetch.Command> {
+final class FileFetch {
     /** The interval at which timeouts are checked and an interrupted session is replaced. */
     private static final Duration TICK = Duration.ofSeconds(1);
-
-    private static final Duration WARN_INTERVAL = Duration.ofSeconds(8);
 
     /** How long a member may take to answer at all, for example because it is still starting. */
     private static final Duration CONNECT_TIMEOUT =
             HostNetworkSettings.defaults().timeout();
 
     private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(3);
+
     private static final TokenRange EVERYTHING = new TokenRange(new LongToken(0), new LongToken(0));
 
     sealed interface Command {}
@@ -60,7 +62,7 @@ final class FileFetch extends AbstractBehavior<FileFetch.Command> {
 
     record Cancel(String reason) implements Command {}
 
-    private record TargetAnswered(long call, @Nullable Throwable failure) implements Command {}
+    record TargetAnswered(long call, @Nullable Throwable failure) implements Command {}
 
     private record Probed(boolean reachable, String sessionFailure) implements Command {}
 
@@ -75,51 +77,71 @@ final class FileFetch extends AbstractBehavior<FileFetch.Command> {
             FileSetCalls calls,
             FileStreamingSettings settings) {}
 
-    /** An unanswered call to the target. */
-    private record Call(String action, Duration startedAt, Runnable onSuccess) {}
+    /**
+     * The state that outlives a session.
+     *
+     * @param received has no files until the listing has arrived
+     * @param waitingSince the start of the transfer, or its last interruption
+     */
+    private record Fetch(
+            Step step, ReceivedFiles received, Duration waitingSince, int sessions, int retries, int resumptions) {
+        Fetch with(Step next) {
+            return new Fetch(next, received, waitingSince, sessions, retries, resumptions);
+        }
 
-    private enum Link {
-        IDLE,
-        IN_SESSION,
-        BACKING_OFF,
-        PROBING
+        Fetch withNewSession() {
+            return new Fetch(step, received, waitingSince, sessions + 1, retries, resumptions);
+        }
+
+        Fetch listed(FileListing listing) {
+            return new Fetch(Step.STREAMING, new ReceivedFiles(listing), waitingSince, sessions, retries, resumptions);
+        }
+
+        Fetch retried() {
+            return new Fetch(step, received, waitingSince, sessions, retries + 1, resumptions);
+        }
+
+        Fetch interrupted(Duration now) {
+            return new Fetch(Step.RESUMING, received, now, sessions, retries, resumptions);
+        }
+
+        Fetch resumed() {
+            return new Fetch(Step.STREAMING, received, waitingSince, sessions, retries, resumptions + 1);
+        }
+
+        FileTransfer.Progress progress() {
+            return received.progress(step, retries, resumptions);
+        }
     }
 
+    /**
+     * The state of one session.
+     *
+     * @param listing the part of the encoded listing that has arrived; empty in a session for content
+     */
+    private record Session(ByteString listing, int retries) {}
+
+    private final ActorContext<Command> context;
     private final Setup setup;
     private final FileTransfer transfer;
+    private final FetchTarget target;
     private final Clock clock;
-    private final Duration startedAt;
-
-    private Step step = Step.LISTING;
-    private Link link = Link.IDLE;
-    private ByteString encodedListing = ByteString.emptyByteString();
-    private ReceivedFiles received = new ReceivedFiles(new FileListing(List.of()));
-    private @Nullable Call call;
-    private @Nullable FileStreamingException failure;
-    private boolean aborting;
-    private long calls;
-    private int sessions;
-    private int retries;
-    private int retriesInSession;
-    private int resumptions;
-    private Duration interruptedAt = Duration.ZERO;
-    private Duration quietSince;
 
     static Behavior<Command> create(Setup setup, FileTransfer transfer) {
         return Behaviors.setup(context -> Behaviors.withTimers(timers -> {
+            context.setLoggerName(FileFetch.class);
             timers.startTimerWithFixedDelay(Tick.INSTANCE, TICK);
             context.pipeToSelf(transfer.cancellation(), (done, never) -> new Cancel("the transfer was cancelled"));
-            return new FileFetch(context, setup, transfer).callTarget("prepare", transfer.target::abort, () -> {});
+            return new FileFetch(context, setup, transfer).start();
         }));
     }
 
     private FileFetch(ActorContext<Command> context, Setup setup, FileTransfer transfer) {
-        super(context);
+        this.context = context;
         this.setup = setup;
         this.transfer = transfer;
+        this.target = new FetchTarget(context, setup, transfer);
         this.clock = Clock.of(context.getSystem());
-        this.startedAt = clock.now();
-        this.quietSince = startedAt;
     }
 
     /** Returns the name of the actor that runs a plan. */
@@ -127,64 +149,135 @@ final class FileFetch extends AbstractBehavior<FileFetch.Command> {
         return plan.substring(plan.indexOf('@') + 1);
     }
 
-    private String plan() {
-        return sessions + "@" + getContext().getSelf().path().name();
+    private String plan(Fetch fetch) {
+        return fetch.sessions() + "@" + context.getSelf().path().name();
     }
 
-    @Override
-    public Receive<Command> createReceive() {
-        return newReceiveBuilder()
+    private Behavior<Command> start() {
+        target.prepare();
+        return idle(new Fetch(Step.LISTING, new ReceivedFiles(new FileListing(List.of())), clock.now(), 0, 0, 0));
+    }
+
+    /** Has no session, and waits for the target's answer before it continues. */
+    private Behavior<Command> idle(Fetch fetch) {
+        return cancellable(Behaviors.receive(Command.class), fetch, () -> advance(fetch));
+    }
+
+    /** Receives the listing or content until the session ends. */
+    private Behavior<Command> inSession(Fetch fetch, Session session) {
+        var plan = plan(fetch);
+        var state = Behaviors.receive(Command.class)
                 .onMessage(
                         ChunkArrived.class,
-                        chunk -> isCurrent(chunk.write().id().plan()) ? onChunk(chunk.write()) : this)
+                        chunk -> chunk.write().id().plan().equals(plan),
+                        chunk -> onChunk(chunk.write(), fetch, session))
                 .onMessage(
                         CorruptFileEnded.class,
-                        file -> isCurrent(file.rewind().id().plan()) ? onCorrupt(file.rewind()) : this)
-                .onMessage(TargetAnswered.class, answer -> answer.call() == calls ? onAnswer(answer.failure()) : this)
-                .onMessage(SessionEnded.class, ended -> onSessionEnded(ended.result()))
-                .onMessage(Probed.class, this::onProbed)
-                .onMessage(
-                        Cancel.class,
-                        cancel -> step == Step.COMMITTING ? this : fail(Reason.CANCELLED, cancel.reason(), null))
-                .onMessageEquals(Tick.INSTANCE, this::onTick)
+                        file -> file.rewind().id().plan().equals(plan),
+                        file -> onCorrupt(file.rewind(), published(fetch.retried()), session))
+                .onMessage(SessionEnded.class, ended -> onSessionEnded(ended.result(), fetch, session));
+        return cancellable(state, fetch, Behaviors::same);
+    }
+
+    /** Waits for the next tick before it replaces an interrupted session. */
+    private Behavior<Command> backingOff(Fetch fetch) {
+        var state = Behaviors.receive(Command.class).onMessageEquals(Tick.INSTANCE, () -> onBackedOff(fetch));
+        return cancellable(state, fetch, Behaviors::same);
+    }
+
+    /** Waits to learn whether the member is reachable, which decides the reason of the failure. */
+    private Behavior<Command> probing(Fetch fetch) {
+        var state = Behaviors.receive(Command.class).onMessage(Probed.class, probed -> onProbed(probed, fetch));
+        return cancellable(state, fetch, Behaviors::same);
+    }
+
+    /** Waits for the commit, which cannot be cancelled. */
+    private Behavior<Command> committing(Fetch fetch) {
+        return withTargetHandlers(
+                Behaviors.receive(Command.class), fetch, () -> complete(fetch), failed -> fail(fetch, failed));
+    }
+
+    /** Waits for the call that was running when the transfer failed, and then aborts the target. */
+    private Behavior<Command> failing(Fetch fetch, FileStreamingException failure) {
+        return withTargetHandlers(
+                Behaviors.receive(Command.class),
+                fetch,
+                () -> abort(fetch, failure),
+                also -> abort(fetch, suppress(also, failure)));
+    }
+
+    /** Waits for the target to discard its staged files, and then reports the failure. */
+    private Behavior<Command> aborting(Fetch fetch, FileStreamingException failure) {
+        return withTargetHandlers(
+                Behaviors.receive(Command.class), fetch, () -> stop(failure), also -> stop(suppress(also, failure)));
+    }
+
+    /** Completes a state that a cancellation or a failure of the target ends. */
+    private Behavior<Command> cancellable(
+            BehaviorBuilder<Command> state, Fetch fetch, Supplier<Behavior<Command>> onSuccess) {
+        return withTargetHandlers(
+                state.onMessage(Cancel.class, cancel -> fail(fetch, Reason.CANCELLED, cancel.reason(), null)),
+                fetch,
+                onSuccess,
+                failed -> fail(fetch, failed));
+    }
+
+    /** Completes a state with the handlers for the target's answer and timeout. */
+    private Behavior<Command> withTargetHandlers(
+            BehaviorBuilder<Command> state,
+            Fetch fetch,
+            Supplier<Behavior<Command>> onSuccess,
+            Function<FetchTarget.Failure, Behavior<Command>> onFailure) {
+        return state.onMessage(
+                        TargetAnswered.class,
+                        target::isAwaited,
+                        answer -> endCall(answer, fetch).map(onFailure).orElseGet(onSuccess))
+                .onMessageEquals(Tick.INSTANCE, () -> tick(fetch).map(onFailure).orElseGet(Behaviors::same))
+                .onAnyMessage(obsolete -> Behaviors.same())
                 .build();
     }
 
-    private boolean isCurrent(String plan) {
-        return link == Link.IN_SESSION && failure == null && plan.equals(plan());
+    private Optional<FetchTarget.Failure> endCall(TargetAnswered answer, Fetch fetch) {
+        var failure = target.endCall(answer.failure());
+        if (fetch.progress().percent() != transfer.published().percent()) {
+            published(fetch);
+        }
+        return failure;
     }
 
-    private Behavior<Command> advance() {
-        if (call != null) {
-            return this;
+    /** Reports the progress, and returns the failure of a call that has timed out. */
+    private Optional<FetchTarget.Failure> tick(Fetch fetch) {
+        target.warnIfQuiet(published(fetch).step());
+        return target.endCallIfOverdue();
+    }
+
+    private Behavior<Command> onBackedOff(Fetch fetch) {
+        return tick(fetch).map(failed -> fail(fetch, failed)).orElseGet(() -> advance(fetch));
+    }
+
+    /** Starts the next action of a fetch that has no session, once the target has answered. */
+    private Behavior<Command> advance(Fetch fetch) {
+        var received = fetch.received();
+        if (target.isBusy()) {
+            return idle(fetch);
         }
-        if (failure != null) {
-            return abort(failure);
-        }
-        if (step == Step.COMPLETED) {
-            transfer.complete(progress());
-            return Behaviors.stopped();
-        }
-        if (link != Link.IDLE) {
-            return this;
-        }
-        if (step == Step.LISTING) {
-            encodedListing = ByteString.emptyByteString();
-            return openSession("", List.of(EVERYTHING));
+        if (fetch.step() == Step.LISTING) {
+            return openSession(fetch.withNewSession(), "", List.of(EVERYTHING));
         }
         if (received.isComplete()) {
-            enter(Step.COMMITTING);
-            return callTarget("commit", transfer.target::commit, () -> step = Step.COMPLETED);
+            var complete = published(fetch.with(Step.COMMITTING));
+            target.commit();
+            return committing(complete);
         }
-        return received.takeEmptyFile()
-                .map(file -> write(file, ByteString.emptyByteString(), () -> {}))
-                .orElseGet(() -> openSession(received.digest(), received.requestMissing()));
+        var empty = received.takeEmptyFile();
+        if (empty.isPresent()) {
+            write(received, empty.get(), ByteString.emptyByteString(), () -> {});
+            return idle(fetch);
+        }
+        return openSession(fetch.withNewSession(), received.digest(), received.requestMissing());
     }
 
-    private Behavior<Command> openSession(String digest, List<TokenRange> ranges) {
-        link = Link.IN_SESSION;
-        sessions++;
-        retriesInSession = 0;
+    private Behavior<Command> openSession(Fetch fetch, String digest, List<TokenRange> ranges) {
         var keyspace = new FileSetRequest(transfer.set, digest).keyspace();
         var source = FileStreamingService.senderAt(transfer.member);
         var transfers = ranges.stream()
@@ -192,208 +285,160 @@ final class FileFetch extends AbstractBehavior<FileFetch.Command> {
                 .toList();
         setup.streamer()
                 .tell(new RangeStreamer.Stream(
-                        plan(), "Fetch", transfers, getContext().getSystem().ignoreRef()));
-        return this;
+                        plan(fetch), "Fetch", transfers, context.getSystem().ignoreRef()));
+        return inSession(fetch, new Session(ByteString.emptyByteString(), 0));
     }
 
-    private Behavior<Command> onChunk(StreamStore.Write chunk) {
-        Runnable acknowledge = () -> chunk.replyTo().tell(new StreamStore.ChunkWritten());
-        if (step == Step.LISTING) {
-            var content = FileTail.decode(FileListing.NAME, encodedListing.size(), chunk.content());
-            if (content.isEmpty()) {
-                return reject(chunk);
-            }
-            encodedListing = encodedListing.concat(content.get());
-            acknowledge.run();
-            return this;
+    private Behavior<Command> onChunk(StreamStore.Write chunk, Fetch fetch, Session session) {
+        if (fetch.step() == Step.LISTING) {
+            return onListingChunk(chunk, fetch, session);
         }
-        if (step == Step.RESUMING) {
-            resumptions++;
-            enter(Step.STREAMING);
-        }
-        return received.requested(chunk.sequence())
-                .map(FileTail::file)
-                .flatMap(file -> FileTail.decode(file.name(), received.written(file), chunk.content())
-                        .map(content -> write(file, content, acknowledge)))
-                .orElseGet(() -> reject(chunk));
+        var next = fetch.step() == Step.RESUMING ? published(fetch.resumed()) : fetch;
+        var received = fetch.received();
+        var file = received.requested(chunk.sequence()).map(FileTail::file);
+        file.flatMap(entry -> FileTail.decode(entry.name(), received.written(entry), chunk.content()))
+                .ifPresentOrElse(
+                        content -> write(received, file.orElseThrow(), content, () -> acknowledge(chunk)),
+                        () -> reject(chunk));
+        return inSession(next, session);
     }
 
-    private Behavior<Command> reject(StreamStore.Write chunk) {
+    private Behavior<Command> onListingChunk(StreamStore.Write chunk, Fetch fetch, Session session) {
+        var content = FileTail.decode(FileListing.NAME, session.listing().size(), chunk.content());
+        if (content.isEmpty()) {
+            reject(chunk);
+            return Behaviors.same();
+        }
+        acknowledge(chunk);
+        return inSession(fetch, new Session(session.listing().concat(content.get()), session.retries()));
+    }
+
+    private static void acknowledge(StreamStore.Write chunk) {
+        chunk.replyTo().tell(new StreamStore.ChunkWritten());
+    }
+
+    private static void reject(StreamStore.Write chunk) {
         chunk.replyTo().tell(new StreamStore.Corrupt(chunk.sequence(), "checksum mismatch"));
-        return this;
     }
 
-    private Behavior<Command> write(FileSet.Entry file, ByteString content, Runnable then) {
-        long offset = received.written(file);
-        return callTarget(
-                "write '" + file.name() + "' to", () -> transfer.target.write(file.name(), offset, content), () -> {
-                    received.add(file, content.size());
-                    if (progress().percent() != transfer.published().percent()) {
-                        publish();
-                    }
-                    then.run();
-                });
+    private void write(ReceivedFiles received, FileSet.Entry file, ByteString content, Runnable then) {
+        target.write(file.name(), received.written(file), content, () -> {
+            received.add(file, content.size());
+            then.run();
+        });
     }
 
-    private Behavior<Command> onCorrupt(StreamStore.Rewind rewind) {
-        var tail = received.requested(rewind.sequence());
+    private Behavior<Command> onCorrupt(StreamStore.Rewind rewind, Fetch fetch, Session session) {
+        var tail = fetch.received().requested(rewind.sequence());
         var name = tail.map(part -> "'" + part.file().name() + "'").orElse("the list of files");
-        retries++;
-        publish();
         int max = setup.settings().maxRetries();
-        if (++retriesInSession > max) {
-            return fail(
-                    Reason.CORRUPT,
-                    name + " arrived corrupt, and max-retries (" + max + ") is used up: check the network",
-                    null);
+        if (session.retries() >= max) {
+            var detail = name + " arrived corrupt, and max-retries (" + max + ") is used up: check the network";
+            return fail(fetch, Reason.CORRUPT, detail, null);
         }
-        getContext().getLog().warn("{}: {} arrived corrupt; retrying from the corrupt chunk", transfer, name);
-        long valid =
-                tail.map(part -> received.written(part.file()) - part.from()).orElse((long) encodedListing.size());
+        context.getLog().warn("{}: {} arrived corrupt; retrying from the corrupt chunk", transfer, name);
+        long valid = tail.map(part -> fetch.received().written(part.file()) - part.from())
+                .orElse((long) session.listing().size());
         rewind.replyTo().tell(new StreamStore.Rewound(rewind.sequence(), FileTail.wireBytes(valid)));
-        return this;
+        return inSession(fetch, new Session(session.listing(), session.retries() + 1));
     }
 
-    private Behavior<Command> onSessionEnded(RangeStreamer.SessionResult result) {
-        link = Link.IDLE;
-        if (failure != null || (step != Step.LISTING && received.isComplete())) {
-            return advance();
+    private Behavior<Command> onSessionEnded(RangeStreamer.SessionResult result, Fetch fetch, Session session) {
+        if (fetch.step() != Step.LISTING && fetch.received().isComplete()) {
+            return advance(fetch);
         }
         if (result.completed()) {
-            return step == Step.LISTING ? onListed() : onInterrupted("the member did not send all files");
+            return fetch.step() == Step.LISTING
+                    ? onListed(session.listing(), fetch)
+                    : onInterrupted("the member did not send all files", fetch);
         }
         // A restarted member may answer before its application has offered the set again.
-        if (result.cause() == FailureCause.NOT_OFFERED && (step != Step.RESUMING || isOverdue())) {
-            return fail(Reason.UNKNOWN_SET, result.failure(), null);
+        if (result.cause() == FailureCause.NOT_OFFERED && (fetch.step() != Step.RESUMING || isOverdue(fetch))) {
+            return fail(fetch, Reason.UNKNOWN_SET, result.failure(), null);
         }
         return result.cause() == FailureCause.SOURCE_FAILED
-                ? fail(Reason.SOURCE_FAILED, result.failure(), null)
-                : onInterrupted(result.failure());
+                ? fail(fetch, Reason.SOURCE_FAILED, result.failure(), null)
+                : onInterrupted(result.failure(), fetch);
     }
 
-    private Behavior<Command> onListed() {
+    private Behavior<Command> onListed(ByteString listing, Fetch fetch) {
         try {
-            received = new ReceivedFiles(FileListing.decode(encodedListing));
+            return advance(published(fetch.listed(FileListing.decode(listing))));
         } catch (IOException invalid) {
-            return fail(
-                    Reason.SOURCE_FAILED, "the list of files is invalid: " + FileSetCalls.describe(invalid), invalid);
+            var detail = "the list of files is invalid: " + FileSetCalls.describe(invalid);
+            return fail(fetch, Reason.SOURCE_FAILED, detail, invalid);
         }
-        encodedListing = ByteString.emptyByteString();
-        enter(Step.STREAMING);
-        return advance();
     }
 
-    private Behavior<Command> onInterrupted(String reason) {
-        if (step == Step.STREAMING) {
-            getContext().getLog().warn("{} was interrupted: {}", transfer, reason);
-            interruptedAt = clock.now();
-            enter(Step.RESUMING);
+    private Behavior<Command> onInterrupted(String reason, Fetch fetch) {
+        var next = fetch;
+        if (fetch.step() == Step.STREAMING) {
+            context.getLog().warn("{} was interrupted: {}", transfer, reason);
+            next = published(fetch.interrupted(clock.now()));
         }
-        if (!isOverdue()) {
-            link = Link.BACKING_OFF;
-            return this;
+        if (!isOverdue(next)) {
+            return backingOff(next);
         }
-        link = Link.PROBING;
-        var guardian = Adapter.toClassic(getContext()).actorSelection(transfer.member + "/system");
-        getContext()
-                .pipeToSelf(guardian.resolveOne(PROBE_TIMEOUT), (found, silent) -> new Probed(silent == null, reason));
-        return this;
+        var guardian = Adapter.toClassic(context).actorSelection(transfer.member + "/system");
+        context.pipeToSelf(guardian.resolveOne(PROBE_TIMEOUT), (found, silent) -> new Probed(silent == null, reason));
+        return probing(next);
     }
 
-    private boolean isOverdue() {
-        return step == Step.LISTING
-                ? hasElapsed(CONNECT_TIMEOUT, startedAt)
-                : hasElapsed(setup.settings().resumeTimeout(), interruptedAt);
+    private boolean isOverdue(Fetch fetch) {
+        var timeout = fetch.step() == Step.LISTING
+                ? CONNECT_TIMEOUT
+                : setup.settings().resumeTimeout();
+        return clock.now().minus(fetch.waitingSince()).compareTo(timeout) >= 0;
     }
 
-    private Behavior<Command> onProbed(Probed probed) {
+    private Behavior<Command> onProbed(Probed probed, Fetch fetch) {
         var advice = probed.reachable()
                 ? "the member is reachable, but does not stream: check that it has called FileStreaming.get(system).offer, and that its FileSet responds"
                 : "the member is unreachable: check its address, and that it is running";
-        return fail(
-                probed.reachable() ? Reason.UNAVAILABLE : Reason.UNREACHABLE,
-                advice + " (" + probed.sessionFailure() + ")",
-                null);
+        var reason = probed.reachable() ? Reason.UNAVAILABLE : Reason.UNREACHABLE;
+        return fail(fetch, reason, advice + " (" + probed.sessionFailure() + ")", null);
     }
 
-    private Behavior<Command> onTick() {
-        publish();
-        if (hasElapsed(WARN_INTERVAL, quietSince)) {
-            quietSince = clock.now();
-            var awaited = call == null ? "for the member" : "to " + call.action() + " the target";
-            getContext().getLog().warn("{} is waiting {} (step {})", transfer, awaited, step);
-        }
-        if (link == Link.BACKING_OFF) {
-            link = Link.IDLE;
-        }
-        // A commit has no timeout, because its files could still become visible after the transfer had failed.
-        var timeout = setup.settings().idleTimeout();
-        if (call != null && (aborting || step != Step.COMMITTING) && hasElapsed(timeout, call.startedAt())) {
-            return onAnswer(new IOException("no answer within the idle-timeout of " + Amounts.duration(timeout)));
-        }
-        return advance();
-    }
-
-    private Behavior<Command> callTarget(String action, Supplier<CompletionStage<Done>> method, Runnable onSuccess) {
-        long number = ++calls;
-        quietSince = clock.now();
-        call = new Call(action, quietSince, onSuccess);
-        getContext().pipeToSelf(setup.calls().run(method), (done, failed) -> new TargetAnswered(number, failed));
-        return this;
-    }
-
-    private Behavior<Command> onAnswer(@Nullable Throwable failed) {
-        var answered = requireNonNull(call);
-        call = null;
-        if (failed == null) {
-            answered.onSuccess().run();
-            return advance();
-        }
-        var target = transfer.target instanceof DirectoryFileSet directory ? directory.toString() : "the target";
-        var detail = "cannot " + answered.action() + " " + target + ": " + FileSetCalls.describe(failed);
-        return fail(Reason.TARGET_FAILED, detail, FileSetCalls.unwrap(failed));
-    }
-
-    /** Records a failure. The first one decides the result. */
-    private Behavior<Command> fail(Reason reason, String detail, @Nullable Throwable cause) {
-        if (failure == null) {
-            failure = transfer.failure(reason, detail, cause);
-            setup.streamer().tell(new RangeStreamer.Cancel(plan(), detail));
-        } else if (cause != null) {
-            getContext().getLog().warn("{}: {}", transfer, detail);
-            failure.addSuppressed(cause);
-        }
-        return advance();
-    }
-
-    private Behavior<Command> abort(FileStreamingException cause) {
-        if (!aborting) {
-            aborting = true;
-            return callTarget("abort", transfer.target::abort, () -> {});
-        }
-        if (cause.reason() != Reason.CANCELLED) {
-            getContext().getLog().warn("{}", cause.getMessage());
-        }
-        transfer.fail(cause);
+    private Behavior<Command> complete(Fetch fetch) {
+        transfer.complete(fetch.with(Step.COMPLETED).progress());
         return Behaviors.stopped();
     }
 
-    private void enter(Step next) {
-        step = next;
-        publish();
+    private Behavior<Command> fail(Fetch fetch, FetchTarget.Failure failure) {
+        return fail(fetch, Reason.TARGET_FAILED, failure.detail(), failure.cause());
     }
 
-    private void publish() {
-        if (!progress().equals(transfer.published())) {
-            transfer.publish(progress());
+    private Behavior<Command> fail(Fetch fetch, Reason reason, String detail, @Nullable Throwable cause) {
+        var failure = transfer.failure(reason, detail, cause);
+        setup.streamer().tell(new RangeStreamer.Cancel(plan(fetch), detail));
+        return target.isBusy() ? failing(fetch, failure) : abort(fetch, failure);
+    }
+
+    /** Attaches a later failure to the first one, which decides the result. */
+    private FileStreamingException suppress(FetchTarget.Failure later, FileStreamingException first) {
+        context.getLog().warn("{}: {}", transfer, later.detail());
+        first.addSuppressed(later.cause());
+        return first;
+    }
+
+    private Behavior<Command> abort(Fetch fetch, FileStreamingException failure) {
+        target.abort();
+        return aborting(fetch, failure);
+    }
+
+    private Behavior<Command> stop(FileStreamingException failure) {
+        if (failure.reason() != Reason.CANCELLED) {
+            context.getLog().warn("{}", failure.getMessage());
         }
+        transfer.fail(failure);
+        return Behaviors.stopped();
     }
 
-    private FileTransfer.Progress progress() {
-        return received.progress(step, retries, resumptions);
-    }
-
-    private boolean hasElapsed(Duration duration, Duration since) {
-        return clock.now().minus(since).compareTo(duration) >= 0;
+    /** Publishes the progress if it has changed, and returns the argument. */
+    private Fetch published(Fetch fetch) {
+        if (!fetch.progress().equals(transfer.published())) {
+            transfer.publish(fetch.progress());
+        }
+        return fetch;
     }
 }
