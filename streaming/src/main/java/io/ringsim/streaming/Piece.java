@@ -4,6 +4,7 @@ import io.ringsim.data.Bytes;
 import io.ringsim.data.TableId;
 import io.ringsim.storage.StreamableFile;
 import io.ringsim.streaming.StreamMessage.FileHeader;
+import java.util.Optional;
 
 /**
  * A region of a file that is being sent.
@@ -19,10 +20,36 @@ record Piece(Outgoing file, long offset, long length, boolean isPaced, Bytes con
      * @param from the offset at which sending starts
      */
     record Outgoing(TableId table, int sequence, long from, StreamableFile file, int chunkBytes) {
-        FileHeader header() {
-            return new FileHeader(
+        /** Returns the message that precedes the content. */
+        StreamMessage.File announcement(SessionId session) {
+            var header = new FileHeader(
                     file.sstable(), file.sections().ranges(), file.bytes(), file.stored(), file.components());
+            return new StreamMessage.File(session, table, sequence, from, header);
         }
+    }
+
+    static Piece first(Outgoing file) {
+        return at(file, file.from());
+    }
+
+    private static Piece at(Outgoing file, long offset) {
+        return new Piece(
+                file, offset, Math.min(file.chunkBytes(), file.file().bytes() - offset), false, Bytes.EMPTY, false);
+    }
+
+    /** Returns the ordinary chunk that follows this piece, or empty at the end of the file. */
+    Optional<Piece> next() {
+        return end() == file.file().bytes() ? Optional.empty() : Optional.of(at(file, end()));
+    }
+
+    Piece paced(long pacedLength) {
+        return new Piece(file, offset, pacedLength, true, content, corrupt);
+    }
+
+    /** Returns the report that the file has been sent up to the end of this piece. */
+    StreamSession.FileSending progress() {
+        return new StreamSession.FileSending(
+                file.table(), file.file().sstable(), end(), file.file().bytes());
     }
 
     Piece read(Bytes bytes, boolean damaged) {

@@ -11,12 +11,11 @@
  * <p><b>Content</b> flows through two Akka streams per session, one for sending and one for receiving, behind the
  * interface {@link io.ringsim.streaming.SessionContent}:
  * <pre>
- * sender     FileSource -> ReadStage -> ThrottleStage -> SendSink
- *             (pieces)      (disk)       (rate limit)      |   ^
- *                                                    Chunk |   | Credit
- *                                                          v   |
- * receiver                                               ChunkSource -> WriteSink
- *                                                         (window)      (disk)
+ * ChunkSender     queue -> pace -> read -> throttle -> await credit -> send
+ *                                                            ^          |
+ *                                                     Credit |          | Chunk
+ *                                                            |          v
+ * ChunkReceiver                             write &lt;- return credit &lt;- queue
  * </pre>
  *
  * <p>Backpressure is end to end. The receiver grants credit only as its disk consumes chunks, and without credit the

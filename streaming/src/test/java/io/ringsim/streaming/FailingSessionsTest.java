@@ -129,8 +129,8 @@ class FailingSessionsTest {
             assertThat(ring.runUntilFinished(events, AN_HOUR)).isTrue();
             assertThat(finished(events).succeeded()).isFalse();
             assertThat(finished(events).sessions().get(0).done()).isEmpty();
+            ring.assertNothingOpen(); // first, because the store discards the files while the plan reports its end
             assertThat(ring.disk(joiner).used()).isEqualTo(77);
-            ring.assertNothingOpen();
         }
     }
 

@@ -1,0 +1,138 @@
+package io.ringsim.streaming;
+
+import akka.actor.typed.ActorRef;
+import akka.stream.BoundedSourceQueue;
+import io.ringsim.storage.StreamStore.Corrupt;
+import io.ringsim.storage.StreamStore.Discard;
+import io.ringsim.storage.StreamStore.IoFailed;
+import io.ringsim.storage.StreamStore.Rewind;
+import io.ringsim.storage.StreamStore.Rewound;
+import io.ringsim.storage.StreamStore.Write;
+import io.ringsim.streaming.StreamMessage.Chunk;
+import io.ringsim.streaming.StreamMessage.Credit;
+import io.ringsim.streaming.StreamMessage.File;
+import io.ringsim.streaming.StreamSession.ContentFailed;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The stream that writes received chunks to disk, one at a time. Grants the sender more credit as the disk takes chunks,
+ * so the queued bytes never exceed the window.
+ */
+final class ChunkReceiver {
+    /**
+     * Credit is granted once half the window is consumed. This needs few messages and keeps the other half in flight.
+     */
+    private static final int CREDITS_PER_WINDOW = 2;
+
+    private final SessionStreams streams;
+    private final BoundedSourceQueue<ReceivedChunk> chunks;
+
+    // Used only by the session's actor.
+    private @Nullable File current;
+    private long expectedOffset;
+
+    // Used only by the stream.
+    private final FileReception reception;
+    private long consumed;
+
+    /** Starts the stream, and grants the first window. */
+    ChunkReceiver(SessionStreams streams) {
+        this.streams = streams;
+        this.reception = new FileReception(streams.wire.peer(), streams.limits, streams::tell);
+        this.chunks = streams.run(SessionStreams.<ReceivedChunk>queue()
+                .map(this::returnCredit)
+                .via(new AskStage<>(this::write, this::onStoreReply))
+                .via(new AskStage<>(this::rewindIfCorrupt, this::onStoreReply))
+                .to(streams.end(() -> {})));
+        streams.wire.send(
+                new Credit(streams.id, streams.limits.settings().chunks().windowBytes()));
+    }
+
+    void onFile(File file) {
+        if (current != null) {
+            violated("file " + file.sequence() + " of " + file.table() + " started before the previous file ended");
+            return;
+        }
+        current = file;
+        expectedOffset = file.offset();
+    }
+
+    void onChunk(Chunk chunk) {
+        var file = current;
+        if (file == null
+                || !chunk.table().equals(file.table())
+                || chunk.sequence() != file.sequence()
+                || chunk.offset() != expectedOffset
+                || chunk.length() > file.header().bytes() - expectedOffset) {
+            violated("chunk at offset " + chunk.offset() + " of file " + chunk.sequence() + " of " + chunk.table()
+                    + " is out of sequence");
+            return;
+        }
+        var arrival = new ReceivedChunk(file, chunk);
+        expectedOffset = arrival.end();
+        current = arrival.isLast() ? null : file;
+        chunks.offer(arrival);
+    }
+
+    private void violated(String description) {
+        streams.tell(new ContentFailed(streams.wire.peer() + " violated the stream protocol: " + description));
+    }
+
+    private ReceivedChunk returnCredit(ReceivedChunk arrival) {
+        var sizes = streams.limits.settings().chunks();
+        consumed += sizes.creditFor(arrival.chunk().length(), arrival.chunk().isPaced());
+        if (consumed >= sizes.windowBytes() / CREDITS_PER_WINDOW) {
+            streams.wire.send(new Credit(streams.id, consumed));
+            consumed = 0;
+        }
+        return arrival;
+    }
+
+    /** Returns false for the rest of a corrupt file, which is not written. */
+    private boolean write(ReceivedChunk arrival, ActorRef<Object> replyTo) {
+        var file = arrival.file();
+        var chunk = arrival.chunk();
+        if (chunk.corrupt()) {
+            reception.markCorrupt("checksum mismatch");
+        }
+        if (!reception.isIntact()) {
+            return false;
+        }
+        streams.store.tell(new Write(
+                streams.receiveId(file),
+                file.sequence(),
+                chunk.offset(),
+                chunk.length(),
+                chunk.content(),
+                file.header().isEntire(),
+                chunk.isPaced(),
+                replyTo));
+        return true;
+    }
+
+    /** Reports the progress, and drops the corrupt part of a file that has ended. Returns whether the store will reply. */
+    private boolean rewindIfCorrupt(ReceivedChunk arrival, ActorRef<Object> replyTo) {
+        var file = arrival.file();
+        if (!reception.consumed(file, arrival.end(), arrival.chunk().isPaced())) {
+            return false;
+        }
+        if (streams.limits.settings().resumeRetries()) {
+            streams.store.tell(new Rewind(streams.receiveId(file), file.sequence(), replyTo));
+            return true;
+        }
+        streams.store.tell(new Discard(streams.receiveId(file), file.sequence()));
+        reception.discarded(file, 0);
+        return false;
+    }
+
+    private ReceivedChunk onStoreReply(ReceivedChunk arrival, Object outcome) {
+        if (outcome instanceof Corrupt corrupt) {
+            reception.markCorrupt(corrupt.reason());
+        } else if (outcome instanceof Rewound rewound) {
+            reception.discarded(arrival.file(), rewound.offset());
+        } else if (outcome instanceof IoFailed failed) {
+            throw new SessionStreams.Failure(ContentFailed.cannot("write", failed));
+        }
+        return arrival;
+    }
+}

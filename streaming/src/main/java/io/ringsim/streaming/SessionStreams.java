@@ -1,0 +1,159 @@
+package io.ringsim.streaming;
+
+import static java.util.Objects.requireNonNull;
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import akka.Done;
+import akka.NotUsed;
+import akka.actor.typed.ActorRef;
+import akka.actor.typed.javadsl.ActorContext;
+import akka.stream.AbruptStageTerminationException;
+import akka.stream.AbruptTerminationException;
+import akka.stream.BoundedSourceQueue;
+import akka.stream.Materializer;
+import akka.stream.javadsl.RunnableGraph;
+import akka.stream.javadsl.Sink;
+import akka.stream.javadsl.Source;
+import io.ringsim.spi.LocalStore;
+import io.ringsim.storage.ReceiveId;
+import io.ringsim.streaming.StreamMessage.File;
+import io.ringsim.streaming.StreamSession.ContentFailed;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import scala.concurrent.duration.FiniteDuration;
+
+/**
+ * The dependencies, the lifetime and the common operators of the Akka streams of one session. Only the session's actor
+ * may call {@link #run} and {@link #close}; the other methods are thread-safe.
+ */
+final class SessionStreams {
+    private static final Logger LOG = LoggerFactory.getLogger(SessionStreams.class);
+
+    /** Ends a stream because of a fault, and carries the report for the session. */
+    static final class Failure extends RuntimeException {
+        private static final long serialVersionUID = 1L;
+
+        private final transient ContentFailed report;
+
+        Failure(ContentFailed report) {
+            super(report.reason(), null, false, false);
+            this.report = report;
+        }
+    }
+
+    final SessionId id;
+    final SessionWire wire;
+
+    /** The id under which the store holds references to the outgoing SSTables. */
+    final String selection;
+
+    final StreamLimits limits;
+    final ActorRef<LocalStore.Command> store;
+
+    private final ActorContext<StreamSession.Command> context;
+    private final CompletableFuture<Done> closing = new CompletableFuture<>();
+    private @Nullable Materializer materializer;
+
+    SessionStreams(
+            ActorContext<StreamSession.Command> context,
+            SessionId id,
+            SessionWire wire,
+            String selection,
+            StreamLimits limits,
+            ActorRef<LocalStore.Command> store) {
+        this.context = context;
+        this.id = id;
+        this.wire = wire;
+        this.selection = selection;
+        this.limits = limits;
+        this.store = store;
+    }
+
+    /** Returns a queue that drops nothing. Its length is bounded by the files of the session, or by the sender's credit. */
+    static <T> Source<T, BoundedSourceQueue<T>> queue() {
+        return Source.queue(Integer.MAX_VALUE);
+    }
+
+    /**
+     * Returns the piece when the node's throughput limits allow sending it. Akka's {@code throttle} does not fit, because
+     * all sessions of a node share these limits, and an operator can change them at any time.
+     */
+    CompletionStage<Piece> throttle(Piece piece) {
+        long wait = 0;
+        if (!piece.isPaced()) {
+            for (var throttle : limits.throttles().of(piece.file().file(), wire.toOtherDatacenter())) {
+                wait = Math.max(
+                        wait, throttle.reserve(piece.length(), limits.clock().nanos()));
+            }
+        }
+        if (wait == 0) {
+            return completedFuture(piece);
+        }
+        var allowed = new CompletableFuture<Piece>();
+        requireNonNull(materializer).scheduleOnce(FiniteDuration.fromNanos(wait), () -> allowed.complete(piece));
+        return allowed;
+    }
+
+    /** Returns a sink that reports a failure of its stream to the session, and runs a task when the stream has ended. */
+    <T> Sink<T, NotUsed> end(Runnable onEnd) {
+        return Sink.onComplete(result -> {
+            onEnd.run();
+            if (result.isFailure() && !isClosing()) {
+                report(result.failed().get());
+            }
+        });
+    }
+
+    private void report(Throwable cause) {
+        if (cause instanceof Failure failure) {
+            tell(failure.report);
+        } else if (!(cause instanceof AbruptStageTerminationException || cause instanceof AbruptTerminationException)) {
+            LOG.error("a stream of session {} with {} failed", id, wire.peer(), cause);
+            tell(new ContentFailed("internal error: " + cause));
+        }
+    }
+
+    /** Runs a stream in a child of the session's actor. */
+    <M> M run(RunnableGraph<M> stream) {
+        if (materializer == null) {
+            materializer = Materializer.createMaterializer(context);
+        }
+        return stream.run(materializer);
+    }
+
+    /** Notifies the session, unless it is closing: the streams then fail on their closed channels. */
+    void tell(StreamSession.Local message) {
+        if (!isClosing()) {
+            context.getSelf().tell(message);
+        }
+    }
+
+    ReceiveId receiveId(File file) {
+        return new ReceiveId(id.plan(), wire.peer(), id.index(), file.table());
+    }
+
+    /** Completes before the streams are stopped, so that a dependent action can unblock them. */
+    CompletionStage<Done> closing() {
+        return closing;
+    }
+
+    boolean isClosing() {
+        return closing.isDone();
+    }
+
+    /** Completes {@link #closing}. */
+    void unblock() {
+        closing.complete(Done.done());
+    }
+
+    /** Stops the streams. */
+    void close() {
+        unblock();
+        if (materializer != null) {
+            materializer.shutdown();
+        }
+    }
+}
