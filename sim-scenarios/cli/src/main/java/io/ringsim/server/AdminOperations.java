@@ -1,14 +1,16 @@
 package io.ringsim.server;
 
-import io.ringsim.host.HostSettings;
 import io.ringsim.host.HostedNode;
 import io.ringsim.host.RingHost;
 import io.ringsim.host.local.EmbeddedRing;
 import io.ringsim.input.MalformedText;
+import io.ringsim.node.Mode;
 import io.ringsim.node.Node;
+import io.ringsim.operation.Decommission;
 import io.ringsim.operation.FormValues;
 import io.ringsim.operation.LoadSnapshot;
 import io.ringsim.operation.Operation;
+import io.ringsim.operation.RemoveNode;
 import io.ringsim.operation.Request;
 import io.ringsim.operation.RequestForm;
 import io.ringsim.operation.RequestForms;
@@ -19,15 +21,16 @@ import java.io.IOException;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
-import java.util.function.Supplier;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,25 +38,16 @@ import org.jspecify.annotations.Nullable;
  * line of JSON that contains the outcome.
  */
 final class AdminOperations {
-    private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
-
-    private final RingHostFacade host;
-    private final HostSettings.RingSettings ring;
+    private final RingHost host;
     private final Optional<AdminToken> token;
     private final AdminGuard guard;
 
     /** Present for {@code ringsim up}, and empty for a deployed host. */
     private final Optional<EmbeddedRing> testRing;
 
-    AdminOperations(
-            RingHostFacade host,
-            HostSettings.RingSettings ring,
-            Optional<AdminToken> token,
-            AdminGuard guard,
-            Optional<EmbeddedRing> testRing) {
+    AdminOperations(RingHost host, Optional<AdminToken> token, AdminGuard guard, Optional<EmbeddedRing> testRing) {
         this.testRing = testRing;
         this.host = host;
-        this.ring = ring;
         this.token = token;
         this.guard = guard;
     }
@@ -108,7 +102,7 @@ final class AdminOperations {
             response.sendText(400, "force completes whichever removal this host coordinates; omit the node");
             return;
         } else if (operationName.equals("remove") && force) {
-            runAndStream(response, any -> true, host::forceRemoval, outcome -> {});
+            stream(response, host.run(RemoveNode.class::isInstance, RingHost.ForceRemoval::new)::follow);
             return;
         } else if (operationName.equals("drain") && !arguments.containsKey("node")) {
             drain(response);
@@ -116,21 +110,20 @@ final class AdminOperations {
         }
 
         switch (operationName) {
-            case "init" -> runAndStream(response, any -> false, host::init, outcome -> {});
-            case "leave" -> runAndStream(response, any -> true, () -> host.leave(force), this::stopIfCompleted);
+            case "init" -> stream(response, host.foundRing()::follow);
+            case "leave" -> leave(response, force);
             case "cancel" -> {
-                var nodes = arguments.containsKey("node") ? List.of(node) : host.joiningNodes();
-                runAndStream(response, any -> false, () -> host.cancelJoins(nodes), outcome -> {});
+                var nodes = arguments.containsKey("node") ? List.of(node) : joiningNodes();
+                stream(response, noSteps -> cancelJoins(nodes));
             }
-            case "resume" ->
-                runAndStream(response, moved -> moved.node().equals(node), () -> host.resumeJoin(node), outcome -> {});
+            case "resume" -> stream(response, host.node(node.value()).resumeJoin()::follow);
             case "flush" -> maintain(response, node, RingHost.MaintenanceTask.FLUSH);
             case "compact" -> maintain(response, node, RingHost.MaintenanceTask.COMPACT);
             case "snapshots" ->
                 outcome(response, HostSnapshots.of(host, nodes(arguments)).json());
             case "stop" -> {
                 outcome(response, Outcomes.json("completed", "the host is stopping"));
-                host.stop();
+                var unused = host.stop();
             }
             default -> request(response, operationName, node, arguments);
         }
@@ -151,13 +144,9 @@ final class AdminOperations {
         try {
             if (RequestForms.SNAPSHOTS.contains(form.get())) {
                 var requests = snapshotRequests(form.get(), arguments);
-                runAndStream(
-                        response,
-                        moved -> requests.contains(moved.request()),
-                        () -> host.operateAll(requests),
-                        outcome -> {});
+                stream(response, steps -> inTurn(requests, request -> operateNamingNode(request, steps)));
             } else {
-                runAndStream(response, read(form.get(), node, arguments));
+                stream(response, host.operate(read(form.get(), node, arguments))::follow);
             }
         } catch (MalformedText invalid) {
             response.sendText(400, invalid.description() + "; " + invalid.remedy());
@@ -169,7 +158,7 @@ final class AdminOperations {
         if (arguments.containsKey("node")) {
             return List.of(new NodeId(arguments.get("node")));
         }
-        var all = host.state().nodes();
+        var all = hostedNodes();
         var present = all.stream().filter(node -> !node.mode().hasLeft()).toList();
         return (present.isEmpty() ? all : present)
                 .stream().map(HostedNode::node).toList();
@@ -194,7 +183,7 @@ final class AdminOperations {
     }
 
     private Request read(RequestForm form, NodeId node, Map<String, String> arguments) {
-        var live = host.ring(ring.partitioner());
+        var live = host.ring().join();
         var datacenters = live.lines().stream()
                 .map(line -> line.endpoint().location().datacenter())
                 .distinct()
@@ -204,7 +193,7 @@ final class AdminOperations {
         var keyspaces = live.from().isEmpty()
                 ? List.of(arguments.getOrDefault("keyspace", ""))
                 : live.keyspaces().stream().map(Keyspace::name).toList();
-        var known = new FormValues(ring.partitioner(), datacenters, keyspaces);
+        var known = new FormValues(live.partitioner(), datacenters, keyspaces);
         var values = new TreeMap<String, String>();
         for (var field : form.fields()) {
             var text = arguments.get(field.name());
@@ -219,76 +208,91 @@ final class AdminOperations {
     }
 
     private void drain(HttpResponder response) throws IOException {
-        var problems = String.join("; ", host.drain().problems());
+        var problems = String.join("; ", host.drain().join().problems());
         outcome(response, Outcomes.json(problems.isEmpty() ? "completed" : "failed", problems));
     }
 
-    private void maintain(HttpResponder response, NodeId node, RingHost.MaintenanceTask chore) throws IOException {
-        outcome(response, Outcomes.json(host.maintain(node, chore)));
+    private void maintain(HttpResponder response, NodeId node, RingHost.MaintenanceTask task) throws IOException {
+        outcome(response, Outcomes.json(host.node(node.value()).maintain(task).join()));
     }
 
     private static void outcome(HttpResponder response, String json) throws IOException {
         response.sendJson(200, json + "\n");
     }
 
-    /** Stops the host after all its nodes have left the ring. The process then leaves the cluster and exits. */
-    private void stopIfCompleted(Operation.Outcome outcome) {
-        if (outcome instanceof Operation.Completed) {
-            host.stop();
+    /** Takes all nodes out of the ring, and then stops the host, even if the client has disconnected. The process then exits. */
+    private void leave(HttpResponder response, boolean force) throws IOException {
+        var leave = host.run(Decommission.class::isInstance, replyTo -> new RingHost.Leave(force, replyTo));
+        try {
+            stream(response, leave::follow);
+        } finally {
+            var unused = leave.result().thenRun(host::stop);
         }
     }
 
-    private void runAndStream(HttpResponder response, Request request) throws IOException {
-        runAndStream(response, moved -> moved.request().equals(request), () -> host.operate(request), outcome -> {});
+    private List<HostedNode> hostedNodes() {
+        return host.state().toCompletableFuture().join().nodes();
+    }
+
+    /** Returns the running nodes that are not members yet, in the order in which they join. */
+    private List<NodeId> joiningNodes() {
+        return hostedNodes().stream()
+                .filter(node -> node.running() && (node.mode() == Mode.STARTING || node.mode() == Mode.JOINING))
+                .map(HostedNode::node)
+                .toList();
+    }
+
+    /** Cancels the last node first, so that none of the others gets its turn in between. */
+    private CompletableFuture<Operation.Outcome> cancelJoins(List<NodeId> nodes) {
+        var lastFirst = new ArrayList<>(nodes);
+        Collections.reverse(lastFirst);
+        return nodes.isEmpty()
+                ? CompletableFuture.completedFuture(new Operation.Refused("no node of this host is joining"))
+                : inTurn(lastFirst, node -> host.node(node.value()).cancelJoin().outcome());
+    }
+
+    /** Runs an operation for one item after the other, and returns the first outcome that is not {@code Completed}, or the last one. */
+    private static <T> CompletableFuture<Operation.Outcome> inTurn(
+            List<T> items, Function<T, CompletableFuture<Operation.Outcome>> operation) {
+        return operation
+                .apply(items.get(0))
+                .thenCompose(outcome -> outcome instanceof Operation.Completed && items.size() > 1
+                        ? inTurn(items.subList(1, items.size()), operation)
+                        : CompletableFuture.completedFuture(outcome));
+    }
+
+    /** Runs one of several requests. If it does not complete, the reason starts with its node. */
+    private CompletableFuture<Operation.Outcome> operateNamingNode(Request request, Consumer<Node.Event> steps) {
+        return host.operate(request).follow(steps).thenApply(outcome -> {
+            var reason = request.node() + ": " + outcome.reason();
+            if (outcome instanceof Operation.Failed) {
+                return new Operation.Failed(reason, outcome.sessions());
+            }
+            return outcome instanceof Operation.Refused ? new Operation.Refused(reason) : outcome;
+        });
     }
 
     /**
-     * Starts an operation and streams its steps as they happen, followed by the outcome.
+     * Streams the steps of an operation as they happen, followed by the outcome. The operation continues if the client disconnects.
      *
-     * @param onOutcome runs when the operation ends, even if the client has disconnected
+     * @param operation passes the steps to a listener, and returns the outcome
      */
-    private void runAndStream(
-            HttpResponder response,
-            Predicate<Node.OperationProgressed> filter,
-            Supplier<CompletableFuture<Operation.Outcome>> operation,
-            Consumer<Operation.Outcome> onOutcome)
+    private static void stream(
+            HttpResponder response, Function<Consumer<Node.Event>, CompletableFuture<Operation.Outcome>> operation)
             throws IOException {
         response.startStream("application/x-ndjson");
-        try (var watch = new HostEventSubscription(host.host())) {
-            var outcome = operation.get();
-            try {
-                streamProgress(response, filter, watch, outcome);
-            } finally {
-                var unused = outcome.thenAccept(onOutcome);
+        var steps = new LinkedBlockingQueue<Optional<Node.Event>>();
+        var outcome = operation
+                .apply(step -> steps.add(Optional.of(step)))
+                .whenComplete((ended, failure) -> steps.add(Optional.empty()));
+        try {
+            for (var step = steps.take(); step.isPresent(); step = steps.take()) {
+                response.sendChunk(NodeEventJson.of(step.get()).orElseThrow() + "\n");
             }
-        }
-    }
-
-    private static void streamProgress(
-            HttpResponder response,
-            Predicate<Node.OperationProgressed> filter,
-            HostEventSubscription watch,
-            CompletableFuture<Operation.Outcome> outcome)
-            throws IOException {
-        boolean done = false;
-        while (!done) {
-            done = outcome.isDone();
-            if (done) {
-                watch.catchUp(); // so that no step before the outcome is lost
-            }
-            for (var event = watch.next(POLL_INTERVAL); event.isPresent(); event = watch.next(Duration.ZERO)) {
-                if (isStep(event.get(), filter)) {
-                    response.sendChunk(NodeEventJson.of(event.get()).orElseThrow() + "\n");
-                }
-            }
+        } catch (InterruptedException stopped) {
+            throw new IOException("the host is stopping", stopped);
         }
         response.sendChunk(Outcomes.json(outcome.join()) + "\n");
-    }
-
-    private static boolean isStep(Node.Event event, Predicate<Node.OperationProgressed> filter) {
-        return event instanceof Node.OperationProgressed moved
-                && filter.test(moved)
-                && moved.event() instanceof Operation.Step;
     }
 
     /** Parses the query string of a URL. The values of a repeated parameter are joined with commas. */

@@ -1,14 +1,12 @@
 package io.ringsim.server;
 
 import akka.actor.typed.ActorSystem;
-import io.ringsim.host.HostSettings;
 import io.ringsim.host.HostedNode;
 import io.ringsim.host.LiveRing;
 import io.ringsim.host.Readiness;
 import io.ringsim.host.RingHost;
 import io.ringsim.host.config.HostConfig;
 import io.ringsim.host.local.EmbeddedRing;
-import io.ringsim.ring.Partitioner;
 import io.ringsim.runtime.RealWorld;
 import java.io.Closeable;
 import java.io.IOException;
@@ -30,9 +28,7 @@ final class AdminServer implements Closeable {
     private static final Duration KEEP_ALIVE_INTERVAL = Duration.ofSeconds(10);
     private final HttpListener server;
     private final Thread recorder;
-    private final RingHostFacade host;
-    private final Partitioner partitioner;
-    private final RequestMetrics requests;
+    private final Subject subject;
     private final AdminOperations operations;
     private final AdminGuard guard;
     private final RingPage page;
@@ -43,9 +39,10 @@ final class AdminServer implements Closeable {
      * @param testRing the ring that owns the host, if tests may inject faults
      */
     record Subject(
-            ActorSystem<RingHost.Command> host,
+            RingHost host,
+            ActorSystem<RingHost.Command> system,
+            String cluster,
             String name,
-            HostSettings.RingSettings ring,
             RequestMetrics requests,
             Optional<EmbeddedRing> testRing) {}
 
@@ -57,13 +54,11 @@ final class AdminServer implements Closeable {
             Optional<AdminToken> token,
             Subject subject)
             throws IOException {
-        this.host = new RingHostFacade(subject.host());
-        this.partitioner = subject.ring().partitioner();
-        this.requests = subject.requests();
+        this.subject = subject;
         this.guard = guard;
-        this.operations = new AdminOperations(host, subject.ring(), token, guard, subject.testRing());
-        this.page = new RingPage(subject.ring().cluster() + ", seen by " + subject.name());
-        this.recorder = new Thread(() -> page.watch(host.host(), this::ring), "ringsim-admin");
+        this.operations = new AdminOperations(subject.host(), token, guard, subject.testRing());
+        this.page = new RingPage(subject.cluster() + ", seen by " + subject.name());
+        this.recorder = new Thread(() -> page.watch(subject.system(), this::ring), "ringsim-admin");
         recorder.setDaemon(true);
         try {
             this.server = HttpListener.start(address, tls, this::handle);
@@ -75,13 +70,18 @@ final class AdminServer implements Closeable {
     }
 
     static AdminServer start(
-            ActorSystem<RingHost.Command> host, HostConfig config, Optional<AdminToken> token, RequestMetrics requests)
+            RingHost host,
+            ActorSystem<RingHost.Command> system,
+            HostConfig config,
+            Optional<AdminToken> token,
+            RequestMetrics requests)
             throws IOException {
         var address =
                 new InetSocketAddress(config.admin().address(), config.admin().port());
         var guard = new AdminGuard(
                 config.admin().address(), config.akka().getString("akka.remote.artery.canonical.hostname"));
-        var subject = new Subject(host, config.name(), config.settings().ring(), requests, Optional.empty());
+        var subject = new Subject(
+                host, system, config.settings().ring().cluster(), config.name(), requests, Optional.empty());
         return new AdminServer(address, config.admin().tls().map(tls -> tls::engine), guard, token, subject);
     }
 
@@ -138,7 +138,7 @@ final class AdminServer implements Closeable {
     }
 
     private String metrics() {
-        return PrometheusExporter.of(ring(), requests);
+        return PrometheusExporter.of(ring(), subject.requests());
     }
 
     /** Returns the page {@code /ready}: the verdict with its reason, and then the other problems of the host's nodes. */
@@ -158,13 +158,13 @@ final class AdminServer implements Closeable {
     }
 
     private LiveRing ring() {
-        return host.ring(partitioner);
+        return subject.host().ring().join();
     }
 
     /** Streams node events until the client disconnects. */
     private void events(HttpResponder response) throws IOException {
         response.startStream("text/event-stream");
-        try (var watch = new HostEventSubscription(host.host())) {
+        try (var watch = new HostEventSubscription(subject.system())) {
             while (true) {
                 var event = watch.next(KEEP_ALIVE_INTERVAL);
                 long missed = watch.missed();

@@ -2,7 +2,9 @@ package io.ringsim.server;
 
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
+import akka.actor.typed.Behavior;
 import akka.actor.typed.Props;
+import akka.actor.typed.javadsl.Adapter;
 import akka.actor.typed.javadsl.Behaviors;
 import io.ringsim.host.RingHost;
 import io.ringsim.node.Node;
@@ -13,7 +15,6 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
@@ -24,56 +25,33 @@ import java.util.concurrent.atomic.AtomicLong;
 @RealWorld("blocks the calling thread")
 final class HostEventSubscription implements Closeable {
     private static final int MAX_EVENTS = 10_000;
-    private static final Duration TIMEOUT = Duration.ofSeconds(30);
-    private static final String ENDED = "subscription closed";
+
     private static final AtomicLong NAMES = new AtomicLong();
 
     private final BlockingQueue<Node.Event> events = new LinkedBlockingQueue<>(MAX_EVENTS);
     private final AtomicLong missed = new AtomicLong();
-    private final Semaphore replies = new Semaphore(0);
+
     private final ActorSystem<RingHost.Command> host;
-    private final ActorRef<Object> watcher;
+    private final ActorRef<Node.Event> watcher;
 
     HostEventSubscription(ActorSystem<RingHost.Command> host) {
         this.host = host;
         this.watcher = host.systemActorOf(
-                Behaviors.receive(Object.class)
-                        .onMessage(Node.Event.class, event -> {
-                            if (!events.offer(event)) {
-                                missed.incrementAndGet();
-                            }
-                            return Behaviors.same();
-                        })
-                        .onMessage(RingHost.State.class, state -> {
-                            replies.release();
-                            return Behaviors.same();
-                        })
-                        .onMessageEquals(ENDED, Behaviors::stopped)
-                        .build(),
-                "ringsim-watch-" + NAMES.incrementAndGet(),
-                Props.empty());
+                Behaviors.receiveMessage(this::onEvent), "ringsim-watch-" + NAMES.incrementAndGet(), Props.empty());
         host.tell(new RingHost.Watch(watcher));
+    }
+
+    private Behavior<Node.Event> onEvent(Node.Event event) {
+        if (!events.offer(event)) {
+            missed.incrementAndGet();
+        }
+        return Behaviors.same();
     }
 
     /** Blocks until the next event arrives, or returns empty after the timeout. */
     Optional<Node.Event> next(Duration timeout) throws IOException {
         try {
             return Optional.ofNullable(events.poll(timeout.toNanos(), TimeUnit.NANOSECONDS));
-        } catch (InterruptedException stopped) {
-            throw new IOException("the host is stopping", stopped);
-        }
-    }
-
-    /**
-     * Blocks until all earlier events are in the queue. It sends the host a query, whose reply arrives after those
-     * events.
-     */
-    void catchUp() throws IOException {
-        host.tell(new RingHost.GetState(watcher));
-        try {
-            if (!replies.tryAcquire(TIMEOUT.toNanos(), TimeUnit.NANOSECONDS)) {
-                throw new IOException("the host did not respond");
-            }
         } catch (InterruptedException stopped) {
             throw new IOException("the host is stopping", stopped);
         }
@@ -86,6 +64,6 @@ final class HostEventSubscription implements Closeable {
 
     @Override
     public void close() {
-        watcher.tell(ENDED);
+        Adapter.toClassic(host).stop(Adapter.toClassic(watcher));
     }
 }

@@ -3,16 +3,11 @@ package io.ringsim.server;
 import akka.Done;
 import akka.actor.CoordinatedShutdown;
 import akka.actor.setup.ActorSystemSetup;
-import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.Behavior;
-import akka.actor.typed.BehaviorSignalInterceptor;
-import akka.actor.typed.PostStop;
-import akka.actor.typed.Signal;
-import akka.actor.typed.TypedActorContext;
-import akka.actor.typed.javadsl.Behaviors;
 import io.ringsim.host.HostDirectory;
 import io.ringsim.host.HostParts;
+import io.ringsim.host.NodeHooks;
 import io.ringsim.host.RingHost;
 import io.ringsim.host.cluster.ClusterFormation;
 import io.ringsim.host.cluster.GuardedClusterProvider;
@@ -62,6 +57,7 @@ public final class HostProcess implements AutoCloseable {
     }
 
     private final HostDirectory directory;
+    private final RingHost host;
     private final ActorSystem<RingHost.Command> system;
     private final AdminServer admin;
     private final GcInspector gcInspector;
@@ -70,11 +66,13 @@ public final class HostProcess implements AutoCloseable {
 
     private HostProcess(
             HostDirectory directory,
+            RingHost host,
             ActorSystem<RingHost.Command> system,
             AdminServer admin,
             GcInspector gcInspector,
             CompletableFuture<Done> stopped) {
         this.directory = directory;
+        this.host = host;
         this.system = system;
         this.admin = admin;
         this.gcInspector = gcInspector;
@@ -101,16 +99,19 @@ public final class HostProcess implements AutoCloseable {
             var stopped = new CompletableFuture<Done>();
             var requests = new RequestMetrics();
             var disks = config.directories().open();
-            var host = notifyingOnStop(
-                    HostParts.of(disks, requests)
-                            .withGcInspector(gcInspector::start)
-                            .host(config.settings()),
-                    stopped);
-            var system = startSystem(host, GuardedClusterProvider.setup(config.akka(), config.internodeTls()));
+            var guardian = HostParts.of(disks, requests)
+                    .withGcInspector(gcInspector::start)
+                    .with(completingOnStop(stopped))
+                    .host(config.settings());
+            var system = startSystem(guardian, GuardedClusterProvider.setup(config.akka(), config.internodeTls()));
+            var host = RingHost.ofGuardian(
+                    system,
+                    config.settings(),
+                    () -> CoordinatedShutdown.get(system).runAll(StopRequested.INSTANCE));
             try {
-                var admin = AdminServer.start(system, config, token, requests);
+                var admin = AdminServer.start(host, system, config, token, requests);
                 HostParts.drainOnShutdown(system);
-                return new HostProcess(directory, system, admin, gcInspector, stopped);
+                return new HostProcess(directory, host, system, admin, gcInspector, stopped);
             } catch (IOException failed) {
                 system.terminate();
                 throw failed;
@@ -123,26 +124,16 @@ public final class HostProcess implements AutoCloseable {
     }
 
     /**
-     * Completes {@code stopped} when the host actor stops. The host is the guardian, so all of its nodes have stopped
+     * Returns hooks that complete {@code stopped} when the host actor stops. The host is the guardian, so all of its nodes have stopped
      * by then.
      */
-    private static Behavior<RingHost.Command> notifyingOnStop(
-            Behavior<RingHost.Command> host, CompletableFuture<Done> stopped) {
-        return Behaviors.intercept(
-                () -> new BehaviorSignalInterceptor<>() {
-                    @Override
-                    public Behavior<RingHost.Command> aroundSignal(
-                            TypedActorContext<RingHost.Command> context,
-                            Signal signal,
-                            SignalTarget<RingHost.Command> target) {
-                        var next = target.apply(context, signal);
-                        if (signal instanceof PostStop) {
-                            stopped.complete(Done.getInstance());
-                        }
-                        return next;
-                    }
-                },
-                host);
+    private static NodeHooks completingOnStop(CompletableFuture<Done> stopped) {
+        return new NodeHooks() {
+            @Override
+            public void onHostStopped() {
+                stopped.complete(Done.getInstance());
+            }
+        };
     }
 
     /** Akka reports a port in use or an invalid setting with various exceptions. Some are checked but undeclared, such as the {@code TimeoutException} of a bind. */
@@ -155,9 +146,9 @@ public final class HostProcess implements AutoCloseable {
         }
     }
 
-    /** Returns the host actor, for callers in the same process. */
-    public ActorRef<RingHost.Command> host() {
-        return system;
+    /** Returns the host, for callers in the same process. */
+    public RingHost host() {
+        return host;
     }
 
     public ActorSystem<RingHost.Command> system() {
@@ -222,11 +213,7 @@ public final class HostProcess implements AutoCloseable {
      * {@link #awaitTermination} to wait.
      */
     public void stop() {
-        stop(system);
-    }
-
-    static void stop(ActorSystem<?> system) {
-        var unused = CoordinatedShutdown.get(system).runAll(StopRequested.INSTANCE);
+        var unused = host.stop();
     }
 
     /** Stops the host and blocks until it has terminated. */

@@ -1,5 +1,6 @@
 package io.ringsim.server;
 
+import io.ringsim.host.RingHost;
 import io.ringsim.ring.NodeId;
 import io.ringsim.spi.Maintenance;
 import io.ringsim.spi.Snapshots;
@@ -27,10 +28,10 @@ record HostSnapshots(SortedMap<NodeId, Snapshots.Found> byNode, List<String> pro
             List<String> tables) {}
 
     /** Lists the snapshots of the nodes. Blocks. */
-    static HostSnapshots of(RingHostFacade host, List<NodeId> nodes) {
+    static HostSnapshots of(RingHost host, List<NodeId> nodes) {
         var listed = new HostSnapshots(new TreeMap<>(), new ArrayList<>());
         for (var node : nodes) {
-            var outcome = host.snapshots(node);
+            var outcome = host.node(node.value()).snapshots().join();
             if (outcome instanceof Snapshots.Found found) {
                 listed.byNode.put(node, found);
                 found.problems().forEach(problem -> listed.problems.add(node + ": " + problem));

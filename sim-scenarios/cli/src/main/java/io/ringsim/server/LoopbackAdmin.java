@@ -45,8 +45,8 @@ public final class LoopbackAdmin implements Closeable {
     /** Starts to serve a ring on a port, or on any free port for 0. */
     @SuppressWarnings("AddressSelection") // --live does not accept the IPv6 loopback address
     public void serve(EmbeddedRing ring, int port) throws IOException {
-        var subject =
-                new AdminServer.Subject(ring.host(), "ringsim up", ring.ringSettings(), requests, Optional.of(ring));
+        var subject = new AdminServer.Subject(
+                ring.host(), ring.system(), EmbeddedRing.CLUSTER, "ringsim up", requests, Optional.of(ring));
         server = new AdminServer(
                 new InetSocketAddress("127.0.0.1", port),
                 Optional.empty(),

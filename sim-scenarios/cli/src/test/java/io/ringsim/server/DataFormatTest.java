@@ -6,8 +6,6 @@ import com.datastax.oss.driver.api.core.CqlSession;
 import io.ringsim.cli.CommandResult;
 import io.ringsim.host.DataFormat;
 import io.ringsim.host.RingHost;
-import io.ringsim.ring.NodeId;
-import io.ringsim.ring.Partitioner;
 import io.ringsim.spi.Maintenance;
 import io.ringsim.storage.disk.Reserve;
 import java.io.IOException;
@@ -133,8 +131,10 @@ class DataFormatTest {
                         "INSERT INTO app.notes (id, text) VALUES (2, 'deleted')",
                         "INSERT INTO app.notes (id, text) VALUES (3, 'conditional') IF NOT EXISTS",
                         "UPDATE app.visits SET hits = hits + 2 WHERE id = 1");
-                assertThat(new RingHostFacade(host.system())
-                                .maintain(new NodeId("h-1"), RingHost.MaintenanceTask.FLUSH))
+                assertThat(host.host()
+                                .node("h-1")
+                                .maintain(RingHost.MaintenanceTask.FLUSH)
+                                .join())
                         .isInstanceOf(Maintenance.Done.class);
                 execute(
                         session,
@@ -170,7 +170,7 @@ class DataFormatTest {
     }
 
     private CqlSession connect(HostProcess host, String user) {
-        TestHosts.awaitReady(host, Partitioner.MURMUR3);
+        TestHosts.awaitReady(host);
         return TestHosts.driver("127.0.0.1", cqlPort)
                 .withAuthCredentials(user, PASSWORD)
                 .build();

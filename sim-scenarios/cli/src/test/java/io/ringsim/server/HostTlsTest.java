@@ -7,7 +7,6 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.AppenderBase;
 import io.ringsim.host.config.HostConfig;
-import io.ringsim.ring.Partitioner;
 import io.ringsim.streaming.channel.Tls;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -66,7 +65,7 @@ class HostTlsTest {
     void onlyAHostWithThePresentSecretJoins() throws IOException {
         var next = "the-new-secret-of-the-ring";
         try (var first = start("h1", seed, secret("h1", SECRET))) {
-            TestHosts.awaitReady(first, Partitioner.MURMUR3);
+            TestHosts.awaitReady(first);
             // This stranger accepts the ring's certificate, so it is the ring that must reject it.
             try (var stranger = start("h2", TestPorts.reserve(), secret("h2", next + "\n" + SECRET))) {
                 awaitLog("failed the TLS handshake (the peer has a different secret");
@@ -84,7 +83,7 @@ class HostTlsTest {
     @Tag("full")
     void aHostWithoutTlsDoesNotJoin() throws IOException {
         try (var first = start("h1", seed, secret("h1", SECRET))) {
-            TestHosts.awaitReady(first, Partitioner.MURMUR3);
+            TestHosts.awaitReady(first);
             try (var stranger = start("h2", TestPorts.reserve(), "")) {
                 awaitLog("failed the TLS handshake");
 
@@ -115,7 +114,7 @@ class HostTlsTest {
                 .formatted(stream, cql, section);
 
         try (var host = start("h1", seed, keys)) {
-            TestHosts.awaitReady(host, Partitioner.MURMUR3);
+            TestHosts.awaitReady(host);
             var ports = List.of(seed, stream, cql, host.admin().getPort());
             var oldClient = old.client(old, next);
             assertServe(ports, oldClient, old);
@@ -236,6 +235,6 @@ class HostTlsTest {
     }
 
     private static int nodes(HostProcess host) {
-        return new RingHostFacade(host.system()).state().endpoints().size();
+        return host.host().state().toCompletableFuture().join().endpoints().size();
     }
 }

@@ -166,7 +166,7 @@ final class HostUnderLoad {
     private Optional<ActorRef<Node.Command>> find(NodeId node) {
         try {
             return AskPattern.<RingHost.Command, RingHost.Found>ask(
-                            process.host(),
+                            process.host().ref(),
                             replyTo -> new RingHost.FindNode(node, replyTo),
                             TIMEOUT,
                             process.system().scheduler())

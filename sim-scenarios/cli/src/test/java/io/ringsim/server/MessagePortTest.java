@@ -160,6 +160,6 @@ class MessagePortTest {
     }
 
     private static int nodes(HostProcess host) {
-        return new RingHostFacade(host.system()).state().endpoints().size();
+        return host.host().state().toCompletableFuture().join().endpoints().size();
     }
 }

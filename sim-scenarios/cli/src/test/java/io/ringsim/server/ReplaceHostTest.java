@@ -145,7 +145,7 @@ class ReplaceHostTest {
     private RingHost.State state(String host) {
         var process = host(host);
         return AskPattern.<RingHost.Command, RingHost.State>ask(
-                        process.host(),
+                        process.host().ref(),
                         RingHost.GetState::new,
                         TIMEOUT,
                         process.system().scheduler())
@@ -187,7 +187,7 @@ class ReplaceHostTest {
     private <T> T ask(String host, Function<ActorRef<T>, Node.Command> question) {
         var process = host(host);
         var node = AskPattern.<RingHost.Command, RingHost.Found>ask(
-                        process.host(),
+                        process.host().ref(),
                         replyTo -> new RingHost.FindNode(new NodeId(host + "-1"), replyTo),
                         TIMEOUT,
                         process.system().scheduler())

@@ -3,6 +3,7 @@ package io.ringsim.server;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringsim.host.HostedNode;
+import io.ringsim.host.RingHost;
 import io.ringsim.operation.Operation;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -24,25 +25,29 @@ class SeedNamesTest {
     void seedsByNameReachHostsByNumberAndViceVersaAndInitFoundsTheirRing() throws IOException {
         try (var one = start("h1", "127.0.0.1", firstPort);
                 var two = start("h2", "localhost", secondPort)) {
-            var first = new RingHostFacade(one.system());
-            var second = new RingHostFacade(two.system());
+            var first = one.host();
+            var second = two.host();
             Wait.until("the hosts have met", () -> reason(second).contains("have met: h1, h2"));
 
-            assertThat(second.init().join()).isInstanceOf(Operation.Completed.class);
+            assertThat(second.foundRing().outcome().join()).isInstanceOf(Operation.Completed.class);
 
             Wait.until(
                     "both nodes serve",
-                    () -> first.state().nodes().stream().allMatch(HostedNode::isSettled)
-                            && second.state().nodes().stream().allMatch(HostedNode::isSettled));
+                    () -> state(first).nodes().stream().allMatch(HostedNode::isSettled)
+                            && state(second).nodes().stream().allMatch(HostedNode::isSettled));
             Wait.until(
                     "the first host knows both nodes",
-                    () -> first.state().endpoints().size() == 2);
-            assertThat(first.init().join()).isInstanceOf(Operation.Refused.class);
+                    () -> state(first).endpoints().size() == 2);
+            assertThat(first.foundRing().outcome().join()).isInstanceOf(Operation.Refused.class);
         }
     }
 
-    private static String reason(RingHostFacade host) {
-        return host.state().nodes().get(0).problem().orElse("");
+    private static RingHost.State state(RingHost host) {
+        return host.state().toCompletableFuture().join();
+    }
+
+    private static String reason(RingHost host) {
+        return state(host).nodes().get(0).problem().orElse("");
     }
 
     private HostProcess start(String name, String address, int port) throws IOException {

@@ -7,7 +7,6 @@ import com.datastax.oss.driver.api.core.DefaultConsistencyLevel;
 import com.datastax.oss.driver.api.core.cql.ResultSet;
 import com.datastax.oss.driver.api.core.cql.SimpleStatement;
 import io.ringsim.cli.CommandResult;
-import io.ringsim.ring.Partitioner;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -241,7 +240,7 @@ class SnapshotRestoreTest {
             """.formatted(
                         name, port, port, clients, nodes, folder.resolve(name), replicas, token)));
         running.push(host);
-        TestHosts.awaitReady(host, Partitioner.MURMUR3);
+        TestHosts.awaitReady(host);
         var cql = TestHosts.driver("127.0.0.1", clients).build();
         running.push(cql);
         return new Ring(host, cql, token);

@@ -8,8 +8,6 @@ import com.datastax.oss.driver.api.core.cql.SimpleStatement;
 import com.typesafe.config.ConfigFactory;
 import io.ringsim.host.RingHost;
 import io.ringsim.host.config.HostConfig;
-import io.ringsim.ring.NodeId;
-import io.ringsim.ring.Partitioner;
 import io.ringsim.spi.Maintenance;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -120,8 +118,10 @@ class SuperColumnFamilyTest {
     }
 
     private static void flush(HostProcess host) {
-        assertThat(new RingHostFacade(host.system())
-                        .maintain(new NodeId("127.0.0.1-1"), RingHost.MaintenanceTask.FLUSH))
+        assertThat(host.host()
+                        .node("127.0.0.1-1")
+                        .maintain(RingHost.MaintenanceTask.FLUSH)
+                        .join())
                 .isInstanceOf(Maintenance.Done.class);
     }
 
@@ -138,7 +138,7 @@ class SuperColumnFamilyTest {
     }
 
     private CqlSession connect(HostProcess host) {
-        TestHosts.awaitReady(host, Partitioner.RANDOM);
+        TestHosts.awaitReady(host);
         return TestHosts.driver("127.0.0.1", clientPort)
                 .withLocalDatacenter("0")
                 .build();

@@ -9,7 +9,6 @@ import com.datastax.oss.driver.api.core.config.DriverConfigLoader;
 import com.typesafe.config.ConfigFactory;
 import io.ringsim.host.Readiness;
 import io.ringsim.host.config.HostConfig;
-import io.ringsim.ring.Partitioner;
 import io.ringsim.runtime.OtherJvm;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -73,11 +72,11 @@ public final class TestHosts {
     }
 
     /** Waits until a host in this JVM would answer {@code /ready} with 200. */
-    public static void awaitReady(HostProcess host, Partitioner partitioner) {
-        var facade = new RingHostFacade(host.system());
+    public static void awaitReady(HostProcess host) {
+
         Wait.untilAsserted(
                 "the host is ready",
-                () -> assertThat(Readiness.notReadyReason(facade.ring(partitioner)))
+                () -> assertThat(Readiness.notReadyReason(host.host().ring().join()))
                         .isEmpty());
     }
 

@@ -40,6 +40,7 @@ import io.ringsim.node.Mode;
 import io.ringsim.node.Node;
 import io.ringsim.node.NodeSettings;
 import io.ringsim.operation.Operation;
+import io.ringsim.operation.Request;
 import io.ringsim.ring.NodeId;
 import io.ringsim.runtime.Clock;
 import io.ringsim.runtime.Randomness;
@@ -60,6 +61,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -81,6 +84,15 @@ final class HostActor extends AbstractBehavior<Command> {
 
     /** Passes the shutdown of an application on to the {@link ClusterFollower}. */
     record HandOver(ClusterFollower.HandOver request) implements Internal {}
+
+    /**
+     * Runs an operation with an {@link OperationTracker}. A supervisor does that in place of its host.
+     *
+     * @param isOwn selects the requests whose events are the operation's progress
+     */
+    record Run(
+            Predicate<Request> isOwn, Function<ActorRef<Operation.Outcome>, Command> command, RingOperation operation)
+            implements Internal {}
 
     private record DirectoriesChecked(Optional<String> refusal) implements Internal {}
 
@@ -118,7 +130,7 @@ final class HostActor extends AbstractBehavior<Command> {
     private final HostDisks disks;
     private final DirectoryKeeper directories;
     private final NodeHooks hooks;
-    private final Optional<ActorRef<Object>> supervisor;
+    private final Optional<ActorRef<HostSupervisor.Control>> supervisor;
     private final HostedNodes nodes;
     private final Optional<CqlListeners> listeners;
     private final Optional<ActorRef<SchemaFileUpdater.Command>> schemaFile;
@@ -151,7 +163,8 @@ final class HostActor extends AbstractBehavior<Command> {
      * @param supervisor present if the actor system belongs to an application. It receives each {@link HostView}, and the
      *     {@link ClusterFormation.Exit} for which a process would terminate
      */
-    static Behavior<Command> create(HostSettings settings, HostParts parts, Optional<ActorRef<Object>> supervisor) {
+    static Behavior<Command> create(
+            HostSettings settings, HostParts parts, Optional<ActorRef<HostSupervisor.Control>> supervisor) {
         return Behaviors.setup(context -> new HostActor(context, settings, parts, supervisor));
     }
 
@@ -159,7 +172,7 @@ final class HostActor extends AbstractBehavior<Command> {
             ActorContext<Command> context,
             HostSettings settings,
             HostParts parts,
-            Optional<ActorRef<Object>> supervisor)
+            Optional<ActorRef<HostSupervisor.Control>> supervisor)
             throws IOException {
         super(context);
         context.setLoggerName(RingHost.class);
@@ -223,6 +236,7 @@ final class HostActor extends AbstractBehavior<Command> {
                 .onMessage(CancelJoin.class, this::onCancelJoin)
                 .onMessage(CancellationEnded.class, this::onCancellationEnded)
                 .onMessage(ResumeJoin.class, this::onResumeJoin)
+                .onMessage(Run.class, this::onRun)
                 .onMessage(Operate.class, this::onOperate)
                 .onMessage(ForceRemoval.class, this::onForceRemoval)
                 .onMessage(Leave.class, this::onLeave)
@@ -282,8 +296,10 @@ final class HostActor extends AbstractBehavior<Command> {
     }
 
     private Behavior<Command> onFormation(ClusterFormation.Progress progress) {
-        if (progress instanceof ClusterFormation.Exit exit) {
-            supervisor.orElseThrow().tell(exit);
+        if (progress instanceof ClusterFormation.OtherRing other) {
+            supervisor.orElseThrow().tell(new HostSupervisor.OtherRing(other.message()));
+        } else if (progress instanceof ClusterFormation.Rejoin) {
+            supervisor.orElseThrow().tell(HostSupervisor.Signal.REJOIN);
         } else if (phase != Phase.WAITING) {
             return this;
         } else if (progress instanceof ClusterFormation.Waiting waiting) {
@@ -496,7 +512,7 @@ final class HostActor extends AbstractBehavior<Command> {
 
     /** Notifies the supervisor and the formation, and replies to the callers whose nodes have started or cannot start. */
     private void publishNodeChanges() {
-        supervisor.ifPresent(parent -> parent.tell(nodes.view(phase)));
+        supervisor.ifPresent(parent -> parent.tell(new HostSupervisor.ViewChanged(nodes.view(phase))));
         formation.ifPresent(actor -> actor.tell(new ClusterFormation.RingSeen(nodes.ringView(), nodes.ringFormat())));
         awaitingStart.removeIf(waiter -> {
             var outcome = startOutcome(waiter.node());
@@ -611,6 +627,11 @@ final class HostActor extends AbstractBehavior<Command> {
 
     private Behavior<Command> refuse(ActorRef<? super Operation.Outcome> replyTo, String reason) {
         replyTo.tell(new Operation.Refused(reason));
+        return this;
+    }
+
+    private Behavior<Command> onRun(Run run) {
+        getContext().spawnAnonymous(OperationTracker.create(getContext().getSelf(), run, false));
         return this;
     }
 
@@ -813,6 +834,7 @@ final class HostActor extends AbstractBehavior<Command> {
     private Behavior<Command> onPostStop() throws IOException {
         formation.ifPresent(actor -> actor.tell(ClusterFormation.Stop.INSTANCE));
         links.close();
+        hooks.onHostStopped();
         return this;
     }
 }

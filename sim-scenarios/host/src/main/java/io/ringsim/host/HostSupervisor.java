@@ -10,50 +10,77 @@ import akka.actor.typed.ChildFailed;
 import akka.actor.typed.PostStop;
 import akka.actor.typed.PreRestart;
 import akka.actor.typed.Terminated;
-import akka.actor.typed.javadsl.AbstractBehavior;
 import akka.actor.typed.javadsl.ActorContext;
+import akka.actor.typed.javadsl.BehaviorBuilder;
 import akka.actor.typed.javadsl.Behaviors;
-import akka.actor.typed.javadsl.Receive;
 import akka.actor.typed.javadsl.StashBuffer;
 import akka.cluster.typed.Cluster;
 import io.ringsim.client.RequestListener;
-import io.ringsim.host.cluster.ClusterFormation;
+import io.ringsim.host.HostActor.HandOver;
+import io.ringsim.host.HostActor.Run;
+import io.ringsim.host.RingHost.Command;
 import io.ringsim.host.cluster.LinesFile;
-import io.ringsim.operation.Operation;
-import io.ringsim.operation.Request;
 import io.ringsim.probe.Probe;
 import io.ringsim.spi.BlockingIo;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Does for an embedded host what the process does for a deployed one, without touching the application's actor system.
  * It locks the directory, runs the {@link HostActor} and forwards its commands, restarts it when it must rejoin, and
  * drains it at the end. The {@link RingGateway} lets one supervisor start at a time.
  */
-final class HostSupervisor extends AbstractBehavior<Object> {
-    enum Signal {
+final class HostSupervisor {
+    /** A message for the supervisor itself. All other commands are for its host. */
+    sealed interface Control extends Command {}
+
+    enum Signal implements Control {
         /** The previous host of this actor system has stopped. */
         START,
         /** The host's coordinator has had the time to learn which peers are up. */
         SETTLED,
+        /** The host must restart to rejoin its cluster. */
+        REJOIN,
         STOP
     }
 
+    record ViewChanged(HostView view) implements Control {}
+
+    /** The host's directory belongs to another ring than its cluster. */
+    record OtherRing(String message) implements Control {}
+
+    private record Drained(List<String> problems) implements Control {}
+
+    /** The opened directory, and the settings as adapted to it. */
+    private record Setup(HostSettings settings, HostDisks disks) {}
+
     /**
-     * Runs an operation.
+     * A host whose actor runs.
      *
-     * @param isOwn selects the requests whose events are the operation's progress
+     * @param waiting the operations that start when the host has started
      */
-    record Run(
-            Predicate<Request> isOwn,
-            Function<ActorRef<Operation.Outcome>, RingHost.Command> command,
-            RingOperation operation) {}
+    private record Host(Setup setup, ActorRef<Command> actor, HostView view, boolean isSettled, List<Run> waiting) {
+        Host withView(HostView next) {
+            return new Host(setup, actor, next, isSettled, waiting);
+        }
+
+        Host settled() {
+            return new Host(setup, actor, view, true, waiting);
+        }
+
+        Host withWaiting(Stream<Run> runs) {
+            return new Host(setup, actor, view, isSettled, runs.toList());
+        }
+
+        boolean hasStarted() {
+            return view.acceptsOperations() && (isSettled || view.coordinator().isEmpty());
+        }
+    }
 
     private static final int STASH_CAPACITY = 10_000;
 
@@ -66,44 +93,39 @@ final class HostSupervisor extends AbstractBehavior<Object> {
             CoordinatedShutdown.PhaseClusterExiting(),
             CoordinatedShutdown.PhaseBeforeActorSystemTerminate());
 
+    private final ActorContext<Command> context;
+    private final StashBuffer<Command> early;
     private final ActorRef<RingGateway.Command> gateway;
     private final Optional<CompletableFuture<Done>> terminated;
-    private final StashBuffer<Object> early;
     private final CompletableFuture<Done> released = new CompletableFuture<>();
     private final List<Cancellable> shutdownTasks;
-    private final List<Run> waiting = new ArrayList<>();
-    private HostSettings settings;
-    private Optional<HostDisks> disks = Optional.empty();
-    private Optional<HostDirectory> directory = Optional.empty();
-    private Optional<ActorRef<RingHost.Command>> host = Optional.empty();
+
+    // Not part of a state, because release() needs them after an exception too, which ends the actor in its previous
+    // state.
+    private Optional<HostDirectory> lock = Optional.empty();
     private Optional<RingException> failure = Optional.empty();
-    private HostView view = HostView.STARTING;
-    private boolean isSettled;
-    private boolean isStopping;
 
     /**
      * Returns a supervisor that waits for {@link Signal#START}.
      *
      * @param terminated receives the end or the failure of the host; if empty, the actor throws its failure instead
      */
-    static Behavior<Object> create(
+    static Behavior<Command> create(
             HostSettings settings,
             ActorRef<RingGateway.Command> gateway,
             Optional<CompletableFuture<Done>> terminated) {
         return Behaviors.setup(context -> Behaviors.withStash(
-                STASH_CAPACITY, early -> new HostSupervisor(context, early, settings, gateway, terminated)));
+                STASH_CAPACITY, early -> new HostSupervisor(context, early, gateway, terminated).queued(settings)));
     }
 
     private HostSupervisor(
-            ActorContext<Object> context,
-            StashBuffer<Object> early,
-            HostSettings settings,
+            ActorContext<Command> context,
+            StashBuffer<Command> early,
             ActorRef<RingGateway.Command> gateway,
             Optional<CompletableFuture<Done>> terminated) {
-        super(context);
         context.setLoggerName(RingHost.class);
+        this.context = context;
         this.early = early;
-        this.settings = settings;
         this.gateway = gateway;
         this.terminated = terminated;
         var self = context.getSelf();
@@ -133,53 +155,117 @@ final class HostSupervisor extends AbstractBehavior<Object> {
                         + settings.role().orElse("") + "'");
     }
 
-    @Override
-    public Receive<Object> createReceive() {
-        return newReceiveBuilder()
-                .onMessageEquals(Signal.START, this::onStart)
-                .onMessageEquals(Signal.SETTLED, this::onSettled)
-                .onMessageEquals(Signal.STOP, this::onStop)
-                .onMessage(ClusterFollower.HandOver.class, this::onHandOver)
-                .onMessage(RingHost.Command.class, this::onCommand)
-                .onMessage(Run.class, this::onRun)
-                .onMessage(HostView.class, this::onView)
-                .onMessage(RingHost.Drained.class, this::onDrained)
-                .onMessageEquals(ClusterFormation.Rejoin.INSTANCE, this::onRejoin)
-                .onMessage(ClusterFormation.OtherRing.class, other -> fail(other.message()))
-                .onSignal(ChildFailed.class, failed -> fail(String.valueOf(failed.cause())))
-                .onSignal(Terminated.class, rejoining -> isStopping ? Behaviors.stopped() : spawnHost())
-                .onSignal(PreRestart.class, restart -> release())
-                .onSignal(PostStop.class, stop -> release())
+    /** Waits for the previous host of the actor system to stop. */
+    private Behavior<Command> queued(HostSettings settings) {
+        return withoutHost(settings)
+                .onMessageEquals(Signal.START, () -> onStart(settings))
+                .onAnyMessage(late -> Behaviors.same())
                 .build();
     }
 
-    private Behavior<Object> onStart() {
-        if (!hasRole(getContext().getSystem(), settings)) {
-            return fail(String.valueOf(lacksRole(settings).getMessage()));
-        }
-        try {
-            disks = Optional.of(openDisks());
-            // A host that has data must be able to start, if only to hand it over.
-            int founders = disks.get().nodes().isEmpty()
-                    ? settings.joining().initialHosts().orElse(0)
-                    : 0;
-            var refusal = MemberPlacement.refusal(getContext().getSystem(), settings, founders);
-            if (refusal.isPresent()) {
-                return fail(refusal.get());
-            }
-            DirectoryIdentities.check(settings, disks.get());
-        } catch (IOException unusable) {
-            return fail(String.valueOf(unusable.getMessage()));
-        }
-        return spawnHost();
+    /** Serves until the host must stop or rejoin. */
+    private Behavior<Command> running(Host host) {
+        return withHost(host, this::running)
+                .onMessageEquals(Signal.STOP, () -> drain(host))
+                .onMessageEquals(Signal.REJOIN, () -> rejoin(host))
+                .onAnyMessage(late -> Behaviors.same())
+                .build();
     }
 
-    private HostDisks openDisks() throws IOException {
-        var system = getContext().getSystem();
+    /** Waits for the host's actor to stop, and then starts another one. */
+    private Behavior<Command> rejoining(Setup setup) {
+        return withoutHost(setup.settings())
+                .onSignal(Terminated.class, stopped -> spawnHost(setup))
+                .onAnyMessage(late -> Behaviors.same())
+                .build();
+    }
+
+    /** Waits for the nodes to flush and stop. */
+    private Behavior<Command> draining(Host host) {
+        return withHost(host, this::draining)
+                .onMessage(Drained.class, this::onDrained)
+                .onMessageEquals(Signal.REJOIN, Behaviors::stopped)
+                .onAnyMessage(late -> Behaviors.same())
+                .build();
+    }
+
+    /** Returns the handlers of a state that keeps the commands for the next host. */
+    private BehaviorBuilder<Command> withoutHost(HostSettings settings) {
+        return inAnyState(settings)
+                .onMessageEquals(Signal.STOP, Behaviors::stopped)
+                .onMessage(ViewChanged.class, changed -> {
+                    publish(changed.view());
+                    return Behaviors.same();
+                })
+                .onMessage(HandOver.class, handOver -> {
+                    handOver.request().done().complete(Done.getInstance());
+                    return Behaviors.same();
+                })
+                .onMessage(Command.class, HostSupervisor::isForHost, command -> {
+                    early.stash(command);
+                    return Behaviors.same();
+                });
+    }
+
+    /** Returns the handlers of a state that passes the commands to the host. */
+    private BehaviorBuilder<Command> withHost(Host host, Function<Host, Behavior<Command>> state) {
+        var next = state.compose(this::startOperations);
+        return inAnyState(host.setup().settings())
+                .onMessage(ViewChanged.class, changed -> next.apply(host.withView(publish(changed.view()))))
+                .onMessageEquals(Signal.SETTLED, () -> next.apply(host.settled()))
+                .onMessage(
+                        Run.class,
+                        run -> next.apply(host.withWaiting(Stream.concat(host.waiting().stream(), Stream.of(run)))))
+                .onMessage(Command.class, HostSupervisor::isForHost, command -> forward(command, host));
+    }
+
+    private BehaviorBuilder<Command> inAnyState(HostSettings settings) {
+        return Behaviors.receive(Command.class)
+                .onMessage(
+                        ViewChanged.class,
+                        changed -> changed.view().failure().isPresent(),
+                        changed -> fail(settings, changed.view().failure().orElseThrow()))
+                .onMessage(OtherRing.class, other -> fail(settings, other.message()))
+                .onSignal(ChildFailed.class, failed -> fail(settings, String.valueOf(failed.cause())))
+                .onSignal(PreRestart.class, restart -> release())
+                .onSignal(PostStop.class, stop -> release());
+    }
+
+    private static boolean isForHost(Command command) {
+        return !(command instanceof Control);
+    }
+
+    private Behavior<Command> onStart(HostSettings configured) {
+        var system = context.getSystem();
+        if (!hasRole(system, configured)) {
+            return fail(configured, String.valueOf(lacksRole(configured).getMessage()));
+        }
+        var settings = configured;
+        try {
+            var setup = open(configured);
+            settings = setup.settings();
+            // A host that has data must be able to start, if only to hand it over.
+            int founders = setup.disks().nodes().isEmpty()
+                    ? settings.joining().initialHosts().orElse(0)
+                    : 0;
+            var refusal = MemberPlacement.refusal(system, settings, founders);
+            if (refusal.isPresent()) {
+                return fail(settings, refusal.get());
+            }
+            DirectoryIdentities.check(settings, setup.disks());
+            return spawnHost(setup);
+        } catch (IOException unusable) {
+            return fail(settings, String.valueOf(unusable.getMessage()));
+        }
+    }
+
+    private Setup open(HostSettings configured) throws IOException {
+        var system = context.getSystem();
+        var settings = configured;
         var simulated = SimulatedHostDisks.at(system, settings.directory());
-        HostDisks opened = simulated.isPresent() ? simulated.get() : HostDisks.in(settings.directory());
+        HostDisks disks = simulated.isPresent() ? simulated.get() : HostDisks.in(settings.directory());
         // The default name follows the address, which may change at a restart. The names of the nodes must not.
-        var nameFile = new LinesFile(opened.ofHost(), "host-name");
+        var nameFile = new LinesFile(disks.ofHost(), "host-name");
         var stored = nameFile.read();
         boolean hasDefaultName = settings.name().equals(HostKeys.defaultName(system));
         if (hasDefaultName && !stored.isEmpty() && !stored.get(0).equals(settings.name())) {
@@ -188,129 +274,98 @@ final class HostSupervisor extends AbstractBehavior<Object> {
         settings = MemberPlacement.withOwnRack(system, settings);
         if (simulated.isPresent()) {
             settings = settings.withoutChannels(); // they use blocking sockets
-            HostDirectory.claim(settings, opened);
+            HostDirectory.claim(settings, disks);
         } else {
-            directory = Optional.of(HostDirectory.take(settings));
+            lock = Optional.of(HostDirectory.take(settings));
         }
 
         if (hasDefaultName && stored.isEmpty()) {
             nameFile.write(List.of(settings.name()));
         }
-        return opened;
+        return new Setup(settings, disks);
     }
 
-    private Behavior<Object> spawnHost() {
-        var parts = HostParts.of(disks.orElseThrow(), RequestListener.NONE);
-        var actor = getContext()
-                .spawn(
-                        HostActor.create(
-                                settings, parts, Optional.of(getContext().getSelf())),
-                        "nodes",
-                        BlockingIo.DISPATCHER);
-        getContext().watch(actor);
-        host = Optional.of(actor);
-        isSettled = false;
-        return early.unstashAll(onView(HostView.STARTING));
+    private Behavior<Command> spawnHost(Setup setup) {
+        var parts = HostParts.of(setup.disks(), RequestListener.NONE);
+        var behavior = HostActor.create(
+                setup.settings(), parts, Optional.of(context.getSelf().narrow()));
+        var actor = context.spawn(behavior, "nodes", BlockingIo.DISPATCHER);
+        context.watch(actor);
+        return early.unstashAll(running(new Host(setup, actor, publish(HostView.STARTING), false, List.of())));
     }
 
-    private Behavior<Object> onCommand(RingHost.Command command) {
-        host.ifPresentOrElse(actor -> actor.tell(command), () -> early.stash(command));
-        return this;
+    private HostView publish(HostView view) {
+        gateway.tell(new RingGateway.HostChanged(view));
+        return view;
     }
 
-    private Behavior<Object> onHandOver(ClusterFollower.HandOver handOver) {
-        var unused = released.thenAccept(handOver.done()::complete);
-        host.ifPresentOrElse(
-                actor -> actor.tell(new HostActor.HandOver(handOver)),
-                () -> handOver.done().complete(Done.getInstance()));
-        return this;
-    }
-
-    private Behavior<Object> onRun(Run run) {
-        waiting.add(run);
-        return startOperations();
-    }
-
-    private Behavior<Object> onSettled() {
-        isSettled = true;
-        return startOperations();
-    }
-
-    private Behavior<Object> onView(HostView next) {
-        if (next.failure().isPresent()) {
-            return fail(next.failure().get());
+    private Behavior<Command> forward(Command command, Host host) {
+        if (command instanceof HandOver handOver) {
+            var unused = released.thenAccept(handOver.request().done()::complete);
         }
-        view = next;
-        gateway.tell(new RingGateway.HostChanged(next));
-        return startOperations();
+        host.actor().tell(command);
+        return Behaviors.same();
     }
 
-    private Behavior<Object> startOperations() {
-        boolean hasStarted =
-                view.acceptsOperations() && (isSettled || view.coordinator().isEmpty());
-        for (var run : List.copyOf(waiting)) {
-            if (host.isPresent() && (hasStarted || isFounding(run))) {
-                waiting.remove(run);
-                getContext().spawnAnonymous(OperationTracker.create(host.get(), run));
-            }
-        }
-        return this;
+    /** Starts the operations that can run now, and returns the host without them. */
+    private Host startOperations(Host host) {
+        Predicate<Run> canRun = run -> host.hasStarted() || isFounding(run);
+        host.waiting().stream()
+                .filter(canRun)
+                .forEach(run -> context.spawnAnonymous(OperationTracker.create(host.actor(), run, true)));
+        return host.withWaiting(host.waiting().stream().filter(canRun.negate()));
     }
 
     private boolean isFounding(Run run) {
-        return run.command().apply(getContext().getSystem().ignoreRef()) instanceof RingHost.Init;
+        return run.command().apply(context.getSystem().ignoreRef()) instanceof RingHost.Init;
     }
 
-    private Behavior<Object> onRejoin() {
+    private Behavior<Command> rejoin(Host host) {
         Probe.HOST_REJOINED.reach();
-        host.ifPresent(getContext()::stop);
-        host = Optional.empty();
-        return this;
+        context.stop(host.actor());
+        host.waiting().forEach(early::stash);
+        return rejoining(host.setup());
     }
 
-    private Behavior<Object> onStop() {
-        if (host.isEmpty()) {
-            return Behaviors.stopped();
-        }
-        if (!isStopping) {
-            host.get().tell(new RingHost.Drain(getContext().getSelf()));
-        }
-        isStopping = true;
-        return this;
+    private Behavior<Command> drain(Host host) {
+        host.actor()
+                .tell(new RingHost.Drain(
+                        context.messageAdapter(RingHost.Drained.class, drained -> new Drained(drained.problems()))));
+        return draining(host);
     }
 
-    private Behavior<Object> onDrained(RingHost.Drained drained) {
+    private Behavior<Command> onDrained(Drained drained) {
         drained.problems()
-                .forEach(problem -> getContext().getLog().warn("a node did not flush before it stopped: {}", problem));
+                .forEach(problem -> context.getLog().warn("a node did not flush before it stopped: {}", problem));
         return Behaviors.stopped();
     }
 
-    private Behavior<Object> fail(String reason) {
+    private Behavior<Command> fail(HostSettings settings, String reason) {
         var failed =
                 new RingException(RingException.Kind.FAILED, "the host " + settings.name() + " has stopped: " + reason);
         failure = Optional.of(failed);
         if (terminated.isEmpty()) {
             throw failed;
         }
-        getContext().getLog().error("{}", failed.getMessage());
+        context.getLog().error("{}", failed.getMessage());
         return Behaviors.stopped();
     }
 
-    private Behavior<Object> release() throws IOException {
+    private Behavior<Command> release() throws IOException {
         try {
-            if (directory.isPresent()) {
-                directory.get().close();
+            if (lock.isPresent()) {
+                lock.get().close();
             }
         } finally {
             shutdownTasks.forEach(Cancellable::cancel);
             var reason = failure;
-            gateway.tell(new RingGateway.Unregister(getContext().getSelf(), reason));
-            getContext().getSystem().executionContext().execute(() -> {
+            gateway.tell(new RingGateway.Unregister(context.getSelf(), reason));
+            context.getSystem().executionContext().execute(() -> {
                 released.complete(Done.getInstance());
                 terminated.ifPresent(stage ->
                         reason.ifPresentOrElse(stage::completeExceptionally, () -> stage.complete(Done.getInstance())));
             });
         }
-        return this;
+        return Behaviors.same();
     }
 }

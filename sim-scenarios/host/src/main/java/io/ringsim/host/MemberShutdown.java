@@ -6,6 +6,7 @@ import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
 import akka.cluster.MemberStatus;
 import akka.cluster.typed.Cluster;
+import io.ringsim.host.RingGateway.ShutdownReached;
 import io.ringsim.ring.NodeId;
 import io.ringsim.runtime.Clock;
 import java.time.Duration;
@@ -14,7 +15,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.concurrent.CompletableFuture;
 
 /**
  * The part of a {@link RingGateway} that takes part in its member's coordinated shutdown. Members tell the hosts how far
@@ -37,9 +37,6 @@ final class MemberShutdown {
         }
     }
 
-    /** The member has reached a stage. Its coordinated shutdown continues when {@code passed} completes. */
-    record Reached(Stage stage, CompletableFuture<Done> passed) implements RingGateway.Command {}
-
     /** The time for the announcements of members whose shutdown began at the same moment. */
     private static final Duration ANNOUNCEMENT_TIME = Duration.ofMillis(500);
 
@@ -52,7 +49,7 @@ final class MemberShutdown {
     private final ActorSystem<?> system;
     private final Clock clock;
     private final SortedMap<NodeId, Stage> others = new TreeMap<>();
-    private Optional<Reached> current = Optional.empty();
+    private Optional<ShutdownReached> current = Optional.empty();
     private Duration since = Duration.ZERO;
     private boolean hasRequested;
 
@@ -65,7 +62,7 @@ final class MemberShutdown {
         for (var stage : Stage.values()) {
             CoordinatedShutdown.get(system).addTask(stage.phase, "ringsim-shutdown", () -> {
                 var passed = outlet.<Done>newStage();
-                gateway.tell(new Reached(stage, passed));
+                gateway.tell(new ShutdownReached(stage, passed));
                 return passed;
             });
         }
@@ -76,7 +73,7 @@ final class MemberShutdown {
         return current.map(reached -> new GatewayMessage.Stopping(reached.stage()));
     }
 
-    void begin(Reached reached) {
+    void begin(ShutdownReached reached) {
         current = Optional.of(reached);
         since = clock.now();
         hasRequested = false;
@@ -96,7 +93,7 @@ final class MemberShutdown {
      * @param hosts the other reachable members that run hosts
      * @param supervisor present if this member runs a host
      */
-    void proceed(Set<NodeId> hosts, Optional<ActorRef<Object>> supervisor) {
+    void proceed(Set<NodeId> hosts, Optional<ActorRef<RingHost.Command>> supervisor) {
         if (current.isEmpty() || current.get().passed().isDone()) {
             return;
         }
@@ -114,7 +111,7 @@ final class MemberShutdown {
                 passed.complete(Done.getInstance());
             } else if (!hasRequested) {
                 hasRequested = true;
-                supervisor.get().tell(new ClusterFollower.HandOver(passed));
+                supervisor.get().tell(new HostActor.HandOver(new ClusterFollower.HandOver(passed)));
             }
         }
     }

@@ -59,4 +59,7 @@ public interface NodeHooks {
      * @param problem the reason; empty if the host has stopped the node
      */
     default void onStopped(NodeId node, Optional<String> problem) {}
+
+    /** Called when the host's actor has stopped, after all of its nodes. */
+    default void onHostStopped() {}
 }

@@ -43,7 +43,7 @@ import java.util.concurrent.CompletableFuture;
  * messages use a {@link HostNetwork}, which fragments large values and reports lost connections.
  */
 final class RingGateway extends AbstractBehavior<RingGateway.Command> {
-    interface Command {}
+    sealed interface Command {}
 
     record Submit(
             GatewayMessage.Call call, DirectSession.Parameters parameters, CompletableFuture<DirectSession.Page> result)
@@ -55,11 +55,14 @@ final class RingGateway extends AbstractBehavior<RingGateway.Command> {
     record Configure(HostSettings settings) implements Command {}
 
     /** Lets a supervisor start its host once all earlier ones have unregistered. */
-    record Register(ActorRef<Object> supervisor, HostSettings settings) implements Command {}
+    record Register(ActorRef<RingHost.Command> supervisor, HostSettings settings) implements Command {}
 
-    record Unregister(ActorRef<Object> supervisor, Optional<RingException> failure) implements Command {}
+    record Unregister(ActorRef<RingHost.Command> supervisor, Optional<RingException> failure) implements Command {}
 
     record HostChanged(HostView view) implements Command {}
+
+    /** The coordinated shutdown has reached a stage, and continues when {@code passed} completes. */
+    record ShutdownReached(MemberShutdown.Stage stage, CompletableFuture<Done> passed) implements Command {}
 
     private record HostsListed(Receptionist.Listing listing) implements Command {}
 
@@ -152,7 +155,7 @@ final class RingGateway extends AbstractBehavior<RingGateway.Command> {
                 .onMessage(HostChanged.class, changed -> onHostChanged(changed.view()))
                 .onMessage(HostsListed.class, hosts -> onListing(hosts.listing()))
                 .onMessage(ConnectionLost.class, this::onConnectionLost)
-                .onMessage(MemberShutdown.Reached.class, this::onShutdownReached)
+                .onMessage(ShutdownReached.class, this::onShutdownReached)
                 .onMessageEquals(Tick.INSTANCE, this::onTick)
                 .onSignal(PostStop.class, stop -> onPostStop())
                 .build();
@@ -306,7 +309,7 @@ final class RingGateway extends AbstractBehavior<RingGateway.Command> {
         return publish();
     }
 
-    private Behavior<Command> onShutdownReached(MemberShutdown.Reached reached) {
+    private Behavior<Command> onShutdownReached(ShutdownReached reached) {
         shutdown.begin(reached);
         subscribed.forEach(host -> send(host, shutdown.announcement().orElseThrow()));
         return publish();

@@ -61,7 +61,8 @@ public final class RingHost {
                     ListSnapshots,
                     Watch,
                     Drain,
-                    HostActor.Internal {}
+                    HostActor.Internal,
+                    HostSupervisor.Control {}
 
     /** Requests a snapshot of the host and its nodes. */
     public record GetState(ActorRef<? super State> replyTo) implements Command {}
@@ -273,23 +274,35 @@ public final class RingHost {
         }
     }
 
+    /** Effectively unlimited, because a flush or a compaction can take arbitrarily long. */
+    static final Duration NO_TIMEOUT = Duration.ofDays(30);
+
     private static final Duration STATE_TIMEOUT = Duration.ofSeconds(30);
+    private static final Duration MONITORING_TIMEOUT = Duration.ofSeconds(5);
 
     private final ActorSystem<?> system;
     private final HostSettings settings;
-    private final Optional<ActorRef<Object>> supervisor;
+    private final Optional<ActorRef<Command>> actor;
     private final CompletableFuture<Done> terminated;
+    private final CompletableFuture<Throwable> stopReason;
+    private final RingException notRunning;
+    private final Runnable stop;
     private volatile boolean isStopping;
 
     private RingHost(
             ActorSystem<?> system,
             HostSettings settings,
-            Optional<ActorRef<Object>> supervisor,
-            CompletableFuture<Done> terminated) {
+            Optional<ActorRef<Command>> actor,
+            CompletableFuture<Done> terminated,
+            RingException notRunning,
+            Runnable stop) {
         this.system = system;
         this.settings = settings;
-        this.supervisor = supervisor;
+        this.actor = actor;
         this.terminated = terminated;
+        this.stopReason = terminated.handle((done, failure) -> failure == null ? notRunning : failure);
+        this.notRunning = notRunning;
+        this.stop = stop;
     }
 
     /** Starts a host as a system actor, if this member has the role. */
@@ -298,12 +311,38 @@ public final class RingHost {
         var terminated = new CompletableFuture<Done>();
         if (!HostSupervisor.hasRole(system, settings)) {
             gateway.tell(new RingGateway.Configure(settings));
-            return new RingHost(system, settings, Optional.empty(), terminated);
+            return new RingHost(
+                    system,
+                    settings,
+                    Optional.empty(),
+                    terminated,
+                    HostSupervisor.lacksRole(settings),
+                    () -> terminated.complete(Done.getInstance()));
         }
         var supervisor = system.systemActorOf(
                 HostSupervisor.create(settings, gateway, Optional.of(terminated)), name, BlockingIo.DISPATCHER);
         gateway.tell(new RingGateway.Register(supervisor, settings));
-        return new RingHost(system, settings, Optional.of(supervisor), terminated);
+        var stopped = new RingException(RingException.Kind.FAILED, "the host has stopped; Ring.init starts it again");
+        return new RingHost(
+                system,
+                settings,
+                Optional.of(supervisor),
+                terminated,
+                stopped,
+                () -> supervisor.tell(HostSupervisor.Signal.STOP));
+    }
+
+    /**
+     * Returns the host that is the guardian of an actor system, as in a process or a test ring. Its operations do not wait for
+     * the host to start, and a refusal is final at once.
+     *
+     * @param stop terminates the actor system, without blocking
+     */
+    @API(status = API.Status.INTERNAL)
+    public static RingHost ofGuardian(ActorSystem<Command> system, HostSettings settings, Runnable stop) {
+        var terminated = Stages.direct(system.getWhenTerminated()).toCompletableFuture();
+        var stopped = new RingException(RingException.Kind.FAILED, "the host has stopped");
+        return new RingHost(system, settings, Optional.of(system), terminated, stopped, stop);
     }
 
     /**
@@ -317,17 +356,16 @@ public final class RingHost {
      */
     public static Behavior<Command> create(HostSettings settings) {
         return Behaviors.setup(context -> {
-                    var gateway = Ring.get(context.getSystem()).gateway();
-                    Ring.get(context.getSystem()).declareTables(settings);
-                    gateway.tell(new RingGateway.Register(context.getSelf(), settings));
-                    return HostSupervisor.create(settings, gateway, Optional.empty());
-                })
-                .narrow();
+            var gateway = Ring.get(context.getSystem()).gateway();
+            Ring.get(context.getSystem()).declareTables(settings);
+            gateway.tell(new RingGateway.Register(context.getSelf(), settings));
+            return HostSupervisor.create(settings, gateway, Optional.empty());
+        });
     }
 
     /** {@return whether this member has the role, and so runs nodes} If not, all operations are refused. */
     public boolean storesData() {
-        return supervisor.isPresent();
+        return actor.isPresent();
     }
 
     /**
@@ -336,15 +374,52 @@ public final class RingHost {
      * @throws RingException unless this member {@linkplain #storesData stores data}
      */
     public ActorRef<Command> ref() {
-        return supervisor.orElseThrow(this::notRunning).narrow();
+        return actor.orElseThrow(() -> notRunning);
     }
 
     /** {@return a snapshot of the host and its nodes} The stage fails with a {@link RingException} if no host is running. */
     public CompletionStage<State> state() {
-        return supervisor.isEmpty() || terminated.isDone()
-                ? CompletableFuture.failedFuture(notRunning())
-                : Stages.direct(
-                        AskPattern.<Command, State>ask(ref(), GetState::new, STATE_TIMEOUT, system.scheduler()));
+        return ask(GetState::new, STATE_TIMEOUT);
+    }
+
+    /** {@return the ring as this host sees it} The future fails if the host or its node does not respond within five seconds. */
+    @API(status = API.Status.INTERNAL)
+    public CompletableFuture<LiveRing> ring() {
+        return this.<State>ask(GetState::new, MONITORING_TIMEOUT)
+                .thenCompose(state -> LiveRing.source(state)
+                        .map(this::stateOf)
+                        .orElseGet(() -> CompletableFuture.completedFuture(Optional.empty()))
+                        .thenApply(node -> new LiveRing(settings.ring().partitioner(), state, node)));
+    }
+
+    private CompletableFuture<Optional<Node.State>> stateOf(NodeId node) {
+        return this.<Found>ask(replyTo -> new FindNode(node, replyTo), MONITORING_TIMEOUT)
+                .thenCompose(found -> found.node()
+                        .map(running -> this.<Node.Command, Node.State>ask(
+                                        running, Node.GetState::new, MONITORING_TIMEOUT)
+                                .thenApply(Optional::of))
+                        .orElseGet(() -> CompletableFuture.completedFuture(Optional.empty())));
+    }
+
+    /** Flushes and stops all nodes, as {@link Drain} does. */
+    @API(status = API.Status.INTERNAL)
+    public CompletableFuture<Drained> drain() {
+        return ask(Drain::new, NO_TIMEOUT);
+    }
+
+    <R> CompletableFuture<R> ask(Function<ActorRef<R>, Command> command, Duration timeout) {
+        return actor.isEmpty() || terminated.isDone()
+                ? CompletableFuture.failedFuture(notRunning)
+                : ask(actor.get(), command, timeout);
+    }
+
+    private <C, R> CompletableFuture<R> ask(ActorRef<C> target, Function<ActorRef<R>, C> message, Duration timeout) {
+        try {
+            return Stages.direct(AskPattern.<C, R>ask(target, message::apply, timeout, system.scheduler()))
+                    .toCompletableFuture();
+        } catch (IllegalStateException schedulerStopped) {
+            return CompletableFuture.failedFuture(notRunning);
+        }
     }
 
     /**
@@ -398,20 +473,18 @@ public final class RingHost {
         return run(request -> false, Init::new);
     }
 
-    RingOperation run(Predicate<Request> isOwn, Function<ActorRef<Operation.Outcome>, Command> command) {
+    /**
+     * Runs a command that replies with an outcome.
+     *
+     * @param isOwn selects the requests whose events are the operation's progress
+     */
+    @API(status = API.Status.INTERNAL)
+    public RingOperation run(Predicate<Request> isOwn, Function<ActorRef<Operation.Outcome>, Command> command) {
         var operation = new RingOperation(system.executionContext());
-        supervisor.ifPresentOrElse(
-                actor -> actor.tell(new HostSupervisor.Run(isOwn, command, operation)),
-                () -> operation.fail(notRunning()));
-        var unused =
-                terminated.whenComplete((done, failure) -> operation.fail(failure == null ? notRunning() : failure));
+        actor.ifPresentOrElse(
+                host -> host.tell(new HostActor.Run(isOwn, command, operation)), () -> operation.fail(notRunning));
+        operation.failWhen(stopReason);
         return operation;
-    }
-
-    private RingException notRunning() {
-        return supervisor.isEmpty()
-                ? HostSupervisor.lacksRole(settings)
-                : new RingException(RingException.Kind.FAILED, "the host has stopped; Ring.init starts it again");
     }
 
     /**
@@ -422,8 +495,7 @@ public final class RingHost {
      */
     public CompletionStage<Done> stop() {
         isStopping = true;
-        supervisor.ifPresentOrElse(
-                actor -> actor.tell(HostSupervisor.Signal.STOP), () -> terminated.complete(Done.getInstance()));
+        stop.run();
         return whenTerminated();
     }
 

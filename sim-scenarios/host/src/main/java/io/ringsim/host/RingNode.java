@@ -11,9 +11,13 @@ import io.ringsim.operation.RepairOptions;
 import io.ringsim.operation.SnapshotScope;
 import io.ringsim.operation.TakeSnapshot;
 import io.ringsim.ring.NodeId;
+import io.ringsim.spi.Maintenance;
+import io.ringsim.spi.Snapshots;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import org.apiguardian.api.API;
 
 /**
  * The operations of one node, from {@link RingHost#node}. They are refused if the host has no such node. Thread-safe, and
@@ -109,6 +113,12 @@ public final class RingNode {
         return host.run(request -> false, replyTo -> new RingHost.CancelJoin(node, replyTo));
     }
 
+    /** Starts the node's join again after {@link #cancelJoin}. */
+    @API(status = API.Status.INTERNAL)
+    public RingOperation resumeJoin() {
+        return host.run(request -> request.node().equals(node), replyTo -> new RingHost.ResumeJoin(node, replyTo));
+    }
+
     /** Flushes and stops the node, which remains a member of the ring. */
     public RingOperation stop() {
         return host.run(request -> false, replyTo -> new RingHost.StopNode(node, replyTo));
@@ -117,5 +127,17 @@ public final class RingNode {
     /** Starts a node that was stopped or has failed, with its data. */
     public RingOperation restart() {
         return host.run(request -> false, replyTo -> new RingHost.RestartNode(node, replyTo));
+    }
+
+    /** Flushes or compacts the node's store. There is no timeout. */
+    @API(status = API.Status.INTERNAL)
+    public CompletableFuture<Maintenance.Result> maintain(RingHost.MaintenanceTask task) {
+        return host.ask(replyTo -> new RingHost.Maintain(node, task, replyTo), RingHost.NO_TIMEOUT);
+    }
+
+    /** Lists the node's snapshots. There is no timeout. */
+    @API(status = API.Status.INTERNAL)
+    public CompletableFuture<Snapshots.SearchOutcome> snapshots() {
+        return host.ask(replyTo -> new RingHost.ListSnapshots(node, replyTo), RingHost.NO_TIMEOUT);
     }
 }

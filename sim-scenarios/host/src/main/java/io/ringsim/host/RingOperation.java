@@ -3,12 +3,17 @@ package io.ringsim.host;
 import akka.NotUsed;
 import akka.japi.Pair;
 import akka.stream.javadsl.Source;
+import io.ringsim.node.Node;
 import io.ringsim.operation.Operation;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
+import java.util.function.Consumer;
+import org.apiguardian.api.API;
 
 /**
  * A running operation of an embedded host, such as a bootstrap. It runs whether or not it is observed. Thread-safe, and no
@@ -32,6 +37,9 @@ public final class RingOperation {
 
     private final Executor callbacks;
     private final CompletableFuture<Operation.Completed> result = new CompletableFuture<>();
+    private final CompletableFuture<Operation.Outcome> outcome = new CompletableFuture<>();
+    private final List<Node.Event> steps = new ArrayList<>();
+    private final List<Consumer<Node.Event>> stepListeners = new ArrayList<>();
     private final Position first = new Position(new CompletableFuture<>());
     private Position last = first;
 
@@ -56,6 +64,25 @@ public final class RingOperation {
         return result.copy();
     }
 
+    /** {@return the outcome, also of an operation that is refused or fails} The future never fails. Its callbacks must not block. */
+    @API(status = API.Status.INTERNAL)
+    public CompletableFuture<Operation.Outcome> outcome() {
+        return outcome.copy();
+    }
+
+    /** Passes the events of all earlier and later steps to a listener, which must not block, and returns the {@link #outcome}. */
+    @API(status = API.Status.INTERNAL)
+    public synchronized CompletableFuture<Operation.Outcome> follow(Consumer<Node.Event> listener) {
+        steps.forEach(listener);
+        stepListeners.add(listener);
+        return outcome();
+    }
+
+    synchronized void reportStep(Node.Event step) {
+        steps.add(step);
+        stepListeners.forEach(listener -> listener.accept(step));
+    }
+
     synchronized void report(Progress progress) {
         var next = new Position(new CompletableFuture<>());
         if (last.next().complete(Optional.of(Pair.create(next, progress)))) {
@@ -63,13 +90,27 @@ public final class RingOperation {
         }
     }
 
-    synchronized void complete(Operation.Completed outcome) {
-        if (last.next().complete(Optional.empty())) {
-            callbacks.execute(() -> result.complete(outcome));
+    synchronized void end(Operation.Outcome ended) {
+        outcome.complete(ended);
+        if (!(ended instanceof Operation.Completed completed)) {
+            var kind = ended instanceof Operation.Refused ? RingException.Kind.REFUSED : RingException.Kind.FAILED;
+            fail(new RingException(kind, ended.reason()));
+        } else if (last.next().complete(Optional.empty())) {
+            callbacks.execute(() -> result.complete(completed));
         }
     }
 
+    /** Fails the operation if its host stops first. A host that keeps running does not retain an operation that has ended. */
+    void failWhen(CompletableFuture<Throwable> hostStopped) {
+        var unused = CompletableFuture.anyOf(outcome, hostStopped).thenAccept(earlier -> {
+            if (earlier instanceof Throwable reason) {
+                fail(reason);
+            }
+        });
+    }
+
     synchronized void fail(Throwable reason) {
+        outcome.complete(new Operation.Failed(String.valueOf(reason.getMessage()), List.of()));
         if (last.next().completeExceptionally(reason)) {
             callbacks.execute(() -> result.completeExceptionally(reason));
         }

@@ -12,7 +12,6 @@ import akka.cluster.typed.Cluster;
 import akka.stream.javadsl.Source;
 import io.ringsim.data.Bytes;
 import io.ringsim.host.RingException.Kind;
-import io.ringsim.host.cluster.ClusterFormation;
 import io.ringsim.membership.RingMembership;
 import io.ringsim.ring.Location;
 import io.ringsim.ring.NodeId;
@@ -235,7 +234,7 @@ class ClusteredRingTest {
         var host = Ring.get(stores.get(0)).init();
         int before = members.await(host.state()).nodes().get(0).generation();
 
-        host.ref().unsafeUpcast().tell(ClusterFormation.Rejoin.INSTANCE);
+        host.ref().tell(HostSupervisor.Signal.REJOIN);
         members.runFor(10);
 
         assertThat(members.await(host.state()).nodes().get(0).generation()).isGreaterThan(before);

@@ -248,7 +248,7 @@ class HostAdminClientTest {
                         .err())
                 .contains("not a known keyspace");
         var found = HostAdminClientTest.<RingHost.Command, RingHost.Found>ask(
-                process.host(), replyTo -> new RingHost.FindNode(new NodeId("h1-1"), replyTo));
+                process.host().ref(), replyTo -> new RingHost.FindNode(new NodeId("h1-1"), replyTo));
         var node = found.node().orElseThrow();
         var schema = HostAdminClientTest.<Node.Command, Node.State>ask(node, Node.GetState::new)
                 .schema();

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringsim.cli.CommandResult;
 import io.ringsim.cql.ddl.PasswordHashes;
-import io.ringsim.ring.Partitioner;
 import io.ringsim.server.HostLogs;
 import io.ringsim.server.TestHosts;
 import io.ringsim.server.TestPorts;
@@ -71,7 +70,7 @@ class SecuredHostTest {
                 """.formatted(TestPorts.reserve(), folder, PASSWORD));
 
         try (var host = TestHosts.start(config)) {
-            TestHosts.awaitReady(host, Partitioner.MURMUR3);
+            TestHosts.awaitReady(host);
             var live = "127.0.0.1:" + host.admin().getPort();
             var flush = CommandResult.with(
                     "admin",

@@ -94,7 +94,9 @@ import java.util.function.Supplier;
  */
 @RealWorld("serves real clients")
 public final class EmbeddedRing implements AutoCloseable {
-    private static final String CLUSTER = "RingSim";
+    /** The cluster name of every ring. */
+    public static final String CLUSTER = "RingSim";
+
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     /** The timeout of commands that flush or stream data. */
@@ -121,7 +123,8 @@ public final class EmbeddedRing implements AutoCloseable {
     private final LoopbackAddresses loopback;
     private final SavedClockOffset clockOffset;
     private final RingFaults faults = new RingFaults();
-    private final ActorSystem<RingHost.Command> host;
+    private final ActorSystem<RingHost.Command> system;
+    private final RingHost host;
     /** The members of the ring, in the order of their numbers. */
     private final List<NodeId> nodes = new CopyOnWriteArrayList<>();
 
@@ -165,13 +168,14 @@ public final class EmbeddedRing implements AutoCloseable {
         this.clockOffset = new SavedClockOffset(disks);
         var offset = clockOffset.read();
         var guardian = parts.with(new Hooks()).host(settings);
-        this.host = ActorSystem.create(
+        this.system = ActorSystem.create(
                 Behaviors.setup(context -> {
                     RealTime.setOffset(context.getSystem(), offset);
                     return guardian;
                 }),
                 "ringsim",
                 BootstrapSetup.create(RingResources.INSTANCE.config()).withClassloader(RingResources.INSTANCE));
+        this.host = RingHost.ofGuardian(system, settings, system::terminate);
     }
 
     private final class Hooks implements CqlHooks {
@@ -305,9 +309,7 @@ public final class EmbeddedRing implements AutoCloseable {
     }
 
     private List<HostedNode> hostedNodes() {
-        return this.<RingHost.Command, RingHost.State>ask(host, TIMEOUT, RingHost.GetState::new)
-                .join()
-                .nodes();
+        return host.state().toCompletableFuture().join().nodes();
     }
 
     /** Checks a node's address before the node starts, because Akka logs a failed bind with stack traces. */
@@ -329,25 +331,29 @@ public final class EmbeddedRing implements AutoCloseable {
     }
 
     private <C, R> CompletableFuture<R> ask(RecipientRef<C> actor, Duration timeout, Function<ActorRef<R>, C> message) {
-        return AskPattern.<C, R>ask(actor, message::apply, timeout, host.scheduler())
+        return AskPattern.<C, R>ask(actor, message::apply, timeout, system.scheduler())
                 .toCompletableFuture();
     }
 
+    private static <R> R join(CompletableFuture<R> result) {
+        return result.orTimeout(OPERATION_TIMEOUT.toSeconds(), TimeUnit.SECONDS).join();
+    }
+
     private Operation.Outcome run(Function<ActorRef<Operation.Outcome>, RingHost.Command> command) {
-        return ask(host, OPERATION_TIMEOUT, command).join();
+        return join(host.run(request -> false, command).outcome());
     }
 
     private CompletableFuture<Operation.Outcome> awaitStart(NodeId node) {
-        return ask(host, TIMEOUT.multipliedBy(2), replyTo -> new RingHost.AwaitNode(node, replyTo));
+        return ask(system, TIMEOUT.multipliedBy(2), replyTo -> new RingHost.AwaitNode(node, replyTo));
     }
 
     private void started(NodeId node, Operation.Outcome outcome) throws IOException {
         var found = this.<RingHost.Command, RingHost.Found>ask(
-                        host, TIMEOUT, replyTo -> new RingHost.FindNode(node, replyTo))
+                        system, TIMEOUT, replyTo -> new RingHost.FindNode(node, replyTo))
                 .join();
         if (!(outcome instanceof Operation.Completed)) {
             // A node that cannot listen would otherwise keep running, and could not be restarted.
-            run(replyTo -> new RingHost.StopNode(node, replyTo));
+            join(host.node(node.value()).stop().outcome());
             throw outcome.cause() == Operation.Cause.CANNOT_BIND
                     ? new BindException(outcome.reason())
                     : new IOException(outcome.reason());
@@ -502,7 +508,7 @@ public final class EmbeddedRing implements AutoCloseable {
     private void restart(NodeId node) throws IOException {
         holdNodeEvents();
         try {
-            var outcome = run(replyTo -> new RingHost.RestartNode(node, replyTo));
+            var outcome = join(host.node(node.value()).restart().outcome());
             if (outcome instanceof Operation.Refused) {
                 throw new IllegalStateException(outcome.reason());
             }
@@ -594,7 +600,7 @@ public final class EmbeddedRing implements AutoCloseable {
     void runScript(List<CqlshScript.Step> script) {
         var preparer = new StatementPreparer(
                 new CqlClusterInfo(CLUSTER, node -> Optional.ofNullable(addresses.get(node))), state());
-        var timestamps = new TimestampGenerator(host, "script");
+        var timestamps = new TimestampGenerator(system, "script");
         for (var step : script) {
             preparer.updateState(state());
             try {
@@ -686,7 +692,7 @@ public final class EmbeddedRing implements AutoCloseable {
                 && tables.stream()
                         .flatMap(table -> truncated.table(table).stream())
                         .allMatch(table -> DroppedColumn.of(table.properties()).isEmpty())) {
-            RealTime.resetTimestamps(host);
+            RealTime.resetTimestamps(system);
         }
         awaitConvergence();
     }
@@ -722,7 +728,7 @@ public final class EmbeddedRing implements AutoCloseable {
         var outcome = run(replyTo -> new RingHost.AddNode(node, layout.locationOf(numberOf(node)), tokens, replyTo));
         if (!(outcome instanceof Operation.Completed)) {
             // Its pending ranges would otherwise count against the consistency level of writes for a minute.
-            run(replyTo -> new RingHost.CancelJoin(node, replyTo));
+            join(host.node(node.value()).cancelJoin().outcome());
             run(replyTo -> new RingHost.CrashNode(node, replyTo));
             departed.add(node);
             throw new IllegalStateException(node + " cannot bootstrap: " + outcome.reason());
@@ -755,18 +761,18 @@ public final class EmbeddedRing implements AutoCloseable {
     }
 
     /** Returns the host, for monitoring. Only the methods of this class may start, stop, add or remove its nodes. */
-    public ActorSystem<RingHost.Command> host() {
+    public RingHost host() {
         return host;
     }
 
-    /** Returns the cluster name and the partitioner. */
-    public HostSettings.RingSettings ringSettings() {
-        return settings.ring();
+    /** Returns the actor system, whose guardian is the host. */
+    public ActorSystem<RingHost.Command> system() {
+        return system;
     }
 
     /** Returns the wall-clock time of the nodes: the real time plus all advances. */
     public Instant now() {
-        return Clock.of(host).instant();
+        return Clock.of(system).instant();
     }
 
     /**
@@ -788,9 +794,9 @@ public final class EmbeddedRing implements AutoCloseable {
             throw new IllegalArgumentException("the clock cannot pass " + CLOCK_MAX + "; advance it by at most "
                     + remaining.toDays() + " days, or start a new ring");
         }
-        var offset = Clock.of(host).offset().plus(duration);
-        clockOffset.write(Collections.max(List.of(offset, Clock.of(host).timestampOffset())));
-        RealTime.setOffset(host, offset);
+        var offset = Clock.of(system).offset().plus(duration);
+        clockOffset.write(Collections.max(List.of(offset, Clock.of(system).timestampOffset())));
+        RealTime.setOffset(system, offset);
     }
 
     /**
@@ -798,7 +804,7 @@ public final class EmbeddedRing implements AutoCloseable {
      * tables, so that later writes still win.
      */
     public synchronized void resetClock() {
-        RealTime.setOffset(host, Duration.ZERO);
+        RealTime.setOffset(system, Duration.ZERO);
     }
 
     /** Flushes the memtables of all running nodes, like {@code nodetool flush}. */
@@ -814,9 +820,7 @@ public final class EmbeddedRing implements AutoCloseable {
 
     private void maintain(RingHost.MaintenanceTask task) {
         for (var node : running.keySet()) {
-            CompletableFuture<Maintenance.Result> result =
-                    ask(host, OPERATION_TIMEOUT, replyTo -> new RingHost.Maintain(node, task, replyTo));
-            if (result.join() instanceof Maintenance.Failed failed) {
+            if (join(host.node(node.value()).maintain(task)) instanceof Maintenance.Failed failed) {
                 throw new IllegalStateException(
                         node + " cannot " + task.name().toLowerCase(Locale.ROOT) + ": " + failed.reason());
             }
@@ -829,7 +833,7 @@ public final class EmbeddedRing implements AutoCloseable {
      * @throws IllegalStateException if the operation is refused or fails
      */
     void operate(Request request) {
-        var outcome = run(replyTo -> new RingHost.Operate(request, replyTo));
+        var outcome = join(host.operate(request).outcome());
         if (!(outcome instanceof Operation.Completed)) {
             throw new IllegalStateException(request.node() + " cannot " + request.name() + ": " + outcome.reason());
         }
@@ -872,7 +876,7 @@ public final class EmbeddedRing implements AutoCloseable {
      * {@return a stage that completes when the ring's actor system has terminated, after {@link #close} or after a failure}
      */
     public CompletionStage<?> whenTerminated() {
-        return host.getWhenTerminated();
+        return host.whenTerminated();
     }
 
     /**
@@ -881,17 +885,14 @@ public final class EmbeddedRing implements AutoCloseable {
      * @return one message for each node that could not flush, whose writes remain in its commit log
      */
     public List<String> drain() {
-        return this.<RingHost.Command, RingHost.Drained>ask(host, OPERATION_TIMEOUT, RingHost.Drain::new)
-                .join()
-                .problems();
+        return join(host.drain()).problems();
     }
 
     /** Stops all nodes and the actor system, and blocks until they have stopped. */
     @Override
     public void close() {
         loopback.close();
-        host.terminate();
-        host.getWhenTerminated()
+        host.stop()
                 .toCompletableFuture()
                 .orTimeout(TIMEOUT.toSeconds(), TimeUnit.SECONDS)
                 .join();
