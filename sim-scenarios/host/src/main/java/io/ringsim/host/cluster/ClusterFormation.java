@@ -1,26 +1,17 @@
 package io.ringsim.host.cluster;
 
-import akka.actor.Address;
-import akka.actor.AddressFromURIString;
 import akka.actor.CoordinatedShutdown;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.Behavior;
-import akka.actor.typed.javadsl.AbstractBehavior;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Adapter;
+import akka.actor.typed.javadsl.BehaviorBuilder;
 import akka.actor.typed.javadsl.Behaviors;
-import akka.actor.typed.javadsl.Receive;
 import akka.actor.typed.javadsl.TimerScheduler;
 import akka.actor.typed.receptionist.Receptionist;
 import akka.actor.typed.receptionist.ServiceKey;
 import akka.cluster.ClusterEvent.MemberRemoved;
-import akka.cluster.Member;
-import akka.cluster.MemberStatus;
-import akka.cluster.UniqueAddress;
-import akka.cluster.typed.Cluster;
-import akka.cluster.typed.Join;
-import akka.cluster.typed.JoinSeedNodes;
 import akka.cluster.typed.SelfUp;
 import akka.cluster.typed.Subscribe;
 import io.ringsim.host.cluster.HandshakeSerializer.Contacted;
@@ -34,22 +25,14 @@ import io.ringsim.node.Node;
 import io.ringsim.operation.Operation;
 import io.ringsim.ring.RingView;
 import io.ringsim.runtime.Clock;
-import io.ringsim.runtime.Randomness;
 import io.ringsim.spi.BlockingIo;
 import io.ringsim.storage.disk.Disk;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collection;
-import java.util.Collections;
-import java.util.Comparator;
-import java.util.List;
 import java.util.Optional;
-import java.util.SortedSet;
-import java.util.TreeSet;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
-import java.util.stream.Stream;
+import java.util.function.Function;
 
 /**
  * Brings the hosts of a ring into one Akka cluster, regardless of their start order. Hosts find each other with {@link
@@ -69,8 +52,11 @@ import java.util.stream.Stream;
  *
  * <p>A {@linkplain FormationSettings#isGuest guest} only greets the members of its application's cluster that have the
  * role, and reports an {@link Exit} to its host instead of terminating the actor system.
+ *
+ * <p>This actor exchanges the greetings. {@link ClusterEntry} takes the steps above, and {@link FormationConflicts} decides
+ * when the host must exit.
  */
-public final class ClusterFormation extends AbstractBehavior<ClusterFormation.Command> {
+public final class ClusterFormation {
     /** The messages that the actor accepts. */
     public sealed interface Command
             permits Init,
@@ -142,6 +128,18 @@ public final class ClusterFormation extends AbstractBehavior<ClusterFormation.Co
                 .map(reason -> ((OtherRing) reason).message());
     }
 
+    /**
+     * What the host's nodes have reported.
+     *
+     * @param isServing whether one of them has become NORMAL
+     */
+    private record Nodes(RingSeen ring, boolean isServing) {
+        static final Nodes NOT_STARTED = new Nodes(new RingSeen(Optional.empty(), RingFormat.FIRST), false);
+    }
+
+    /** The time between two ticks. */
+    static final Duration INTERVAL = Duration.ofSeconds(1);
+
     /** The name of the file in which a host stores its ring's identity. */
     public static final String IDENTITY = "ring-identity";
 
@@ -150,69 +148,18 @@ public final class ClusterFormation extends AbstractBehavior<ClusterFormation.Co
 
     private static final String NAME = "ring-formation";
 
-    private static final String NO_GUIDE =
-            "no host that has the ring's data serves yet; start those hosts, or correct the seeds";
-
-    private static final String TO_JOIN =
-            ". To join the other ring instead, use another data-directory, and keep this one";
-
-    private static final Duration INTERVAL = Duration.ofSeconds(1);
-
-    /**
-     * How long a second cluster must be observed before this host yields to it. This excludes a cluster that is still
-     * forming.
-     */
-    private static final Duration CERTAIN_AFTER = Duration.ofSeconds(8);
-
-    /** Replaces {@link #CERTAIN_AFTER} while gossip, or the restart of a smaller side, may still reunite the hosts. */
-    private static final Duration LAST_RESORT_AFTER = Duration.ofSeconds(30);
-
-    /** The silence after which a second cluster no longer counts as observed. */
-    private static final Duration OTHER_EXPIRY = Duration.ofSeconds(6);
-
-    /** How long a host with members that reaches no other such host waits before it starts a cluster. */
-    private static final Duration ALONE_AFTER = Duration.ofSeconds(15);
-
-    /** How long a host waits for further greetings before it acts on those that it has. */
-    private static final Duration GREETINGS_TIMEOUT = Duration.ofSeconds(5);
-
-    /** The first attempt of a restarted host only removes its previous incarnation from the cluster. */
-    private static final Duration JOIN_RETRY = Duration.ofSeconds(3);
-
-    /** Limits the log and the memory that greetings of invented rings can use. */
-    private static final int OTHER_RINGS_MAX = 16;
-
+    private final ActorContext<Command> context;
     private final TimerScheduler<Command> timers;
     private final Clock clock;
-    private final Cluster cluster;
-    private final UniqueAddress process;
-    private final String self;
-    private final FormationSettings settings;
     private final ActorRef<Progress> host;
+    private final FormationPeers peers;
     private final RingFounder founder;
-    private final KnownHosts known;
-    private final HeardHosts heard = new HeardHosts();
-    private final FoundingRound round;
-    private final SeedList seeds;
     private final UnreachableHosts unreachable;
+    private final FormationConflicts conflicts;
+    private final ClusterEntry entry;
 
-    /** Whether an application forms the cluster, with Akka's seed nodes or otherwise. */
-    private final boolean isApplication;
-
-    private final SortedSet<String> otherRings = new TreeSet<>();
-    private List<String> clients = List.of();
-    private Optional<RingView> view = Optional.empty();
-    private int agreedFormat = RingFormat.FIRST;
+    /** The reason of the last {@link Waiting}, which is not reported twice. */
     private String lastReason = "";
-    private boolean hasStartedCluster;
-    private boolean hasJoined;
-    private boolean isServing;
-    private boolean isExiting;
-    private Duration aloneSince;
-    private Duration nextJoin = Duration.ZERO;
-    private Optional<Duration> upSince = Optional.empty();
-    private Optional<Duration> otherSince = Optional.empty();
-    private Duration otherLast = Duration.ZERO;
 
     /**
      * Starts the actor as a system actor of a clustered actor system. Its seeds are {@code akka.cluster.seed-nodes}, or
@@ -231,18 +178,10 @@ public final class ClusterFormation extends AbstractBehavior<ClusterFormation.Co
             ActorRef<Progress> host,
             Consumer<ActorRef<Node.Event>> nodes)
             throws IOException {
-        // Hosts may share a fixed random seed, and an embedded host may restart with another directory.
-        var process = akka.cluster.Cluster.get(system).selfUniqueAddress();
-        var founder = new RingFounder(
-                disk,
-                settings,
-                Randomness.of(
-                        system,
-                        "ring identity of " + process + " " + Clock.of(system).nanos()));
-        var known = new KnownHosts(disk);
+        var peers = FormationPeers.of(system, settings, disk);
         Behavior<Command> formation = Behaviors.setup(context -> Behaviors.withTimers(timers -> {
             nodes.accept(context.messageAdapter(Node.Event.class, NodeEvent::new));
-            return new ClusterFormation(context, timers, settings, founder, known, hosts, host);
+            return new ClusterFormation(context, timers, peers, hosts, host).entering(Nodes.NOT_STARTED);
         }));
         return system.systemActorOf(formation, NAME, BlockingIo.DISPATCHER);
     }
@@ -250,36 +189,21 @@ public final class ClusterFormation extends AbstractBehavior<ClusterFormation.Co
     private ClusterFormation(
             ActorContext<Command> context,
             TimerScheduler<Command> timers,
-            FormationSettings settings,
-            RingFounder founder,
-            KnownHosts known,
+            FormationPeers peers,
             Hosts hosts,
             ActorRef<Progress> host) {
-        super(context);
         context.setLoggerName(ClusterFormation.class);
-        var system = context.getSystem();
-        var config = system.settings().config();
+        this.context = context;
         this.timers = timers;
-        this.clock = Clock.of(system);
-        this.cluster = Cluster.get(system);
-        this.process = akka.cluster.Cluster.get(system).selfUniqueAddress();
-        this.self = SeedList.addressOf(process.address());
-        this.settings = settings;
-        this.founder = founder;
-        this.known = known;
+        this.clock = Clock.of(context.getSystem());
         this.host = host;
-        this.unreachable = new UnreachableHosts(system, hosts, context.getLog());
-        this.aloneSince = clock.now();
-        this.round = new FoundingRound(
-                founder, heard, self, clock.now(), config.getDuration("akka.cluster.seed-node-timeout"));
-        var akkaSeeds = config.getStringList("akka.cluster.seed-nodes").stream()
-                .map(seed -> SeedList.addressOf(AddressFromURIString.parse(seed)))
-                .toList();
-        var ownSeeds = config.getStringList("ringsim.host.seeds");
-        this.isApplication = settings.isGuest() || !akkaSeeds.isEmpty() || ownSeeds.isEmpty();
-        this.seeds = new SeedList(isApplication ? akkaSeeds : ownSeeds, self);
-        if (seeds.needsLookups()) {
-            context.spawn(lookingUp(seeds, context.getSelf()), "dns", BlockingIo.DISPATCHER);
+        this.peers = peers;
+        this.founder = peers.founder();
+        this.unreachable = new UnreachableHosts(context.getSystem(), hosts, context.getLog());
+        this.conflicts = new FormationConflicts(context, peers, host);
+        this.entry = new ClusterEntry(context, peers, conflicts);
+        if (peers.seeds().needsLookups()) {
+            context.spawn(lookingUp(peers.seeds(), context.getSelf()), "dns", BlockingIo.DISPATCHER);
         }
         subscribe();
         timers.startTimerWithFixedDelay(Tick.INSTANCE, INTERVAL);
@@ -298,12 +222,11 @@ public final class ClusterFormation extends AbstractBehavior<ClusterFormation.Co
     }
 
     private void subscribe() {
-        var context = getContext();
-        cluster.subscriptions()
-                .tell(Subscribe.create(context.messageAdapter(SelfUp.class, up -> Tick.INSTANCE), SelfUp.class));
-        cluster.subscriptions()
-                .tell(Subscribe.create(context.messageAdapter(MemberRemoved.class, Removed::new), MemberRemoved.class));
-        if (settings.isGuest()) {
+        var subscriptions = peers.cluster().subscriptions();
+        subscriptions.tell(Subscribe.create(context.messageAdapter(SelfUp.class, up -> Tick.INSTANCE), SelfUp.class));
+        subscriptions.tell(
+                Subscribe.create(context.messageAdapter(MemberRemoved.class, Removed::new), MemberRemoved.class));
+        if (peers.settings().isGuest()) {
             context.getSystem()
                     .receptionist()
                     .tell(Receptionist.subscribe(
@@ -315,652 +238,233 @@ public final class ClusterFormation extends AbstractBehavior<ClusterFormation.Co
         events.subscribe(Adapter.toClassic(context.getSelf()), QuarantinedBy.class);
     }
 
-    @Override
-    public Receive<Command> createReceive() {
-        return newReceiveBuilder()
-                .onMessageEquals(Tick.INSTANCE, this::onTick)
-                .onMessageEquals(Stop.INSTANCE, Behaviors::stopped)
-                .onMessage(HostGreeting.class, this::onGreeting)
-                .onMessage(Contacted.class, this::onContacted)
-                .onMessage(Misaddressed.class, this::onMisaddressed)
-                .onMessage(QuarantinedBy.class, this::onQuarantined)
-                .onMessage(RingSeen.class, this::onRingSeen)
-                .onMessage(SeedList.Lookup.class, this::onLookup)
-                .onMessage(ClientsListed.class, listed -> onClients(listed.listing()))
-                .onMessage(Init.class, this::onInit)
-                .onMessage(NodeEvent.class, wrapped -> onNodeEvent(wrapped.event()))
-                .onMessage(
-                        Removed.class,
-                        removed -> rejoinIfPredecessor(removed.event().member()))
+    /** Looks for the ring and its cluster until the host's nodes can start, and then switches to {@link #joined}. */
+    private Behavior<Command> entering(Nodes nodes) {
+        return inAnyState(nodes, this::entering)
+                .onMessageEquals(Tick.INSTANCE, () -> onTickEntering(nodes))
+                .onMessage(SeedList.Lookup.class, lookup -> resolve(lookup) ? onTickEntering(nodes) : Behaviors.same())
+                .onMessage(HostGreeting.class, theirs -> onGreetingEntering(theirs, nodes))
                 .build();
     }
 
-    private Behavior<Command> onTick() {
-        var members = otherMembers();
+    /** Keeps looking for other clusters of the ring, and guides new hosts. */
+    private Behavior<Command> joined(Nodes nodes) {
+        return inAnyState(nodes, this::joined)
+                .onMessageEquals(Tick.INSTANCE, () -> onTickJoined(nodes))
+                .onMessage(SeedList.Lookup.class, lookup -> resolve(lookup) ? onTickJoined(nodes) : Behaviors.same())
+                .onMessage(HostGreeting.class, theirs -> onGreetingJoined(theirs, nodes))
+                .build();
+    }
 
-        heard.expire(clock.now());
-        seeds.retainAliases(other -> members.contains(other) || heard.contains(other));
-        advance();
-        if (settings.isGuest()) {
-            members.stream().filter(this::needsGreeting).forEach(other -> greet(other, false, ""));
-            return this;
+    private BehaviorBuilder<Command> inAnyState(Nodes nodes, Function<Nodes, Behavior<Command>> state) {
+        return Behaviors.receive(Command.class)
+                .onMessageEquals(Stop.INSTANCE, Behaviors::stopped)
+                .onMessage(HostGreeting.class, this::hasNoPeerAddress, ignored -> Behaviors.same())
+                .onMessage(RingSeen.class, seen -> state.apply(new Nodes(seen, nodes.isServing())))
+                .onMessage(NodeEvent.class, seen -> onNodeEvent(seen.event(), nodes, state))
+                .onMessage(Init.class, init -> onInit(init, nodes))
+                .onMessage(Contacted.class, contacted -> onContacted(contacted, nodes))
+                .onMessage(Misaddressed.class, request -> onMisaddressed(request, nodes))
+                .onMessage(QuarantinedBy.class, other -> onQuarantined(other, nodes))
+                .onMessage(Removed.class, this::onRemoved)
+                .onMessage(ClientsListed.class, this::onClients);
+    }
+
+    private Behavior<Command> onTickEntering(Nodes nodes) {
+        peers.expire(clock.now());
+        boolean hasJoined = enter(nodes);
+        checkAndGreet(nodes, hasJoined);
+        return hasJoined ? joined(nodes) : Behaviors.same();
+    }
+
+    private Behavior<Command> onTickJoined(Nodes nodes) {
+        peers.expire(clock.now());
+        savePeers(nodes, founder.offer());
+        checkAndGreet(nodes, true);
+        return Behaviors.same();
+    }
+
+    private Behavior<Command> onGreetingEntering(HostGreeting theirs, Nodes nodes) {
+        boolean hasJoined = accept(theirs, nodes) && enter(nodes);
+        answer(theirs, nodes);
+        return hasJoined ? joined(nodes) : Behaviors.same();
+    }
+
+    private Behavior<Command> onGreetingJoined(HostGreeting theirs, Nodes nodes) {
+        if (accept(theirs, nodes)) {
+            savePeers(nodes, founder.offer());
         }
-        if (isMember()) {
-            unreachable.check(view, clock.now());
-            cluster.state().getMembers().forEach(this::rejoinIfPredecessor);
+        answer(theirs, nodes);
+        return Behaviors.same();
+    }
+
+    /** Takes the steps that are possible now, and returns whether the host has joined. A failed write is repeated at the next tick. */
+    private boolean enter(Nodes nodes) {
+        if (conflicts.isExiting()) {
+            return false;
         }
-        var recipients = contacts();
-        recipients.removeAll(members);
-        recipients.removeAll(seeds.isResolved() ? seeds.unresolved() : seeds.entries());
-        // A member that takes no part in gossip may have restarted in another cluster, or may have removed this host.
-        var state = cluster.state();
-        recipients.addAll(othersAmong(
-                state.getMembers(),
-                member -> state.getUnreachable().contains(member)
-                        || !state.getSeenBy().contains(member.address())));
-        if (!hasJoined || founder.ring().isEmpty()) {
-            recipients.addAll(members);
-            heard.greetings().forEach(theirs -> recipients.add(theirs.from()));
-        }
-        recipients.forEach(other -> greet(other, false, ""));
-        return this;
-    }
-
-    /** A guest that has started only needs to learn whether a new host has adopted its ring. */
-    private boolean needsGreeting(String member) {
-        return !hasJoined
-                || founder.ring().isEmpty()
-                || heard.greetings()
-                        .anyMatch(theirs ->
-                                theirs.from().equals(member) && theirs.ring().isEmpty());
-    }
-
-    /** Returns the other hosts that this one looks for. The known hosts find a cluster that has a seed by themselves. */
-    private SortedSet<String> contacts() {
-        var contacts = seeds.hosts();
-        boolean hasSeed = isMember() && (contacts.contains(self) || !Collections.disjoint(contacts, otherMembers()));
-        if (!hasSeed && !isApplication) {
-            contacts.addAll(known.addresses());
-        }
-        contacts.remove(self);
-        return contacts;
-    }
-
-    /** Returns the other members of the cluster that may run a host. */
-    private SortedSet<String> otherMembers() {
-        return othersAmong(cluster.state().getMembers(), this::hasRole);
-    }
-
-    private SortedSet<String> othersAmong(Iterable<Member> members, Predicate<Member> filter) {
-        var others = new TreeSet<String>();
-        for (var member : members) {
-            if (filter.test(member)) {
-                others.add(SeedList.addressOf(member.address()));
-            }
-        }
-        others.remove(self);
-        return others;
-    }
-
-    private boolean hasRole(Member member) {
-        return settings.role().map(member::hasRole).orElse(true);
-    }
-
-    /** Returns the members that are known to run a host of this ring. In a cluster of hosts, all do. */
-    private Collection<String> otherHosts() {
-        return settings.isGuest()
-                ? ofThisRing()
-                        .filter(theirs -> !theirs.ring().isEmpty())
-                        .map(HostGreeting::from)
-                        .toList()
-                : otherMembers();
-    }
-
-    /** Without downing, one unreachable member keeps every new member of an application's cluster weakly up. */
-    private boolean isUp() {
-        var status = cluster.selfMember().status();
-        return status.equals(MemberStatus.up()) || (settings.isGuest() && status.equals(MemberStatus.weaklyUp()));
-    }
-
-    private boolean isMember() {
-        return !cluster.selfMember().status().equals(MemberStatus.removed());
-    }
-
-    /** Takes the steps that are possible now. A step whose write fails is repeated at the next tick. */
-    private void advance() {
-        var before = founder.offer();
+        var offered = founder.offer();
+        Optional<String> obstacle;
         try {
-            if (!hasJoined && !isExiting) {
-                enter().ifPresent(this::report);
-            }
-            if (hasJoined && isMember()) {
-                known.remember(otherHosts());
-                recoverIdentity();
+            obstacle = entry.enter();
+        } catch (IOException failed) {
+            obstacle = Optional.of(ClusterEntry.cannotWrite(failed));
+        }
+        if (obstacle.isPresent()) {
+            report(obstacle.get());
+            announceChangeOf(offered, nodes);
+            return false;
+        }
+        Adapter.toClassic(context.getSystem())
+                .getEventStream()
+                .unsubscribe(Adapter.toClassic(context.getSelf()), Contacted.class);
+        context.getLog().info("joined the ring {}", founder.ring());
+        host.tell(Joined.INSTANCE);
+        savePeers(nodes, offered);
+        return true;
+    }
+
+    /** Saves the hosts and the identity by which this host finds its ring after a restart. */
+    private void savePeers(Nodes nodes, Optional<FoundingOffer> offered) {
+        try {
+            if (peers.isMember()) {
+                peers.known().remember(peers.otherHosts());
+                entry.recoverIdentity();
             }
         } catch (IOException failed) {
-            report("cannot write to the data directory: " + failed.getMessage());
+            report(ClusterEntry.cannotWrite(failed));
         }
-        if (!founder.offer().equals(before)) {
-            greetHeard();
-        }
+        announceChangeOf(offered, nodes);
     }
 
-    private void greetHeard() {
-        heard.greetings().forEach(theirs -> greet(theirs.from(), false, ""));
+    private void announceChangeOf(Optional<FoundingOffer> offered, Nodes nodes) {
+        if (!founder.offer().equals(offered)) {
+            greetHeard(nodes);
+        }
     }
 
     private void report(String reason) {
         if (!reason.equals(lastReason)) {
             lastReason = reason;
-            getContext().getLog().info("waiting: {}", reason);
+            context.getLog().info("waiting: {}", reason);
             host.tell(new Waiting(reason));
         }
     }
 
-    /** Takes the steps that precede the start of the nodes. Returns why they cannot start, or empty if they start. */
-    private Optional<String> enter() throws IOException {
-        if (isUp()) {
-            upSince = upSince.or(() -> Optional.of(clock.now()));
-        } else if (settings.isGuest()) {
-            return Optional.of(
-                    "this actor system is not up in an Akka cluster; the application must join one, for example with akka.cluster.seed-nodes");
+    private void checkAndGreet(Nodes nodes, boolean hasJoined) {
+        if (!peers.settings().isGuest() && peers.isMember()) {
+            unreachable.check(nodes.ring().view(), clock.now());
+            peers.cluster().state().getMembers().forEach(conflicts::rejoinIfPredecessor);
         }
-        var notFounder = founder.offer().isPresent() ? found() : Optional.<String>empty();
-        var guide = guide();
-        if (!founder.hasMembers()) {
-            if (guide.isEmpty()) {
-                var reason = notFounder.or(heard::refusal).orElse(NO_GUIDE);
-                return Optional.of(reason + unresolved());
-            } else if (founder.ring().isEmpty()) {
-                founder.settle(guide.get().ring());
-            }
-        }
-        if (isMember()) {
-            return startNodes();
-        } else if (guide.isPresent() && !isApplication && !hasStartedCluster) {
-            joinClusterOf(guide.get());
-        } else if (founder.hasMembers() && !hasStartedCluster && isTimeToStartCluster()) {
-            if (!refusesForeignSeed()) {
-                startCluster();
-            }
-        }
-        return Optional.of(heard.refusal().orElse("joining the other hosts of the ring") + unresolved());
+        peers.toGreet(hasJoined).forEach(other -> greet(other, false, "", nodes));
     }
 
-    private String unresolved() {
-        var names = seeds.unresolved();
-        return names.isEmpty() ? "" : ". These seeds do not resolve: " + String.join(", ", names);
+    /** Updates the addresses of the seeds, and returns whether this is their first lookup. */
+    private boolean resolve(SeedList.Lookup lookup) {
+        boolean isFirst = !peers.seeds().isResolved();
+        peers.seeds().update(lookup);
+        return isFirst;
     }
 
-    private Optional<String> found() throws IOException {
-        if (!seeds.isResolved()) {
-            return Optional.of("looking up the seeds");
-        }
-        var doubt = settings.isGuest()
-                        && founder.accepted().isEmpty()
-                        && heard.offers().values().stream()
-                                .allMatch(offer -> offer.accepted().isEmpty())
-                ? signOfExistingRing()
-                : Optional.<String>empty();
-        if (doubt.isPresent()) {
-            return doubt;
-        }
-        var reason = round.advance(foundingRule(), clock.now());
-        if (reason.isEmpty()) {
-            onFounded();
-        }
-        return reason;
+    private boolean hasNoPeerAddress(HostGreeting theirs) {
+        return !SeedList.isAddress(theirs.from()) || theirs.from().equals(peers.self());
     }
 
-    /** Returns why a guest must not propose a ring, because its cluster may have one whose hosts are not running. */
-    private Optional<String> signOfExistingRing() {
-        if (!clients.isEmpty()) {
-            return Optional.of(
-                    "the ring exists already, because " + clients.get(0)
-                            + " has used it; start the hosts that have its data. If all of that data is lost, call RingHost.foundRing()");
-        }
-        var candidates = otherMembers();
-        var silent =
-                candidates.stream().filter(member -> !heard.contains(member)).toList();
-        boolean mayRunNoHost = settings.initialHosts().isPresent()
-                && (settings.role().isEmpty() || silent.size() * 2 <= candidates.size())
-                && Collections.disjoint(silent, othersAmong(cluster.state().getUnreachable(), this::hasRole));
-        if (!silent.isEmpty() && !mayRunNoHost) {
-            return Optional.of(
-                    "these members may have the data of an existing ring, but are unreachable or run no host: "
-                            + String.join(", ", silent)
-                            + "; call Ring.init there, or set ringsim.host.role and initial-hosts");
-        }
-        return hasHadTimeToHear()
-                        || othersAmong(cluster.state().getMembers(), any -> true)
-                                .isEmpty()
-                ? Optional.empty()
-                : Optional.of("looking for an existing ring in the cluster");
-    }
-
-    /** The seed nodes of an application need not run hosts, so they count only by default, and only if they have the role. */
-    private FoundingRule foundingRule() {
-        var hosts = seeds.hosts();
-        hosts.removeAll(othersAmong(cluster.state().getMembers(), member -> !hasRole(member)));
-        int written = settings.isGuest() ? hosts.size() : seeds.entries().size();
-        if (isApplication && settings.initialHosts().isPresent()) {
-            hosts.clear();
-        }
-        return new FoundingRule(settings.initialHosts(), written, hosts, seeds.openName(), settings.isGuest());
-    }
-
-    /** The proposer, which is the first host with members, starts the cluster. */
-    private void onFounded() {
-        getContext().getLog().info("founded the ring {}", founder.ring());
-        aloneSince = clock.now();
-        if (!isApplication && ofThisRing().noneMatch(HostGreeting::hasMembers)) {
-            startCluster();
+    private void answer(HostGreeting theirs, Nodes nodes) {
+        if (!theirs.isAnswer()) {
+            greet(theirs.from(), true, "", nodes);
         }
     }
 
-    private Stream<HostGreeting> ofThisRing() {
-        return heard.greetings().filter(theirs -> !theirs.excludes(founder.ring()));
-    }
-
-    /**
-     * Returns a host of the largest cluster of this ring. A host without members needs one that serves, because its nodes
-     * would otherwise take an empty view for the whole ring.
-     */
-    private Optional<HostGreeting> guide() {
-        return ofThisRing()
-                .filter(theirs -> !theirs.members().isEmpty())
-                .filter(theirs -> founder.hasMembers()
-                        || (theirs.standing() == Standing.SERVING
-                                && !theirs.ring().isEmpty()))
-                .filter(theirs -> !isMember() || theirs.counts(process))
-                .max(Comparator.comparingInt(HostGreeting::reachable));
-    }
-
-    private void joinClusterOf(HostGreeting guide) {
-        aloneSince = clock.now();
-        if (clock.now().compareTo(nextJoin) >= 0) {
-            nextJoin = clock.now().plus(JOIN_RETRY);
-            var hosts = ofThisRing()
-                    .filter(theirs -> guide.counts(theirs.from()) && theirs.counts(guide.from()))
-                    .map(theirs -> akkaAddress(theirs.from()))
-                    .toList();
-            cluster.manager().tell(new JoinSeedNodes(hosts));
+    /** Records a greeting. Returns false if its sender is refused, because of its format or its cluster name. */
+    private boolean accept(HostGreeting theirs, Nodes nodes) {
+        peers.seeds().alias(theirs.alias(), theirs.from());
+        var own = greeting(theirs.from(), true, "", nodes);
+        var refusal = theirs.formatConflictWith(own).or(() -> theirs.nameConflictWith(own));
+        if (refusal.isEmpty()) {
+            peers.heard().add(theirs, clock.now());
+            conflicts.compareWith(theirs, own);
+        } else if (peers.heard().refuse(theirs.from(), refusal.get(), clock.now())) {
+            context.getLog().error("refusing a host: {}", refusal.get());
         }
+        return refusal.isEmpty();
     }
 
-    /**
-     * Returns whether this host must start the cluster. Of the hosts with members that have met, the one with the lowest
-     * address does. In an application's cluster, the n-th seed does so only after Akka's first seed has failed to.
-     */
-    private boolean isTimeToStartCluster() {
-        var waited = clock.now().minus(aloneSince);
-        if (isApplication) {
-            int place = seeds.entries().indexOf(self);
-            return place >= 0 && waited.compareTo(ALONE_AFTER.multipliedBy(place + 1L)) >= 0;
-        }
-        var first = ofThisRing().filter(HostGreeting::hasMembers).findFirst();
-        if (first.filter(theirs -> theirs.from().compareTo(self) < 0).isPresent()) {
-            return false;
-        }
-        // The last greeting of a founder that still shows its proposal is out of date: it may have a cluster by now.
-        boolean hasHeardAll = seeds.isResolved()
-                && contacts().stream().allMatch(heard::contains)
-                && heard.offers().values().stream()
-                        .allMatch(offer -> offer.accepted().isEmpty());
-        return hasHeardAll || waited.compareTo(first.isPresent() ? GREETINGS_TIMEOUT : ALONE_AFTER) >= 0;
-    }
-
-    private void startCluster() {
-        hasStartedCluster = true;
-        getContext().getLog().info("starting the cluster, and continuing to look for other hosts");
-        cluster.manager().tell(Join.create(process.address()));
-    }
-
-    /**
-     * Terminates the host if it was given the seeds of another ring. A seed that has been in this host's ring is no such
-     * evidence: that seed has lost its directory.
-     */
-    private boolean refusesForeignSeed() {
-        var foreign = heard.greetings()
-                .filter(theirs ->
-                        theirs.excludes(founder.ring()) && !known.addresses().contains(theirs.from()))
-                .filter(theirs -> seeds.hosts().contains(theirs.from()) || theirs.counts(process))
-                .findFirst()
-                .filter(any -> ofThisRing().noneMatch(HostGreeting::hasMembers));
-        foreign.ifPresent(
-                theirs -> refuse(differentRings(theirs) + "; give this host the seeds of its own ring" + TO_JOIN));
-        return foreign.isPresent();
-    }
-
-    private String differentRings(HostGreeting theirs) {
-        return "the directory of this host belongs to the ring " + founder.ring() + ", but " + theirs.from()
-                + " belongs to the ring " + theirs.ring() + ", which has the same cluster-name";
-    }
-
-    private void refuse(String message) {
-        if (!isExiting && !settings.isGuest()) {
-            getContext().getLog().error("{}", message);
-        }
-        exit(new OtherRing(message));
-    }
-
-    private void exit(Exit reason) {
-        if (!settings.isGuest()) {
-            CoordinatedShutdown.get(getContext().getSystem()).runAll(reason);
-        } else if (!isExiting) {
-            host.tell(reason);
-        }
-        isExiting = true;
-    }
-
-    /**
-     * Ends a guest if its cluster has another ring that serves already, or that has more hosts. The delay lets a ring that
-     * must give way to this host do so first.
-     */
-    private void yieldToOtherRing() {
-        var foreign = heard.greetings()
-                .filter(theirs -> theirs.excludes(founder.ring()))
-                .toList();
-        boolean prevails = foreign.size() > otherHosts().size() + 1
-                || foreign.stream().anyMatch(theirs -> theirs.standing() == Standing.SERVING);
-        if (prevails && clock.now().minus(upSince.orElseThrow()).compareTo(CERTAIN_AFTER) >= 0) {
-            refuse(differentRings(foreign.get(0)) + "; restore this host's own data-directory" + TO_JOIN);
-        }
-    }
-
-    /** Starts the nodes once this host is up, and has had the time to notice a member that belongs to another ring. */
-    private Optional<String> startNodes() {
-        var joining = Optional.of("joining the other hosts of the ring");
-        if (upSince.isEmpty() || !isUp()) {
-            return joining;
-        }
-        var foreign = heard.greetings()
-                .filter(theirs -> theirs.excludes(founder.ring()) && theirs.counts(process))
-                .findFirst();
-        if (foreign.isPresent()) {
-            if (settings.isGuest()) {
-                yieldToOtherRing();
-            } else {
-                refusesForeignSeed();
-            }
-            return foreign.map(this::differentRings);
-        } else if (settings.isGuest() && guide().isEmpty() && heard.refusal().isPresent()) {
-            return heard.refusal();
-        } else if (isApplication && !otherMembers().isEmpty() && guide().isEmpty() && !hasHadTimeToHear()) {
-            return joining;
-        }
-        hasJoined = true;
-        Adapter.toClassic(getContext().getSystem())
-                .getEventStream()
-                .unsubscribe(Adapter.toClassic(getContext().getSelf()), Contacted.class);
-        getContext().getLog().info("joined the ring {}", founder.ring());
-        host.tell(Joined.INSTANCE);
-        return Optional.empty();
-    }
-
-    private boolean hasHadTimeToHear() {
-        return upSince.filter(since -> clock.now().minus(since).compareTo(GREETINGS_TIMEOUT) >= 0)
-                .isPresent();
-    }
-
-    /**
-     * Restores the identity of a host that has members but has lost the file. If no host has it, the cluster with most
-     * seeds generates another, so there is only one.
-     */
-    private void recoverIdentity() throws IOException {
-        if (!founder.ring().isEmpty()) {
-            return;
-        }
-        var named = heard.greetings()
-                .filter(theirs -> theirs.counts(process) && !theirs.ring().isEmpty())
-                .findFirst();
-        var absent = foundingRule().seeds();
-        int all = absent.size();
-        absent.removeAll(otherMembers());
-        absent.remove(self);
-        if (named.isPresent()) {
-            founder.settle(named.get().ring());
-        } else if (isOldest() && hasHadTimeToHear() && absent.size() * 2 < Math.max(1, all)) {
-            founder.rename();
-        }
-    }
-
-    private boolean isOldest() {
-        var own = cluster.selfMember();
-        for (var member : cluster.state().getMembers()) {
-            boolean isHost = !settings.isGuest() || heard.contains(SeedList.addressOf(member.address()));
-            if (isHost && !member.equals(own) && member.isOlderThan(own)) {
-                return false;
-            }
-        }
-        return true;
-    }
-
-    private Behavior<Command> onInit(Init init) {
-        var listening = round.listensFor(clock.now());
+    private Behavior<Command> onInit(Init init, Nodes nodes) {
+        var delay = entry.initDelay();
         if (founder.offer().isEmpty()) {
-            init.replyTo()
-                    .tell(new Operation.Refused(
-                            founder.ring().isEmpty() && !founder.hasMembers()
-                                    ? "this host is set to replace nodes of an existing ring"
-                                    : "this host already belongs to a ring"));
-        } else if (settings.isGuest() && !hasHadTimeToHear()) {
-            timers.startSingleTimer(init, INTERVAL);
-        } else if (listening.compareTo(Duration.ZERO) > 0) {
-            timers.startSingleTimer(init, listening);
+            var reason = founder.ring().isEmpty() && !founder.hasMembers()
+                    ? "this host is set to replace nodes of an existing ring"
+                    : "this host already belongs to a ring";
+            init.replyTo().tell(new Operation.Refused(reason));
+        } else if (delay.compareTo(Duration.ZERO) > 0) {
+            timers.startSingleTimer(init, delay);
         } else {
-            try {
-                round.init(init.replyTo(), clock.now());
-            } catch (IOException failed) {
-                init.replyTo()
-                        .tell(new Operation.Failed(
-                                "cannot write to the data directory: " + failed.getMessage(), List.of()));
-            }
-            if (!founder.ring().isEmpty()) {
-                onFounded();
-            }
-            greetHeard();
+            entry.init(init.replyTo());
+            greetHeard(nodes);
         }
-        return this;
-    }
-
-    private Behavior<Command> onClients(Receptionist.Listing listing) {
-        clients = listing.getAllServiceInstances(CLIENTS).stream()
-                .map(client -> client.path().address())
-                .filter(Address::hasGlobalScope)
-                .map(SeedList::addressOf)
-                .sorted()
-                .toList();
-        return this;
-    }
-
-    private Behavior<Command> onLookup(SeedList.Lookup lookup) {
-        boolean isFirst = !seeds.isResolved();
-        seeds.update(lookup);
-        return isFirst ? onTick() : this;
+        return Behaviors.same();
     }
 
     /** Greets a host that connects to this one. It may belong to a ring that still counts this address as a member. */
-    private Behavior<Command> onContacted(Contacted contacted) {
-        if (founder.offer().isPresent() && !heard.contains(contacted.from())) {
-            greet(contacted.from(), false, "");
+    private Behavior<Command> onContacted(Contacted contacted, Nodes nodes) {
+        if (founder.offer().isPresent() && !peers.heard().contains(contacted.from())) {
+            greet(contacted.from(), false, "", nodes);
         }
-        return this;
+        return Behaviors.same();
     }
 
-    private Behavior<Command> onMisaddressed(Misaddressed request) {
-        if (request.from().equals(self)) {
-            seeds.alias(request.to(), self);
+    private Behavior<Command> onMisaddressed(Misaddressed request, Nodes nodes) {
+        if (request.from().equals(peers.self())) {
+            peers.seeds().alias(request.to(), peers.self());
         } else {
-            greet(request.from(), false, request.to());
+            greet(request.from(), false, request.to(), nodes);
         }
-        return this;
+        return Behaviors.same();
     }
 
-    private Behavior<Command> onNodeEvent(Node.Event event) {
-        if (!isServing && event instanceof Node.ModeChanged changed && changed.mode() == Mode.NORMAL) {
-            isServing = true;
-            greetHeard();
-        }
-        return this;
+    private Behavior<Command> onQuarantined(QuarantinedBy other, Nodes nodes) {
+        conflicts.onQuarantined(other, greeting(other.from(), true, "", nodes));
+        return Behaviors.same();
     }
 
-    /**
-     * Restarts this host if the member is a previous incarnation of it. After a partition, both incarnations can be members.
-     * Akka compares only addresses, so it applies the removal of the previous one to this process too: its cluster state
-     * stays empty, and Distributed Data stops.
-     */
-    private Behavior<Command> rejoinIfPredecessor(Member member) {
-        if (member.address().equals(process.address()) && member.uniqueAddress().longUid() != process.longUid()) {
-            rejoin("the cluster also had a previous incarnation of this host");
-        }
-        return this;
+    private Behavior<Command> onRemoved(Removed removed) {
+        conflicts.rejoinIfPredecessor(removed.event().member());
+        return Behaviors.same();
     }
 
-    private void rejoin(String reason) {
-        if (!isExiting) {
-            getContext().getLog().warn("{}: restarting to rejoin", reason);
-        }
-        exit(Rejoin.INSTANCE);
+    private Behavior<Command> onClients(ClientsListed listed) {
+        entry.onClients(listed.listing());
+        return Behaviors.same();
     }
 
-    /** Only a restart ends a quarantine. If it is mutual, the side that reaches no majority restarts first. */
-    private Behavior<Command> onQuarantined(QuarantinedBy other) {
-        if (!settings.isGuest() && otherMembers().contains(other.from())) {
-            var own = greeting(other.from(), true, "");
-            boolean isMajority = 2 * own.reachable() > own.members().size();
-            rejoinOnceCertain(
-                    other.from() + " has quarantined this host", isMajority ? LAST_RESORT_AFTER : CERTAIN_AFTER);
+    private Behavior<Command> onNodeEvent(Node.Event event, Nodes nodes, Function<Nodes, Behavior<Command>> state) {
+        if (!nodes.isServing() && event instanceof Node.ModeChanged changed && changed.mode() == Mode.NORMAL) {
+            var serving = new Nodes(nodes.ring(), true);
+            greetHeard(serving);
+            return state.apply(serving);
         }
-        return this;
+        return Behaviors.same();
     }
 
-    private Behavior<Command> onRingSeen(RingSeen seen) {
-        view = seen.view();
-        agreedFormat = seen.format();
-        return this;
-    }
-
-    private void refuseHost(String other, String reason) {
-        if (heard.refuse(other, reason, clock.now())) {
-            getContext().getLog().error("refusing a host: {}", reason);
-        }
-    }
-
-    private Behavior<Command> onGreeting(HostGreeting theirs) {
-        if (!SeedList.isAddress(theirs.from()) || theirs.from().equals(self)) {
-            return this;
-        }
-        seeds.alias(theirs.alias(), theirs.from());
-        boolean isSameRing = !theirs.ring().isEmpty() && theirs.ring().equals(founder.ring());
-        var conflict = theirs.formatConflictWith(greeting(theirs.from(), true, ""));
-        if (conflict.isPresent()) {
-            refuseHost(theirs.from(), conflict.get());
-        } else if (isSameRing || theirs.cluster().equals(settings.cluster())) {
-            heard.add(theirs, clock.now());
-            compareWith(theirs);
-            advance();
-        } else {
-            refuseHost(
-                    theirs.from(),
-                    theirs.from() + " has the cluster-name and partitioner " + theirs.cluster() + ", and this host has "
-                            + settings.cluster() + "; correct those settings, or the seeds");
-        }
-        if (!theirs.isAnswer()) {
-            greet(theirs.from(), true, "");
-        }
-        return this;
-    }
-
-    private void compareWith(HostGreeting theirs) {
-        if (theirs.excludes(founder.ring())) {
-            onOtherRing(theirs);
-            return;
-        } else if (settings.isGuest()) {
-            return; // only the application can change its cluster
-        }
-        var own = greeting(theirs.from(), true, "");
-        // A host that started a cluster while another cluster admitted it is listed by both, but is a member of only
-        // one.
-        boolean isSameCluster = theirs.counts(process) && own.countsSenderOf(theirs);
-        if (isSameCluster || own.members().isEmpty() || theirs.members().isEmpty()) {
-            return;
-        }
-        // Lists with common members come from one cluster. If only one host lists the other, then the other was
-        // removed, or
-        // its join is still spreading. A removed host can reach all members, but none of them accepts its gossip.
-        boolean hasCommonMembers =
-                own.members().stream().filter(theirs.members()::contains).count() > 1;
-        boolean isOneSided = hasCommonMembers && own.countsSenderOf(theirs) != theirs.counts(process);
-        boolean yields = isOneSided
-                ? !theirs.counts(process) && cluster.state().getSeenBy().size() <= theirs.reachable()
-                : own.yieldsTo(theirs);
-        if (yields) {
-            rejoinOnceCertain(
-                    theirs.from() + " is in another cluster of this ring, with " + theirs.reachable() + " hosts",
-                    hasCommonMembers ? LAST_RESORT_AFTER : CERTAIN_AFTER);
-        }
-    }
-
-    /**
-     * A sole seed that has lost its directory founds a ring if no other host runs. It gives way when the hosts with the data
-     * return, unless it has met more hosts since.
-     */
-    private void onOtherRing(HostGreeting theirs) {
-        boolean isSoleFounder =
-                founder.accepted().filter(own -> own.founders().size() == 1).isPresent();
-        boolean isSmaller = known.addresses().isEmpty()
-                || (isSoleFounder && known.addresses().size() < theirs.reachable());
-        if (theirs.remembersRecipient() && theirs.hasMembers() && isSmaller) {
-            refuse(differentRings(theirs) + ", and had a host at this address. If this host lost its data directory,"
-                    + " start it with a new data-directory and with ringsim.host.replace; the current directory has"
-                    + " only what clients wrote since. Otherwise remove this address from the seeds of that ring");
-        } else if (otherRings.size() < OTHER_RINGS_MAX && otherRings.add(theirs.ring())) {
-            getContext()
-                    .getLog()
-                    .error(
-                            "{}: the rings stay separate. Give each ring its own seeds. To move a host to the other"
-                                    + " ring, give it a new data-directory, and keep the old one",
-                            differentRings(theirs));
-        }
-    }
-
-    private void rejoinOnceCertain(String reason, Duration delay) {
-        var now = clock.now();
-        if (now.minus(otherLast).compareTo(OTHER_EXPIRY) > 0) {
-            otherSince = Optional.empty();
-        }
-        otherLast = now;
-        var since = otherSince.orElse(now);
-        otherSince = Optional.of(since);
-        if (now.minus(since).compareTo(delay) >= 0) {
-            rejoin(reason);
-        }
+    private void greetHeard(Nodes nodes) {
+        peers.heard().greetings().forEach(theirs -> greet(theirs.from(), false, "", nodes));
     }
 
     /** Sends a greeting, unless it would hide that this host has just started a cluster. */
-    private void greet(String other, boolean isAnswer, String alias) {
-        if (SeedList.isAddress(other) && (!hasStartedCluster || isMember())) {
-            Adapter.toClassic(getContext().getSystem())
-                    .actorSelection(akkaAddress(other) + "/system/" + NAME)
-                    .tell(greeting(other, isAnswer, alias), akka.actor.ActorRef.noSender());
+    private void greet(String other, boolean isAnswer, String alias, Nodes nodes) {
+        if (SeedList.isAddress(other) && !entry.isStartingCluster()) {
+            Adapter.toClassic(context.getSystem())
+                    .actorSelection(peers.akkaAddress(other) + "/system/" + NAME)
+                    .tell(greeting(other, isAnswer, alias, nodes), akka.actor.ActorRef.noSender());
         }
     }
 
-    private Address akkaAddress(String other) {
-        int colon = other.lastIndexOf(':');
-        return new Address(
-                process.address().protocol(),
-                process.address().system(),
-                other.substring(0, colon),
-                Integer.parseInt(other.substring(colon + 1)));
-    }
-
-    private HostGreeting greeting(String recipient, boolean isAnswer, String alias) {
+    private HostGreeting greeting(String recipient, boolean isAnswer, String alias, Nodes nodes) {
         var members = new ArrayList<String>();
         int reachable = 0;
-        if (isMember()) {
-            var state = cluster.state();
+        if (peers.isMember()) {
+            var state = peers.cluster().state();
             for (var member : state.getMembers()) {
                 members.add(HostGreeting.nameOf(member.uniqueAddress()));
                 reachable += state.getUnreachable().contains(member) ? 0 : 1;
@@ -968,17 +472,17 @@ public final class ClusterFormation extends AbstractBehavior<ClusterFormation.Co
         }
         members.sort(null);
         return new HostGreeting(
-                self,
+                peers.self(),
                 isAnswer,
                 alias,
                 members,
                 reachable,
-                settings.cluster(),
+                peers.settings().cluster(),
                 founder.ring(),
-                isServing ? Standing.SERVING : founder.hasMembers() ? Standing.MEMBER : Standing.NEW,
-                known.addresses().contains(recipient),
+                nodes.isServing() ? Standing.SERVING : founder.hasMembers() ? Standing.MEMBER : Standing.NEW,
+                peers.known().addresses().contains(recipient),
                 founder.offer(),
                 RingFormat.supported(),
-                agreedFormat);
+                nodes.ring().format());
     }
 }

@@ -79,6 +79,15 @@ record HostGreeting(
         return Optional.empty();
     }
 
+    /** Returns why the sender cannot be in the ring of the host with the given greeting, if their cluster names differ. */
+    Optional<String> nameConflictWith(HostGreeting own) {
+        boolean isSameRing = !ring.isEmpty() && ring.equals(own.ring);
+        return isSameRing || cluster.equals(own.cluster)
+                ? Optional.empty()
+                : Optional.of(from + " has the cluster-name and partitioner " + cluster + ", and this host has "
+                        + own.cluster + "; correct those settings, or the seeds");
+    }
+
     /**
      * Returns whether this cluster must dissolve in favour of the other. The host without members yields, then the
      * smaller cluster; the member lists break a tie.

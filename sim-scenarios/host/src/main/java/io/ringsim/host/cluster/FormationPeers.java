@@ -1,0 +1,176 @@
+package io.ringsim.host.cluster;
+
+import akka.actor.Address;
+import akka.actor.AddressFromURIString;
+import akka.actor.typed.ActorSystem;
+import akka.cluster.Member;
+import akka.cluster.MemberStatus;
+import akka.cluster.UniqueAddress;
+import akka.cluster.typed.Cluster;
+import io.ringsim.runtime.Clock;
+import io.ringsim.runtime.Randomness;
+import io.ringsim.storage.disk.Disk;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * What a host knows about the other hosts: the members of its Akka cluster, its seeds, the hosts that it has met before, and their
+ * recent greetings. All hosts are named by address, as {@code host:port}. The components belong to the {@link ClusterFormation}.
+ *
+ * @param founder has the ring of this host
+ * @param isApplication whether an application forms the cluster, with Akka's seed nodes or otherwise
+ */
+record FormationPeers(
+        FormationSettings settings,
+        Cluster cluster,
+        UniqueAddress process,
+        String self,
+        RingFounder founder,
+        SeedList seeds,
+        KnownHosts known,
+        HeardHosts heard,
+        boolean isApplication) {
+    static FormationPeers of(ActorSystem<?> system, FormationSettings settings, Disk disk) throws IOException {
+        // Hosts may share a fixed random seed, and an embedded host may restart with another directory.
+        var process = akka.cluster.Cluster.get(system).selfUniqueAddress();
+        var random = Randomness.of(
+                system, "ring identity of " + process + " " + Clock.of(system).nanos());
+        var founder = new RingFounder(disk, settings, random);
+        var config = system.settings().config();
+        var akkaSeeds = config.getStringList("akka.cluster.seed-nodes").stream()
+                .map(seed -> SeedList.addressOf(AddressFromURIString.parse(seed)))
+                .toList();
+        var ownSeeds = config.getStringList("ringsim.host.seeds");
+        boolean isApplication = settings.isGuest() || !akkaSeeds.isEmpty() || ownSeeds.isEmpty();
+        var self = SeedList.addressOf(process.address());
+        var seeds = new SeedList(isApplication ? akkaSeeds : ownSeeds, self);
+        var known = new KnownHosts(disk);
+        return new FormationPeers(
+                settings, Cluster.get(system), process, self, founder, seeds, known, new HeardHosts(), isApplication);
+    }
+
+    /** Forgets the hosts that have been silent for too long. */
+    void expire(Duration now) {
+        var members = otherMembers();
+        heard.expire(now);
+        seeds.retainAliases(other -> members.contains(other) || heard.contains(other));
+    }
+
+    /** Returns the hosts that receive a greeting at every tick. */
+    Collection<String> toGreet(boolean hasJoined) {
+        var members = otherMembers();
+        boolean isSearching = !hasJoined || founder.ring().isEmpty();
+        if (settings.isGuest()) {
+            // A guest that has started only needs to learn whether a new host has adopted its ring.
+            return members.stream()
+                    .filter(member -> isSearching || lacksRing(member))
+                    .toList();
+        }
+        var recipients = contacts();
+        recipients.removeAll(members);
+        recipients.removeAll(seeds.isResolved() ? seeds.unresolved() : seeds.entries());
+        // A member that takes no part in gossip may have restarted in another cluster, or may have removed this host.
+        var state = cluster.state();
+        recipients.addAll(othersAmong(
+                state.getMembers(),
+                member -> state.getUnreachable().contains(member)
+                        || !state.getSeenBy().contains(member.address())));
+        if (isSearching) {
+            recipients.addAll(members);
+            heard.greetings().forEach(theirs -> recipients.add(theirs.from()));
+        }
+        return recipients;
+    }
+
+    private boolean lacksRing(String member) {
+        return heard.greetings()
+                .anyMatch(
+                        theirs -> theirs.from().equals(member) && theirs.ring().isEmpty());
+    }
+
+    /** Returns the other hosts that this one looks for. The known hosts find a cluster that has a seed by themselves. */
+    SortedSet<String> contacts() {
+        var contacts = seeds.hosts();
+        boolean hasSeed = isMember() && (contacts.contains(self) || !Collections.disjoint(contacts, otherMembers()));
+        if (!hasSeed && !isApplication) {
+            contacts.addAll(known.addresses());
+        }
+        contacts.remove(self);
+        return contacts;
+    }
+
+    /** Returns the other members of the cluster that may run a host. */
+    SortedSet<String> otherMembers() {
+        return othersAmong(cluster.state().getMembers(), this::hasRole);
+    }
+
+    SortedSet<String> othersAmong(Iterable<Member> members, Predicate<Member> filter) {
+        var others = new TreeSet<String>();
+        for (var member : members) {
+            if (filter.test(member)) {
+                others.add(SeedList.addressOf(member.address()));
+            }
+        }
+        others.remove(self);
+        return others;
+    }
+
+    boolean hasRole(Member member) {
+        return settings.role().map(member::hasRole).orElse(true);
+    }
+
+    /** Returns the members that are known to run a host of this ring. In a cluster of hosts, all do. */
+    Collection<String> otherHosts() {
+        return settings.isGuest()
+                ? ofThisRing()
+                        .filter(theirs -> !theirs.ring().isEmpty())
+                        .map(HostGreeting::from)
+                        .toList()
+                : otherMembers();
+    }
+
+    Stream<HostGreeting> ofThisRing() {
+        return heard.greetings().filter(theirs -> !theirs.excludes(founder.ring()));
+    }
+
+    /** Without downing, one unreachable member keeps every new member of an application's cluster weakly up. */
+    boolean isUp() {
+        var status = cluster.selfMember().status();
+        return status.equals(MemberStatus.up()) || (settings.isGuest() && status.equals(MemberStatus.weaklyUp()));
+    }
+
+    boolean isMember() {
+        return !cluster.selfMember().status().equals(MemberStatus.removed());
+    }
+
+    boolean isOldest() {
+        var own = cluster.selfMember();
+        for (var member : cluster.state().getMembers()) {
+            boolean isHost = !settings.isGuest() || heard.contains(SeedList.addressOf(member.address()));
+            if (isHost && !member.equals(own) && member.isOlderThan(own)) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    Address akkaAddress(String other) {
+        int colon = other.lastIndexOf(':');
+        return new Address(
+                process.address().protocol(),
+                process.address().system(),
+                other.substring(0, colon),
+                Integer.parseInt(other.substring(colon + 1)));
+    }
+
+    String differentRings(HostGreeting theirs) {
+        return "the directory of this host belongs to the ring " + founder.ring() + ", but " + theirs.from()
+                + " belongs to the ring " + theirs.ring() + ", which has the same cluster-name";
+    }
+}
