@@ -3,10 +3,9 @@ package io.ringsim.host;
 import akka.Done;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
-import akka.actor.typed.javadsl.AbstractBehavior;
 import akka.actor.typed.javadsl.ActorContext;
+import akka.actor.typed.javadsl.BehaviorBuilder;
 import akka.actor.typed.javadsl.Behaviors;
-import akka.actor.typed.javadsl.Receive;
 import io.ringsim.node.Mode;
 import io.ringsim.node.Node;
 import io.ringsim.operation.Decommission;
@@ -26,6 +25,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -41,7 +41,7 @@ import java.util.stream.Stream;
  * <p>The decision depends only on the current ring, so a failed operation is repeated for as long as it is due. A new node
  * chooses between a bootstrap and a replacement in {@link HostJoin}.
  */
-final class ClusterFollower extends AbstractBehavior<ClusterFollower.Command> {
+final class ClusterFollower {
     sealed interface Command {}
 
     /** The latest state of the host's node. */
@@ -67,6 +67,16 @@ final class ClusterFollower extends AbstractBehavior<ClusterFollower.Command> {
      */
     private record Running(Request request, List<NodeId> down) {}
 
+    /** A hand-over in progress, and the time until which it waits for a new member that the ring needs. */
+    private record Shutdown(CompletableFuture<Done> done, Duration waitsUntil) {}
+
+    /** The facts that decide which operation is due. */
+    private record Agenda(Observed node, Optional<Shutdown> shutdown, Instant nextRepair) {
+        void endHandOver() {
+            shutdown.ifPresent(handOver -> handOver.done().complete(Done.getInstance()));
+        }
+    }
+
     private static final Duration TICK = Duration.ofSeconds(2);
 
     /** How long a node that the ring cannot spare waits for a new member to begin its join. A replacement first sleeps for a minute. */
@@ -84,116 +94,136 @@ final class ClusterFollower extends AbstractBehavior<ClusterFollower.Command> {
             List.of(),
             false);
 
+    private final ActorContext<Command> context;
     private final ActorRef<RingHost.Command> host;
     private final Following following;
     private final AbsentNodes absent;
     private final Clock clock;
-    private Optional<Observed> node = Optional.empty();
-    private Optional<Running> running = Optional.empty();
-    private Optional<CompletableFuture<Done>> handOver = Optional.empty();
-    private Duration waitsUntil = Duration.ZERO;
-    private boolean isResigning;
-    private Instant nextRepair;
+    /** The last warning, which is not logged twice. */
     private String lastWarning = "";
 
     static Behavior<Command> create(
             ActorRef<RingHost.Command> host, String name, Following following, AbsentNodes absent) {
         return Behaviors.setup(context -> Behaviors.withTimers(timers -> {
             timers.startTimerWithFixedDelay(Tick.INSTANCE, TICK);
-            return new ClusterFollower(context, host, name, following, absent);
+            var follower = new ClusterFollower(context, host, following, absent);
+            return follower.starting(follower.firstRepair(name));
         }));
     }
 
     private ClusterFollower(
-            ActorContext<Command> context,
-            ActorRef<RingHost.Command> host,
-            String name,
-            Following following,
-            AbsentNodes absent) {
-        super(context);
+            ActorContext<Command> context, ActorRef<RingHost.Command> host, Following following, AbsentNodes absent) {
         context.setLoggerName(RingHost.class);
+        this.context = context;
         this.host = host;
         this.following = following;
         this.absent = absent;
         this.clock = Clock.of(context.getSystem());
-        // Each host has its own time of day, so that restarts do not postpone the repair, and hosts seldom repair at
-        // once.
-        long own = Randomness.of(name.hashCode()).nextLong()
-                % following.repairInterval().toMillis();
-        long wait = Math.floorMod(
-                own - clock.instant().toEpochMilli(), following.repairInterval().toMillis());
-        this.nextRepair = clock.instant().plusMillis(wait);
     }
 
-    @Override
-    public Receive<Command> createReceive() {
-        return newReceiveBuilder()
-                .onMessage(Observed.class, this::onObserved)
-                .onMessage(HandOver.class, this::onHandOver)
-                .onMessage(Ended.class, ended -> onEnded(ended.outcome()))
-                .onMessageEquals(Tick.INSTANCE, this::onTick)
-                .onMessageEquals(Resigned.INSTANCE, () -> {
-                    endHandOver();
-                    return this;
-                })
+    /** Each host has its own time of day, so that restarts do not postpone the repair, and hosts seldom repair at once. */
+    private Instant firstRepair(String name) {
+        long interval = following.repairInterval().toMillis();
+        long own = Randomness.of(name.hashCode()).nextLong() % interval;
+        return clock.instant().plusMillis(Math.floorMod(own - clock.instant().toEpochMilli(), interval));
+    }
+
+    /** Waits for the first state of the node. */
+    private Behavior<Command> starting(Instant firstRepair) {
+        return Behaviors.receive(Command.class)
+                .onMessage(Observed.class, node -> idle(observe(node, Optional.empty(), firstRepair)))
+                .onMessage(HandOver.class, this::skipHandOver)
+                .onAnyMessage(tick -> Behaviors.same())
                 .build();
     }
 
-    private Behavior<Command> onObserved(Observed observed) {
-        node = Optional.of(observed);
-        absent.down(observed.state());
-        return this;
+    /** Waits until an operation is due. */
+    private Behavior<Command> idle(Agenda agenda) {
+        return observing(agenda, this::idle, this::startIfDue).build();
     }
 
-    private Behavior<Command> onHandOver(HandOver request) {
-        if (following.volumes() == Following.Volumes.PERSISTENT || node.isEmpty()) {
-            request.done().complete(Done.getInstance());
-            return this;
-        }
-        handOver = Optional.of(request.done());
-        waitsUntil = clock.now().plus(NEW_MEMBER_TIMEOUT);
-        return onTick();
+    /** Waits for the outcome of an operation. */
+    private Behavior<Command> operating(Agenda agenda, Running running) {
+        return observing(agenda, next -> operating(next, running), next -> cancelIfObsolete(next, running))
+                .onMessage(Ended.class, ended -> idle(onEnded(agenda, running.request(), ended.outcome())))
+                .build();
     }
 
-    private Behavior<Command> onTick() {
-        if (node.isEmpty() || isResigning) {
-            return this;
-        }
-        var state = node.get().state();
+    /** Waits until the node has given up its vote, and then lets the shutdown continue. Starts no further operation. */
+    private Behavior<Command> resigning(Agenda agenda) {
+        return Behaviors.receiveMessage(message -> {
+            if (message == Resigned.INSTANCE) {
+                agenda.endHandOver();
+            }
+            return Behaviors.same();
+        });
+    }
+
+    private BehaviorBuilder<Command> observing(
+            Agenda agenda, Function<Agenda, Behavior<Command>> state, Function<Agenda, Behavior<Command>> onTick) {
+        return Behaviors.receive(Command.class)
+                .onMessage(Observed.class, node -> state.apply(observe(node, agenda.shutdown(), agenda.nextRepair())))
+                .onMessage(
+                        HandOver.class, any -> following.volumes() == Following.Volumes.PERSISTENT, this::skipHandOver)
+                .onMessage(HandOver.class, request -> onTick.apply(withShutdown(agenda, request)))
+                .onMessageEquals(Tick.INSTANCE, () -> onTick.apply(agenda));
+    }
+
+    private Agenda observe(Observed node, Optional<Shutdown> shutdown, Instant nextRepair) {
+        absent.down(node.state());
+        return new Agenda(node, shutdown, nextRepair);
+    }
+
+    private Behavior<Command> skipHandOver(HandOver request) {
+        request.done().complete(Done.getInstance());
+        return Behaviors.same();
+    }
+
+    private Agenda withShutdown(Agenda agenda, HandOver request) {
+        var shutdown = new Shutdown(request.done(), clock.now().plus(NEW_MEMBER_TIMEOUT));
+        return new Agenda(agenda.node(), Optional.of(shutdown), agenda.nextRepair());
+    }
+
+    private Behavior<Command> startIfDue(Agenda agenda) {
+        var state = agenda.node().state();
         var down = absent.down(state);
-        if (running.isPresent()) {
-            cancelIfObsolete(running.get(), down);
-        } else if (state.mode() == Mode.NORMAL || state.mode() == Mode.LEAVING) {
-            removal(state)
-                    .or(() -> handOver.isPresent() ? decommission(state, down) : repair(state))
-                    .ifPresent(request -> start(request, down));
-        } else {
-            endHandOver();
+        if (state.mode() != Mode.NORMAL && state.mode() != Mode.LEAVING) {
+            agenda.endHandOver();
+            return idle(agenda);
         }
-        return this;
+        var removal = removal(state, agenda.shutdown().isPresent());
+        if (removal.isPresent()) {
+            return start(agenda, removal.get(), down);
+        } else if (agenda.shutdown().isPresent()) {
+            return decommission(agenda, agenda.shutdown().get(), down);
+        }
+        boolean isRepairDue = state.mode() == Mode.NORMAL && !clock.instant().isBefore(agenda.nextRepair());
+        return isRepairDue ? start(agenda, new Repair(state.node(), PRIMARY_RANGES), down) : idle(agenda);
     }
 
     /** A repair would delay the hand-over. A removal would wait for ever for a new replica that has died. */
-    private void cancelIfObsolete(Running operation, List<NodeId> down) {
-        var actor = node.orElseThrow().actor();
-        if (operation.request() instanceof Repair && handOver.isPresent()) {
-            actor.tell(new Node.CancelOperation("the member is shutting down"));
+    private Behavior<Command> cancelIfObsolete(Agenda agenda, Running operation) {
+        var node = agenda.node();
+        var down = absent.down(node.state());
+        if (operation.request() instanceof Repair && agenda.shutdown().isPresent()) {
+            node.actor().tell(new Node.CancelOperation("the member is shutting down"));
         } else if (operation.request() instanceof RemoveNode
                 && !operation.down().containsAll(down)) {
-            actor.tell(new Node.CancelOperation("another node is down"));
+            node.actor().tell(new Node.CancelOperation("another node is down"));
         }
+        return operating(agenda, operation);
     }
 
-    private Optional<Request> removal(Node.State state) {
+    private Optional<Request> removal(Node.State state, boolean isShuttingDown) {
         var knowledge = state.knowledge();
         var leaving = knowledge.view().leaving();
         var first = knowledge.view().ring().nodes().stream()
                 .filter(knowledge.alive(state.node()).and(member -> !leaving.contains(member)))
                 .min(Comparator.naturalOrder());
-        if (state.mode() != Mode.NORMAL || (handOver.isEmpty() && !first.equals(Optional.of(state.node())))) {
+        if (state.mode() != Mode.NORMAL || (!isShuttingDown && !first.equals(Optional.of(state.node())))) {
             return Optional.empty();
         }
-        var gone = absent.gone(state, handOver.isPresent() || !leaving.isEmpty());
+        var gone = absent.gone(state, isShuttingDown || !leaving.isEmpty());
         var removable = gone.stream()
                 .filter(dead -> AbsentNodes.canSpare(knowledge, dead))
                 .findFirst();
@@ -207,15 +237,16 @@ final class ClusterFollower extends AbstractBehavior<ClusterFollower.Command> {
         return removable.map(RemoveNode::new);
     }
 
-    private Optional<Request> decommission(Node.State state, List<NodeId> down) {
+    private Behavior<Command> decommission(Agenda agenda, Shutdown shutdown, List<NodeId> down) {
+        var state = agenda.node().state();
         var knowledge = state.knowledge();
         var view = knowledge.view();
         boolean isAnotherChanging = Stream.of(
                         view.joiners().keySet(), view.leaving(), view.moving().keySet())
                 .flatMap(Set::stream)
                 .anyMatch(other -> knowledge.up().contains(other));
-        if (handOver.orElseThrow().isDone() || (isAnotherChanging && state.mode() == Mode.NORMAL)) {
-            return Optional.empty();
+        if (shutdown.done().isDone() || (isAnotherChanging && state.mode() == Mode.NORMAL)) {
+            return idle(agenda);
         }
         boolean hasMajority = state.record()
                 .metadata()
@@ -223,69 +254,54 @@ final class ClusterFollower extends AbstractBehavior<ClusterFollower.Command> {
                 .filter(entry -> entry.hasMajority(voter -> !down.contains(voter) || !absent.hasLostData(voter)))
                 .isPresent();
         if (!hasMajority || !AbsentNodes.canSpare(knowledge, state.node())) {
-            if (!hasMajority || !absent.isNewMemberComing(view) || clock.now().compareTo(waitsUntil) >= 0) {
-                stopWithoutHandOver(state.node());
-            }
-            return Optional.empty();
+            boolean waits =
+                    hasMajority && absent.isNewMemberComing(view) && clock.now().compareTo(shutdown.waitsUntil()) < 0;
+            return waits ? idle(agenda) : stopWithoutHandOver(agenda);
         }
-        return down.isEmpty() ? Optional.of(new Decommission(state.node(), false)) : Optional.empty();
+        return down.isEmpty() ? start(agenda, new Decommission(state.node(), false), down) : idle(agenda);
     }
 
     /** Gives up the node's vote first, so that the ring can still replace it if a second member stops too. */
-    private void stopWithoutHandOver(NodeId self) {
-        getContext()
-                .getLog()
+    private Behavior<Command> stopWithoutHandOver(Agenda agenda) {
+        var node = agenda.node();
+        context.getLog()
                 .info(
                         "{} stops without a hand-over, because too few nodes would remain; the next new member replaces it",
-                        self);
-        isResigning = true;
-        node.orElseThrow()
-                .actor()
-                .tell(new Node.Resign(getContext().messageAdapter(SchemaOutcome.class, any -> Resigned.INSTANCE)));
+                        node.state().node());
+        node.actor().tell(new Node.Resign(context.messageAdapter(SchemaOutcome.class, any -> Resigned.INSTANCE)));
+        return resigning(agenda);
     }
 
-    private void endHandOver() {
-        handOver.ifPresent(done -> done.complete(Done.getInstance()));
-    }
-
-    private Optional<Request> repair(Node.State state) {
-        boolean isDue = state.mode() == Mode.NORMAL && !clock.instant().isBefore(nextRepair);
-        return isDue ? Optional.of(new Repair(state.node(), PRIMARY_RANGES)) : Optional.empty();
-    }
-
-    private void start(Request request, List<NodeId> down) {
-        running = Optional.of(new Running(request, down));
+    private Behavior<Command> start(Agenda agenda, Request request, List<NodeId> down) {
         if (lastWarning.isEmpty()) {
-            getContext().getLog().info("starting the {} of {}", request.kind(), request.node());
+            context.getLog().info("starting the {} of {}", request.kind(), request.node());
         }
-        host.tell(new RingHost.Operate(request, getContext().messageAdapter(Operation.Outcome.class, Ended::new)));
+        host.tell(new RingHost.Operate(request, context.messageAdapter(Operation.Outcome.class, Ended::new)));
+        return operating(agenda, new Running(request, down));
     }
 
-    private Behavior<Command> onEnded(Operation.Outcome outcome) {
-        var request = running.orElseThrow().request();
-        running = Optional.empty();
-        boolean isCompleted = outcome instanceof Operation.Completed;
-        if (request instanceof Repair) {
-            nextRepair = clock.instant().plus(isCompleted ? following.repairInterval() : REPAIR_RETRY);
-        }
+    private Agenda onEnded(Agenda agenda, Request request, Operation.Outcome outcome) {
         if (outcome instanceof Operation.Completed completed) {
             lastWarning = "";
-            completed.missing().forEach(data -> getContext().getLog().warn("{}", data));
-            getContext().getLog().info("the {} of {} has completed", request.kind(), request.node());
+            completed.missing().forEach(data -> context.getLog().warn("{}", data));
+            context.getLog().info("the {} of {} has completed", request.kind(), request.node());
             if (request instanceof Decommission) {
-                endHandOver();
+                agenda.endHandOver();
             }
         } else {
             warn("the " + request.kind() + " of " + request.node()
                     + " did not complete, and is repeated while it is due: " + outcome.reason());
         }
-        return this;
+        var delay = outcome instanceof Operation.Completed ? following.repairInterval() : REPAIR_RETRY;
+        return request instanceof Repair
+                ? new Agenda(agenda.node(), agenda.shutdown(), clock.instant().plus(delay))
+                : agenda;
     }
 
     private void warn(String warning) {
         if (!warning.equals(lastWarning)) {
             lastWarning = warning;
-            getContext().getLog().warn("{}", warning);
+            context.getLog().warn("{}", warning);
         }
     }
 }

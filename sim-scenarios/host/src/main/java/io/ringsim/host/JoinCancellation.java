@@ -46,58 +46,71 @@ final class JoinCancellation {
             Duration ringDelay,
             Consumer<Operation.Outcome> ended) {}
 
-    private enum Signal {
+    sealed interface Command {}
+
+    private record HostReplied(Operation.Outcome outcome) implements Command {}
+
+    private record NodeFound(RingHost.Found found) implements Command {}
+
+    private record StateChanged(Node.State state) implements Command {}
+
+    private record CleanedUp(Maintenance.Result result) implements Command {}
+
+    private enum Signal implements Command {
         PROPAGATED,
         ABORT_TIMED_OUT,
         NODE_STOPPED
     }
 
-    private final ActorContext<Object> context;
+    private final ActorContext<Command> context;
     private final Setup setup;
     private final NodeId node;
 
-    private JoinCancellation(ActorContext<Object> context, Setup setup) {
+    private JoinCancellation(ActorContext<Command> context, Setup setup) {
         this.context = context;
         this.setup = setup;
         this.node = setup.node();
     }
 
     /** Returns the actor, which accepts only the replies to its own requests. */
-    static Behavior<Object> create(Setup setup) {
+    static Behavior<Command> create(Setup setup) {
         return Behaviors.setup(context -> new JoinCancellation(context, setup).stopping());
     }
 
-    private Behavior<Object> stopping() {
-        setup.host().tell(new RingHost.StopNode(node, context.getSelf()));
+    private Behavior<Command> stopping() {
+        setup.host()
+                .tell(new RingHost.StopNode(node, context.messageAdapter(Operation.Outcome.class, HostReplied::new)));
+        return awaiting()
+                .onMessage(HostReplied.class, stopped -> restarting()) // a failed flush loses nothing that is needed
+                .build();
+    }
+
+    private Behavior<Command> restarting() {
+        setup.host()
+                .tell(new RingHost.RestartNode(
+                        node, context.messageAdapter(Operation.Outcome.class, HostReplied::new)));
         return awaiting()
                 .onMessage(
-                        Operation.Outcome.class, stopped -> restarting()) // a failed flush loses nothing that is needed
+                        HostReplied.class, started -> finding(started.outcome().reason()))
                 .build();
     }
 
-    private Behavior<Object> restarting() {
-        setup.host().tell(new RingHost.RestartNode(node, context.getSelf()));
-        return awaiting()
-                .onMessage(Operation.Outcome.class, started -> finding(started.reason()))
-                .build();
-    }
-
-    private Behavior<Object> finding(String problem) {
-        setup.host().tell(new RingHost.FindNode(node, context.getSelf()));
+    private Behavior<Command> finding(String problem) {
+        setup.host().tell(new RingHost.FindNode(node, context.messageAdapter(RingHost.Found.class, NodeFound::new)));
         return awaiting()
                 .onMessage(
-                        RingHost.Found.class,
-                        found -> found.node().map(this::inspecting).orElseGet(() -> failed(problem)))
+                        NodeFound.class,
+                        reply -> reply.found().node().map(this::inspecting).orElseGet(() -> failed(problem)))
                 .build();
     }
 
-    private Behavior<Object> inspecting(ActorRef<Node.Command> actor) {
+    private Behavior<Command> inspecting(ActorRef<Node.Command> actor) {
         context.watchWith(actor, Signal.NODE_STOPPED);
-        actor.tell(new Node.Watch(context.getSelf()));
+        actor.tell(new Node.Watch(context.messageAdapter(Node.State.class, StateChanged::new)));
         context.scheduleOnce(ABORT_TIMEOUT, context.getSelf(), Signal.ABORT_TIMED_OUT);
-        return Behaviors.receive(Object.class)
+        return Behaviors.receive(Command.class)
                 .onMessageEquals(Signal.NODE_STOPPED, () -> failed(node + " stopped"))
-                .onMessage(Node.State.class, this::onState)
+                .onMessage(StateChanged.class, changed -> onState(changed.state()))
                 .onMessageEquals(
                         Signal.ABORT_TIMED_OUT,
                         () -> failed("no majority of the voters has aborted the join of " + node
@@ -105,7 +118,7 @@ final class JoinCancellation {
                 .build();
     }
 
-    private Behavior<Object> onState(Node.State state) {
+    private Behavior<Command> onState(Node.State state) {
         var stage = state.record().stage();
         if (stage != NodeRecord.Stage.NEEDS_BOOTSTRAP && stage != NodeRecord.Stage.IN_PROGRESS) {
             return ended(new Operation.Refused(node + " has already joined the ring; decommission it instead"));
@@ -132,40 +145,41 @@ final class JoinCancellation {
                 .build();
     }
 
-    private Behavior<Object> deleting(Node.State state) {
+    private Behavior<Command> deleting(Node.State state) {
         var nothing = state.knowledge().keyspaces().stream()
                 .map(keyspace -> new KeyspaceRanges(keyspace.name(), List.of()))
                 .toList();
-        setup.wiring()
-                .storeOf(node)
-                .ifPresent(store -> store.tell(new Maintenance.Cleanup(nothing, context.getSelf())));
+        var replyTo = context.messageAdapter(Maintenance.Result.class, CleanedUp::new);
+        setup.wiring().storeOf(node).ifPresent(store -> store.tell(new Maintenance.Cleanup(nothing, replyTo)));
         return awaiting()
-                .onMessage(Maintenance.Done.class, done -> completed())
-                .onMessage(
-                        Maintenance.Failed.class,
-                        failure -> failed(
-                                "the join is cancelled, but " + node + " cannot delete the data that it received: "
-                                        + failure.reason() + "; cancel it again"))
+                .onMessage(CleanedUp.class, reply -> onCleanedUp(reply.result()))
                 .build();
     }
 
-    private BehaviorBuilder<Object> awaiting() {
-        return Behaviors.receive(Object.class)
+    private Behavior<Command> onCleanedUp(Maintenance.Result result) {
+        return result instanceof Maintenance.Failed failure
+                ? failed("the join is cancelled, but " + node + " cannot delete the data that it received: "
+                        + failure.reason() + "; cancel it again")
+                : completed();
+    }
+
+    private BehaviorBuilder<Command> awaiting() {
+        return Behaviors.receive(Command.class)
                 .onMessageEquals(Signal.NODE_STOPPED, () -> failed(node + " stopped"))
-                .onMessage(Node.State.class, late -> Behaviors.same())
+                .onMessage(StateChanged.class, late -> Behaviors.same())
                 .onMessageEquals(Signal.ABORT_TIMED_OUT, Behaviors::same);
     }
 
-    private Behavior<Object> completed() {
+    private Behavior<Command> completed() {
         context.getLog().info("the join of {} is cancelled", node);
         return ended(new Operation.Completed(List.of()));
     }
 
-    private Behavior<Object> failed(String reason) {
+    private Behavior<Command> failed(String reason) {
         return ended(new Operation.Failed(reason, List.of()));
     }
 
-    private Behavior<Object> ended(Operation.Outcome outcome) {
+    private Behavior<Command> ended(Operation.Outcome outcome) {
         setup.ended().accept(outcome);
         return Behaviors.stopped();
     }

@@ -18,15 +18,19 @@ final class PeerWait {
     /** Cassandra's {@code block_for_peers_timeout_in_secs}. */
     private static final Duration TIMEOUT_MAX = Duration.ofSeconds(10);
 
-    private enum TimedOut {
+    sealed interface Command {}
+
+    private record StateChanged(Node.State state) implements Command {}
+
+    private enum TimedOut implements Command {
         INSTANCE
     }
 
-    private final ActorContext<Object> context;
+    private final ActorContext<Command> context;
     private final List<NodeId> knownDown;
     private final Behavior<?> listener;
 
-    private PeerWait(ActorContext<Object> context, List<NodeId> knownDown, Behavior<?> listener) {
+    private PeerWait(ActorContext<Command> context, List<NodeId> knownDown, Behavior<?> listener) {
         this.context = context;
         this.knownDown = knownDown;
         this.listener = listener;
@@ -38,19 +42,19 @@ final class PeerWait {
      * @param knownDown the members for which the node need not wait
      * @param ringDelay the time in which a state reaches all nodes; the timeout, unless it is longer than 10 seconds
      */
-    static Behavior<Object> create(
+    static Behavior<Command> create(
             ActorRef<Node.Command> node, List<NodeId> knownDown, Duration ringDelay, Behavior<?> listener) {
         return Behaviors.setup(context -> Behaviors.withTimers(timers -> {
             context.setLoggerName(PeerWait.class);
             timers.startSingleTimer(TimedOut.INSTANCE, ringDelay.compareTo(TIMEOUT_MAX) < 0 ? ringDelay : TIMEOUT_MAX);
-            node.tell(new Node.Watch(context.getSelf()));
+            node.tell(new Node.Watch(context.messageAdapter(Node.State.class, StateChanged::new)));
             return new PeerWait(context, knownDown, listener).waiting(List.of());
         }));
     }
 
-    private Behavior<Object> waiting(List<NodeId> missing) {
-        return Behaviors.receive(Object.class)
-                .onMessage(Node.State.class, this::onState)
+    private Behavior<Command> waiting(List<NodeId> missing) {
+        return Behaviors.receive(Command.class)
+                .onMessage(StateChanged.class, changed -> onState(changed.state()))
                 .onMessageEquals(TimedOut.INSTANCE, () -> {
                     context.getLog().info("opening a CQL port although these members are down: {}", missing);
                     return listening();
@@ -58,7 +62,7 @@ final class PeerWait {
                 .build();
     }
 
-    private Behavior<Object> onState(Node.State state) {
+    private Behavior<Command> onState(Node.State state) {
         var missing = state.knowledge().view().ring().nodes().stream()
                 .filter(state.knowledge().alive(state.node()).negate())
                 .filter(member -> !knownDown.contains(member))
@@ -66,7 +70,7 @@ final class PeerWait {
         return missing.isEmpty() ? listening() : waiting(missing);
     }
 
-    private Behavior<Object> listening() {
+    private Behavior<Command> listening() {
         context.spawnAnonymous(listener);
         return Behaviors.receiveMessage(later -> Behaviors.same());
     }
