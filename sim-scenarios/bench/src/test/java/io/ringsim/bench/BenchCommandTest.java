@@ -36,6 +36,13 @@ class BenchCommandTest {
     }
 
     @Test
+    void benchIsListedIfTheBenchmarksArePresent() {
+        assertThat(CommandResult.with("help").out()).contains("  bench ");
+        assertThat(CommandResult.with("completion").out()).contains("_picocli_ringsim_bench");
+        assertThat(CommandResult.with("bench", "--help").out()).contains("Usage: ringsim bench", "Example");
+    }
+
+    @Test
     void aResultWithoutABaselineHasNoRatio() {
         assertThat(BenchTable.csv(RESULTS))
                 .contains("nodes-10/bytes,per node and second,1500.0,,,\n")

@@ -34,6 +34,9 @@ import picocli.CommandLine.Parameters;
             "  ringsim bench streaming --slow-receiver"
         })
 public final class BenchCommand implements Callable<Integer> {
+    static final String UNAVAILABLE =
+            "the benchmarks are not in the release archive or ringsim.jar; run ./ringsim bench in a checkout of the sources";
+
     /** The service that runs benchmarks. The module {@code ringsim-bench} provides it. */
     public interface Provider {
         /** Runs the requested benchmark and prints its results. Blocks until it ends. */
@@ -69,11 +72,17 @@ public final class BenchCommand implements Callable<Integer> {
         this.shell = shell;
     }
 
+    /** Returns whether the benchmarks are on the class path, or the launcher of a checkout can build them. */
+    static boolean isAvailable() {
+        return Boolean.getBoolean("ringsim.checkout")
+                || ServiceLoader.load(Provider.class).stream().findAny().isPresent();
+    }
+
     @Override
     public Integer call() {
         var provider = ServiceLoader.load(Provider.class).findFirst();
         if (provider.isEmpty()) {
-            shell.printErr("ringsim bench: the benchmarks need a checkout of the sources; run ./ringsim bench there");
+            shell.printErr("ringsim bench: " + UNAVAILABLE);
             return ExitCode.ENVIRONMENT;
         }
         provider.get().run(new Request(name, full, slowReceiver, output.format()), shell);

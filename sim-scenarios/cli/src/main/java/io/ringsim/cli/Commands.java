@@ -146,12 +146,17 @@ public final class Commands {
         var matching = ALL.stream()
                 .filter(type -> args.length > 0 && name(type).equals(args[0]))
                 .filter(type -> type != CompletionCommand.class && type != HelpCommand.class)
+                .filter(Commands::isAvailable)
                 .toList();
         return matching.isEmpty() ? ALL : matching;
     }
 
     private static String name(Class<?> type) {
         return type.getAnnotation(Command.class).name();
+    }
+
+    private static boolean isAvailable(Class<?> type) {
+        return type != BenchCommand.class || BenchCommand.isAvailable();
     }
 
     public static CommandLine commandLine(Shell shell) {
@@ -162,7 +167,9 @@ public final class Commands {
         var factory = new Factory(shell);
         var line = new CommandLine(new Commands(), factory);
         for (var type : commands) {
-            line.addSubcommand(new CommandLine(type, factory));
+            if (isAvailable(type)) {
+                line.addSubcommand(new CommandLine(type, factory));
+            }
         }
         if (commands.contains(PlanCommand.class)) {
             PlanCommand.addOperations(requireNonNull(line.getSubcommands().get("plan")), shell, args);
@@ -197,6 +204,9 @@ public final class Commands {
         for (var group : GROUPS) {
             text.append('\n').append(group.heading()).append(":\n");
             for (var type : group.commands()) {
+                if (!isAvailable(type)) {
+                    continue;
+                }
                 text.append("  ")
                         .append(help.colorScheme().commandText(name(type)))
                         .append(" ".repeat(width - name(type).length()))

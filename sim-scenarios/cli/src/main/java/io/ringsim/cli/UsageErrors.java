@@ -15,6 +15,9 @@ final class UsageErrors {
     }
 
     static String unknownCommand(CommandLine parent, String word) {
+        if (parent.getParent() == null && word.equals("bench")) {
+            return BenchCommand.UNAVAILABLE;
+        }
         return "unknown command " + word + "; "
                 + Suggestion.remedy(word, parent.getSubcommands().keySet());
     }

@@ -237,6 +237,21 @@ class CommandsTest {
         assertThat(CommandResult.with("completion").out()).contains("bootstrap").contains("complete ");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"bench", "bench runtime", "bench plan", "bench --help", "help bench"})
+    void benchSaysWhereItRunsIfTheBenchmarksAreMissing(String line) {
+        var ran = CommandResult.with(line.split(" "));
+
+        assertThat(ran.err()).contains("run ./ringsim bench in a checkout");
+        assertThat(ran.exitCode()).isEqualTo(2);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"help", "completion"})
+    void benchIsNotListedIfTheBenchmarksAreMissing(String command) {
+        assertThat(CommandResult.with(command).out()).doesNotContain("bench");
+    }
+
     @Test
     void completionOffersSuitesWithFilesAndTheValuesOfOptions() {
         assertThat(CommandResult.with("completion").out())
