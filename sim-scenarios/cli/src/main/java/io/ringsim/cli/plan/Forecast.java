@@ -77,10 +77,14 @@ record Forecast(
                     "the timeline has no operation to plan",
                     "add one, or name it: ringsim plan add --ring FILE");
         }
-        steps.stream()
-                .map(Entry::plan)
-                .filter(step -> step.operation() instanceof UnsafeRecover)
-                .forEach(step -> checkRecovery(step, change.scenario().profile(), ring));
+        Profile profile = change.scenario().profile();
+        if (profile != Profile.RINGSIM
+                && steps.stream().anyMatch(step -> step.plan().operation() instanceof UnsafeRecover)) {
+            throw BadInput.in(
+                    ring.file(),
+                    "Cassandra " + profile + " has no " + OperationKind.UNSAFE_RECOVER,
+                    "use replace or remove for lost nodes, or profile ringsim for a ring of RingSim hosts");
+        }
         Topology before = steps.get(0).plan().before();
         Topology after = plan.end().topology();
         var warnings = new LinkedHashSet<String>();
@@ -267,19 +271,5 @@ record Forecast(
                 .with(new Limits(
                         planned.limits().virtual().plusDays(days),
                         planned.limits().events()));
-    }
-
-    private static void checkRecovery(Plan recovery, Profile profile, LoadedRing ring) {
-        if (profile != Profile.RINGSIM) {
-            throw BadInput.in(
-                    ring.file(),
-                    "Cassandra " + profile + " has no " + OperationKind.UNSAFE_RECOVER,
-                    "use plan replace or plan remove for lost nodes, or --profile ringsim for a ring of RingSim hosts");
-        }
-        // A scenario can also lose its voters to a partition.
-        if (ring.scenario().isEmpty() && recovery.before().down().isEmpty()) {
-            throw BadInput.in(
-                    ring.file(), "every node is up, so there is nothing to recover", "name the lost nodes with --down");
-        }
     }
 }

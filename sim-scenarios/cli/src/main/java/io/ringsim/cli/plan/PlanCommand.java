@@ -21,6 +21,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
@@ -41,12 +42,12 @@ import picocli.CommandLine.Spec;
             "  ringsim plan examples/internals/join.yaml"
         })
 public final class PlanCommand implements Callable<Integer> {
+    /** The operations that have no subcommand. Scenarios and {@code admin} run them. */
+    private static final List<String> WITHOUT_SUBCOMMAND =
+            List.of("flush", "drain", "assassinate", "unsafe-recover", "snapshot", "clear-snapshot", "load-snapshot");
+
     private final Shell shell;
 
-    @Parameters(
-            arity = "0..1",
-            paramLabel = "SCENARIO",
-            description = "A scenario file whose timeline to plan; - reads standard input.")
     private String file = "";
 
     @Mixin
@@ -57,6 +58,20 @@ public final class PlanCommand implements Callable<Integer> {
 
     PlanCommand(Shell shell) {
         this.shell = shell;
+    }
+
+    @Parameters(
+            arity = "0..1",
+            paramLabel = "SCENARIO",
+            description = "A scenario file whose timeline to plan; - reads standard input.")
+    void file(String name) {
+        if (WITHOUT_SUBCOMMAND.contains(name) && !Files.isRegularFile(Path.of(name))) {
+            throw new ParameterException(
+                    spec.commandLine(),
+                    name + " is not an operation of plan; simulate it with the step 'do: " + name
+                            + "' in a scenario, or run it on a host with ringsim admin " + name);
+        }
+        file = name;
     }
 
     @Override
@@ -89,7 +104,7 @@ public final class PlanCommand implements Callable<Integer> {
         all.put("bootstrap", () -> new PlanBootstrapCommand(shell));
         all.put("replace", () -> new ReplaceCommand(shell));
         RequestForms.ALL.stream()
-                .filter(form -> !RequestForms.SNAPSHOTS.contains(form))
+                .filter(form -> !WITHOUT_SUBCOMMAND.contains(form.name()))
                 .forEach(form -> all.put(form.name(), () -> PlanFormCommand.of(form, shell)));
         if (args.length > 1 && args[0].equals(plan.getCommandName()) && all.containsKey(args[1])) {
             all.keySet().retainAll(List.of(args[1]));

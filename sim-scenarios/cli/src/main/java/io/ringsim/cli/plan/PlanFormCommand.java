@@ -3,7 +3,6 @@ package io.ringsim.cli.plan;
 import io.ringsim.cli.terminal.Arguments;
 import io.ringsim.cli.terminal.Shell;
 import io.ringsim.operation.FormValues;
-import io.ringsim.operation.OperationKind;
 import io.ringsim.operation.Rebuild;
 import io.ringsim.operation.Request;
 import io.ringsim.operation.RequestForm;
@@ -51,8 +50,9 @@ public final class PlanFormCommand implements Callable<Integer> {
 
     static CommandSpec of(RequestForm form, Shell shell) {
         var spec = CommandSpec.forAnnotatedObject(new PlanFormCommand(shell, form));
-        var example =
-                new StringBuilder("  ringsim plan " + form.name() + " --ring examples/rings/" + exampleRing(form));
+        var ring = form.isRunByAnotherNode() ? "node-down.txt" : "two-datacenters.txt";
+        var example = new StringBuilder(
+                "  ringsim plan " + form.name() + " --ring examples/rings/" + ring + " --node 10.0.1.12");
         for (var field : fields(form)) {
             spec.addOption(option(field).required(field.isRequired()).build());
             if (field.isRequired()) {
@@ -63,14 +63,6 @@ public final class PlanFormCommand implements Callable<Integer> {
         spec.usageMessage().description(form.description());
         spec.usageMessage().footer("", "Example:", example.toString());
         return spec;
-    }
-
-    /** Returns a ring file, and the options with which the operation applies to that ring. */
-    private static String exampleRing(RequestForm form) {
-        if (form.name().equals(OperationKind.UNSAFE_RECOVER.toString())) {
-            return "node-down.txt --profile ringsim --node 10.0.1.11 --force --down 10.0.2.11,10.0.2.12,10.0.3.11,10.0.3.12";
-        }
-        return (form.isRunByAnotherNode() ? "node-down.txt" : "two-datacenters.txt") + " --node 10.0.1.12";
     }
 
     /** Returns the form's fields except the keyspace, which {@link PlanOptions} provides for all plans. */

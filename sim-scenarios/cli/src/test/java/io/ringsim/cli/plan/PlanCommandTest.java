@@ -366,22 +366,30 @@ class PlanCommandTest {
     }
 
     @Test
-    void unsafeRecoverIsPlannedOnlyForARingSimRingWithLostNodes() {
-        var status = """
-                Datacenter: dc1
-                --  Address   Load   Tokens  Owns (effective)  Host ID                               Rack
-                UN  10.0.0.1  1 GiB  1       100.0%            7a97c643-6564-42a9-b8a1-abcd1a6916c7  rack1
-                UN  10.0.0.2  1 GiB  1       100.0%            8ca59966-66ce-4b36-8512-bd1311072231  rack1
+    void aTimelineWithUnsafeRecoverIsPlannedOnlyForARingSimRing() {
+        var scenario = """
+                ringsim: 1
+                profile: "%s"
+                ring: { datacenters: { dc1: { nodes: 2, num_tokens: 1 } } }
+                keyspaces:
+                  shop: { replication: { class: SimpleStrategy, replication_factor: 2 }, tables: { t: { data_per_node: 1GiB } } }
+                timeline: [{ at: 0s, fault: crash, node: n2 }, { at: 2m, do: unsafe-recover, node: n1, force: true }]
                 """;
-        var line = "plan unsafe-recover --ring - --node 10.0.0.1 --force";
 
-        assertThat(CommandResult.piped(status, line.split(" ")).err())
-                .contains("Cassandra 5.0 has no unsafe-recover; use plan replace");
-        assertThat(CommandResult.piped(status, (line + " --profile ringsim").split(" "))
-                        .err())
-                .contains("nothing to recover");
-        assertThat(CommandResult.piped(status, (line + " --profile ringsim --down 10.0.0.2").split(" "))
+        assertThat(CommandResult.piped(scenario.formatted("5.0"), "plan", "-").err())
+                .contains("Cassandra 5.0 has no unsafe-recover; use replace");
+        assertThat(CommandResult.piped(scenario.formatted("ringsim"), "plan", "-")
                         .out())
-                .contains("every node except 10.0.0.2 is up");
+                .contains("every node except n2 is up", "ringsim admin unsafe-recover");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"flush", "drain --ring x --node n1", "assassinate --help", "unsafe-recover --force", "snapshot"})
+    void anOperationWithoutASubcommandPointsToScenariosAndAdmin(String line) {
+        var ran = CommandResult.with(("plan " + line).split(" "));
+
+        assertThat(ran.err()).contains("is not an operation of plan", "ringsim admin " + line.replaceFirst(" .*", ""));
+        assertThat(ran.exitCode()).isEqualTo(2);
     }
 }
