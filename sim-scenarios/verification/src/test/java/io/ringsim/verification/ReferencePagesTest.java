@@ -5,34 +5,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigObject;
 import com.typesafe.config.ConfigRenderOptions;
-import io.ringsim.cli.Commands;
-import io.ringsim.cli.terminal.Shell;
-import io.ringsim.cli.terminal.Terminal;
 import io.ringsim.host.HostKeys;
 import io.ringsim.host.SettingTable;
 import io.ringsim.probe.Probe;
-import io.ringsim.scenario.run.RingRunner;
 import java.io.IOException;
 import java.util.Comparator;
 import org.junit.jupiter.api.Test;
-import picocli.CommandLine;
 
 /** Generates the references of the commands and of the host configuration. */
 class ReferencePagesTest {
     @Test
     void theCommandReferenceHasTheHelpOfEveryCommand() throws IOException {
-        var page = new StringBuilder("""
-            # Commands
-
-            <!-- Generated from the commands' help by ReferencePagesTest. -->
-
-            `./ringsim COMMAND --help` prints the same text. See also the [exit codes](exit-codes.md).
-            """);
-        var shell =
-                new Shell(System.out, System.err, System.in, new Terminal(false, false, 110, false), RingRunner::new);
-        addHelp(Commands.commandLine(shell), page);
-
-        Repository.assertGenerated("docs/reference/commands.md", page);
+        Repository.assertGenerated("docs/reference/commands.md", new CommandReference().page());
     }
 
     @Test
@@ -52,13 +36,6 @@ class ReferencePagesTest {
         }
 
         Repository.assertGenerated("docs/reference/probes.md", page);
-    }
-
-    private static void addHelp(CommandLine command, StringBuilder page) {
-        page.append("\n## " + command.getCommandSpec().qualifiedName() + "\n\n```\n")
-                .append(command.getUsageMessage(CommandLine.Help.Ansi.OFF).replaceAll("(?m) +$", ""))
-                .append("```\n");
-        command.getSubcommands().values().stream().distinct().forEach(each -> addHelp(each, page));
     }
 
     @Test
