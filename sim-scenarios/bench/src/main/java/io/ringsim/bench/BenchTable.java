@@ -3,9 +3,9 @@ package io.ringsim.bench;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.ringsim.bench.harness.Bench;
 import io.ringsim.bench.harness.BenchResult;
-import io.ringsim.cli.terminal.Format;
+import io.ringsim.cli.terminal.Printout;
 import io.ringsim.cli.terminal.TextTable;
-import io.ringsim.report.Csv;
+import io.ringsim.report.DataTable;
 import io.ringsim.workload.Percentiles;
 import java.util.List;
 import java.util.Locale;
@@ -15,20 +15,22 @@ import java.util.Optional;
 final class BenchTable {
     private BenchTable() {}
 
-    static TextTable text(List<BenchResult> results) {
-        var table = new TextTable("Case", ">RingSim", ">Baseline", ">Ratio", "Unit", "Baseline description");
-        results.forEach(result -> table.row(cells(result).toArray(String[]::new)));
-        return table;
-    }
-
-    private static List<String> cells(BenchResult result) {
-        return List.of(
-                result.name(),
-                format(result.value()),
-                format(result.baselineValue()),
-                result.isCompared() ? String.format(Locale.ROOT, "%.2f", result.ratio()) : "",
-                result.unit(),
-                result.referenceName());
+    static DataTable<BenchResult> table(List<BenchResult> results) {
+        return DataTable.of(results)
+                .text("Case", BenchResult::name)
+                .csv("case")
+                .csv("unit", BenchResult::unit)
+                .number("RingSim", BenchResult::value, BenchTable::format)
+                .csv("ours", result -> number(result.value()))
+                .number("Baseline", BenchResult::baselineValue, BenchTable::format)
+                .csv("reference", result -> number(result.baselineValue()))
+                .number(
+                        "Ratio",
+                        result -> result.isCompared() ? String.format(Locale.ROOT, "%.2f", result.ratio()) : "")
+                .text("Unit", BenchResult::unit)
+                .text("Baseline description", BenchResult::referenceName)
+                .csv("reference_name")
+                .csv("ratio", result -> number(result.ratio()));
     }
 
     private static String format(double value) {
@@ -38,19 +40,7 @@ final class BenchTable {
         return value >= 1_000 ? String.format(Locale.ROOT, "%,.0f", value) : String.format(Locale.ROOT, "%.3g", value);
     }
 
-    static String csv(List<BenchResult> results) {
-        var csv = new Csv("case", "unit", "ours", "reference", "reference_name", "ratio");
-        results.forEach(result -> csv.row(
-                result.name(),
-                result.unit(),
-                number(result.value()),
-                number(result.baselineValue()),
-                result.referenceName(),
-                number(result.ratio())));
-        return csv.toString();
-    }
-
-    static String json(Bench bench, List<BenchResult> results, Format format) {
+    static Printout of(Bench bench, List<BenchResult> results) {
         record Machine(int cores, long heapBytes, String java, String os) {}
         record Document(String schema, String name, Machine machine, List<Case> results) {}
         var machine = new Machine(
@@ -59,7 +49,9 @@ final class BenchTable {
                 System.getProperty("java.version", "unknown"),
                 System.getProperty("os.name", "unknown"));
         var cases = results.stream().map(BenchTable::asCase).toList();
-        return format.json(new Document("ringsim/bench/1", bench.name(), machine, cases), cases);
+        var document = new Document("ringsim/bench/1", bench.name(), machine, cases);
+        var table = table(results);
+        return new Printout(table, () -> TextTable.of(table), () -> document, () -> cases);
     }
 
     record Case(

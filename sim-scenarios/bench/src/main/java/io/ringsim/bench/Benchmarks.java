@@ -3,7 +3,6 @@ package io.ringsim.bench;
 import io.ringsim.bench.cql.CqlBench;
 import io.ringsim.bench.cql.EmbeddingBench;
 import io.ringsim.bench.harness.Bench;
-import io.ringsim.bench.harness.BenchResult;
 import io.ringsim.bench.harness.TimeBudget;
 import io.ringsim.bench.membership.GossipBench;
 import io.ringsim.bench.runtime.RuntimeBench;
@@ -14,7 +13,6 @@ import io.ringsim.bench.storage.StorageBench;
 import io.ringsim.bench.streaming.SlowReceiverBench;
 import io.ringsim.bench.streaming.StreamingBench;
 import io.ringsim.cli.BenchCommand;
-import io.ringsim.cli.terminal.Format;
 import io.ringsim.cli.terminal.Shell;
 import io.ringsim.input.BadInput;
 import io.ringsim.input.Suggestion;
@@ -50,7 +48,7 @@ public final class Benchmarks implements BenchCommand.Provider {
         var budget = new TimeBudget(request.full() ? FULL_TIME_LIMIT : TIME_LIMIT, progress, System::nanoTime);
         var bench = bench(request, benches(budget));
         var results = bench.run(progress);
-        print(bench, results, request.format(), shell);
+        BenchTable.of(bench, results).print(shell, request.format());
     }
 
     private static Bench bench(BenchCommand.Request request, List<Bench> benches) {
@@ -74,13 +72,5 @@ public final class Benchmarks implements BenchCommand.Provider {
                     "run bench streaming --slow-receiver");
         }
         return new SlowReceiverBench();
-    }
-
-    private static void print(Bench bench, List<BenchResult> results, Format format, Shell shell) {
-        switch (format) {
-            case TEXT -> shell.out().print(BenchTable.text(results));
-            case CSV -> shell.out().print(BenchTable.csv(results));
-            case JSON, NDJSON -> shell.out().print(BenchTable.json(bench, results, format));
-        }
     }
 }

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringsim.bench.harness.BenchResult;
 import io.ringsim.cli.CommandResult;
+import io.ringsim.cli.terminal.TextTable;
+import io.ringsim.report.Csv;
 import io.ringsim.workload.Percentiles;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -44,9 +46,9 @@ class BenchCommandTest {
 
     @Test
     void aResultWithoutABaselineHasNoRatio() {
-        assertThat(BenchTable.csv(RESULTS))
+        assertThat(Csv.of(BenchTable.table(RESULTS)))
                 .contains("nodes-10/bytes,per node and second,1500.0,,,\n")
                 .contains("full-1k,CPU s/simulated s,0.05,0.1,target,2.0\n");
-        assertThat(BenchTable.text(RESULTS).toString()).contains("1,500").doesNotContain("NaN");
+        assertThat(TextTable.of(BenchTable.table(RESULTS))).contains("1,500").doesNotContain("NaN");
     }
 }

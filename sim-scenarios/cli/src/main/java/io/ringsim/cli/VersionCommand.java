@@ -3,8 +3,10 @@ package io.ringsim.cli;
 import akka.actor.ActorSystem;
 import io.ringsim.cli.terminal.ExitCode;
 import io.ringsim.cli.terminal.OutputOptions;
+import io.ringsim.cli.terminal.Printout;
 import io.ringsim.cli.terminal.Shell;
-import io.ringsim.report.Csv;
+import io.ringsim.report.DataTable;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -38,15 +40,17 @@ final class VersionCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        String java = System.getProperty("java.version", "unknown");
-        switch (output.format()) {
-            case TEXT -> shell.out().print("ringsim " + version() + "\nJava    " + java + "\nAkka    " + akka() + "\n");
-            case CSV -> shell.out().print(new Csv("ringsim", "java", "akka").row(version(), java, akka()));
-            case JSON, NDJSON -> {
-                record Versions(String schema, String ringsim, String java, String akka) {}
-                shell.out().print(output.format().json(new Versions("ringsim/version/1", version(), java, akka())));
-            }
-        }
+        record Versions(String schema, String ringsim, String java, String akka) {}
+        var versions =
+                new Versions("ringsim/version/1", version(), System.getProperty("java.version", "unknown"), akka());
+        Printout.of(DataTable.of(List.of(versions))
+                        .csv("ringsim", Versions::ringsim)
+                        .csv("java", Versions::java)
+                        .csv("akka", Versions::akka))
+                .withText(() -> "ringsim " + versions.ringsim + "\nJava    " + versions.java + "\nAkka    "
+                        + versions.akka + "\n")
+                .withDocument(() -> versions)
+                .print(shell, output.format());
         return ExitCode.OK;
     }
 

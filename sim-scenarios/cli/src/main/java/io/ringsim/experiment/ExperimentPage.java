@@ -3,8 +3,10 @@ package io.ringsim.experiment;
 import static io.ringsim.report.Markup.element;
 
 import io.ringsim.data.Amounts;
+import io.ringsim.report.DataTable;
 import io.ringsim.report.FolderFiles;
 import io.ringsim.report.HtmlPage;
+import io.ringsim.report.HtmlTable;
 import io.ringsim.report.Json;
 import io.ringsim.report.Markup;
 import io.ringsim.report.Markup.Element;
@@ -126,18 +128,15 @@ public final class ExperimentPage {
     }
 
     private Element means() {
-        var rows = new ArrayList<Element>();
-        for (var variant : result.variants()) {
-            rows.add(element("tr")
-                    .add(keys.stream()
-                            .map(key -> element("td").text(variant.value(key)))
-                            .toList())
-                    .add(element("td").add(outcomes("a", variant).with("href", "#variant-" + rows.size())))
-                    .add(shown.stream()
-                            .map(metric -> element("td", "number").text(mean(variant, metric)))
-                            .toList()));
+        var table = result.byKeys()
+                .text("Runs", variant -> ExperimentResult.outcomes(variant.totals()::count))
+                .html((variant, text) -> element("td")
+                        .add(outcomes("a", variant)
+                                .with("href", "#variant-" + result.variants().indexOf(variant))));
+        for (var metric : shown) {
+            table = table.number(metric.name(), variant -> mean(variant, metric));
         }
-        return table(Stream.concat(keys.stream().map(result::heading), Stream.of("Runs")), rows);
+        return HtmlTable.of(Amounts.count(result.variants().size(), "variant"), table);
     }
 
     private Element runs(int index, PlottedVariant plotted) {
@@ -160,38 +159,31 @@ public final class ExperimentPage {
                     .text("To write the report of a seed without a link, run ")
                     .add(element("code").text(variant.folder().command() + " --seed N")));
         }
-        details = details.add(table(
-                Stream.of("Run", "Outcome"),
-                plotted.runs().stream().map(this::row).toList()));
+        details = details.add(table(plotted.runs()));
         return keys.isEmpty() || !plotted.passed() ? details.with("open", "open") : details;
     }
 
-    private Element row(PlottedRun run) {
-        var seed = run.link()
-                .map(link -> element("a").with("href", link))
-                .orElse(element("span"))
-                .text("seed " + run.seed());
-        var outcome = run.outcome() == RunResult.Verdict.PASSED
-                ? element("td").text("passed")
-                : element("td", "bad").text(RunJson.word(run.outcome()) + ": " + run.reason());
-        var row = element("tr").add(element("td").add(seed), outcome);
-        for (int i = 0; i < shown.size(); i++) {
-            Float value = run.values().get(i);
-            row = row.add(element("td", "number")
-                    .text(value == null ? "-" : shown.get(i).format(value)));
+    private Element table(List<PlottedRun> runs) {
+        var table = DataTable.of(runs)
+                .text("Run", run -> "seed " + run.seed())
+                .html((run, text) -> element("td")
+                        .add(run.link()
+                                .map(link -> element("a").with("href", link))
+                                .orElse(element("span"))
+                                .text(text)))
+                .text("Outcome", run -> RunJson.word(run.outcome()))
+                .html((run, text) -> run.outcome() == RunResult.Verdict.PASSED
+                        ? element("td").text(text)
+                        : element("td", "bad").text(text + ": " + run.reason()));
+        for (var metric : shown) {
+            int index = shown.indexOf(metric);
+            table = table.number(
+                    metric.name(),
+                    run -> Optional.ofNullable(run.values().get(index))
+                            .map(metric::format)
+                            .orElse("-"));
         }
-        return row;
-    }
-
-    private Element table(Stream<String> headings, List<Element> rows) {
-        var head = element("tr")
-                .add(headings.map(element("th")::text).toList())
-                .add(shown.stream()
-                        .map(metric -> element("th", "number").text(metric.name()))
-                        .toList());
-        return element("div", "wide")
-                .add(element("table")
-                        .add(element("thead").add(head), element("tbody").add(rows)));
+        return HtmlTable.of(Amounts.count(runs.size(), "run"), table);
     }
 
     private PlottedVariant plotted(VariantResult variant) {

@@ -1,6 +1,7 @@
 package io.ringsim.experiment;
 
 import io.ringsim.data.Amounts;
+import io.ringsim.report.DataTable;
 import io.ringsim.report.RunJson;
 import io.ringsim.scenario.log.RunResult;
 import java.util.ArrayList;
@@ -109,5 +110,14 @@ public record ExperimentResult(List<VariantResult> variants) {
                 .map(outcome -> count.applyAsLong(outcome) + " " + word.apply(outcome))
                 .collect(Collectors.joining(", "));
         return text.isEmpty() ? "not run" : text;
+    }
+
+    /** Returns a table with a row for each variant, and a column for each key that varies. */
+    public DataTable<VariantResult> byKeys() {
+        var table = DataTable.of(variants());
+        for (var key : keys()) {
+            table = table.text(heading(key), variant -> variant.value(key));
+        }
+        return table;
     }
 }

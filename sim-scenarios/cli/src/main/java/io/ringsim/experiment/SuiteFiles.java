@@ -4,8 +4,10 @@ import static io.ringsim.report.Markup.element;
 
 import io.ringsim.data.Amounts;
 import io.ringsim.experiment.ScenarioResult.Status;
+import io.ringsim.report.DataTable;
 import io.ringsim.report.FolderFiles;
 import io.ringsim.report.HtmlPage;
+import io.ringsim.report.HtmlTable;
 import io.ringsim.report.Json;
 import io.ringsim.report.JunitXml;
 import io.ringsim.report.Markup.Element;
@@ -18,7 +20,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
 
 /** Writes the results of a command for CI: one JUnit report, one Markdown summary, one index page, and the JSON. */
 public final class SuiteFiles {
@@ -124,12 +125,16 @@ public final class SuiteFiles {
     private String page() {
         boolean passed =
                 !suite.interrupted() && suite.scenarios().stream().allMatch(one -> suite.status(one) == Status.PASSED);
-        var head = element("tr")
-                .add(Stream.of("Outcome", "Scenario", "Runs", "Wall time", "Reports")
-                        .map(element("th")::text)
-                        .toList());
-        var rows =
-                element("tbody").add(suite.worstFirst().stream().map(this::row).toList());
+        var table = DataTable.of(suite.worstFirst())
+                .text("Outcome", one -> RunJson.word(suite.status(one)))
+                .html((one, text) -> element("td", suite.status(one) == Status.PASSED ? "good" : "bad")
+                        .text(text))
+                .text("Scenario", ScenarioResult::name)
+                .html((one, text) -> element("td").with("title", one.file()).text(text))
+                .text("Runs", ScenarioResult::counts)
+                .duration("Wall time", ScenarioResult::wallTime)
+                .text("Reports", one -> one.reports().keySet())
+                .html((one, text) -> element("td").add(links(one)));
         var body = List.of(
                 element("header", passed ? "good" : "bad")
                         .add(element("h1").text(suite.totals()))
@@ -137,7 +142,7 @@ public final class SuiteFiles {
                 element("section")
                         .add(suite.findings().stream().map(SuiteFiles::article).toList()),
                 element("h2").text("All scenarios"),
-                element("div", "wide").add(element("table").add(element("thead").add(head), rows)));
+                HtmlTable.of(Amounts.count(suite.scenarios().size(), "scenario"), table));
         return HtmlPage.of(suite.totals(), StyleSheet.read("ring.css") + StyleSheet.read("report.css") + CSS, body);
     }
 
@@ -154,17 +159,9 @@ public final class SuiteFiles {
                         .toList());
     }
 
-    private Element row(ScenarioResult scenario) {
-        var status = suite.status(scenario);
-        var links = scenario.reports().entrySet().stream()
+    private static List<Element> links(ScenarioResult scenario) {
+        return scenario.reports().entrySet().stream()
                 .map(report -> element("a").with("href", report.getValue()).text("seed " + report.getKey()))
                 .toList();
-        return element("tr")
-                .add(
-                        element("td", status == Status.PASSED ? "good" : "bad").text(RunJson.word(status)),
-                        element("td").with("title", scenario.file()).text(scenario.name()),
-                        element("td").text(scenario.counts()),
-                        element("td").text(Amounts.duration(scenario.wallTime())),
-                        element("td").add(links));
     }
 }

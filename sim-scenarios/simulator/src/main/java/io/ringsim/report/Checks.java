@@ -1,7 +1,5 @@
 package io.ringsim.report;
 
-import static io.ringsim.report.HtmlParts.cell;
-import static io.ringsim.report.HtmlParts.rowHead;
 import static io.ringsim.report.Markup.element;
 
 import io.ringsim.check.CheckResult.Status;
@@ -10,14 +8,18 @@ import io.ringsim.scenario.log.RunResult;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** The report's tables of the checks of a run, and of the anomalies that they tolerated. */
-final class Checks {
+/** The tables of the checks of a run, and of the anomalies that they tolerated. */
+public final class Checks {
     private static final List<Status> ORDER =
             List.of(Status.FAILED, Status.SKIPPED, Status.PASSED, Status.NOT_APPLICABLE);
 
-    private record Row(String name, Status status, Element result, String detail) {
+    /** An expectation or an invariant. */
+    public record Row(
+            String name, Status status, boolean failsRun, String result, String detail, List<String> violations) {
         boolean isNotable() {
             return status == Status.FAILED || status == Status.SKIPPED;
         }
@@ -26,9 +28,7 @@ final class Checks {
     private Checks() {}
 
     static List<Element> of(RunResult run) {
-        var rows = Stream.concat(
-                        run.expectations().stream().map(Checks::expectation),
-                        run.invariants().stream().map(Checks::invariant))
+        var rows = rows(run)
                 .sorted(Comparator.comparingInt(row -> ORDER.indexOf(row.status())))
                 .toList();
         if (rows.isEmpty()) {
@@ -39,23 +39,26 @@ final class Checks {
         var notable = rows.stream().filter(Row::isNotable).toList();
         var others = rows.stream().filter(row -> !row.isNotable()).toList();
         if (!notable.isEmpty()) {
-            tables.add(table("Failed or skipped", notable));
+            tables.add(HtmlTable.of("Failed or skipped", table(notable, Row::result)));
         }
         if (!others.isEmpty()) {
             tables.add(collapsible(
                     "passed",
                     "Passed or not applicable (" + others.size() + ")",
-                    table("Scenario expectations and ring invariants", others)));
+                    HtmlTable.of("Scenario expectations and ring invariants", table(others, Row::result))));
         }
         var tolerated = run.invariants().stream()
-                .flatMap(check -> check.tolerated().stream()
-                        .map(one -> HtmlParts.row(rowHead(check.name()), cell(one.anomaly()), cell(one.reason()))))
+                .flatMap(check -> check.tolerated().stream().map(one -> Map.entry(check.name(), one)))
                 .toList();
         if (!tolerated.isEmpty()) {
+            var anomalies = DataTable.of(tolerated)
+                    .text("Check", Map.Entry::getKey)
+                    .text("Anomaly", one -> one.getValue().anomaly())
+                    .text("Reason", one -> one.getValue().reason());
             tables.add(collapsible(
                     "tolerated",
                     "Tolerated anomalies (" + tolerated.size() + ")",
-                    HtmlParts.table("Tolerated anomalies", List.of("Check", "Anomaly", "Reason"), tolerated)));
+                    HtmlTable.of("Tolerated anomalies", anomalies)));
         }
         return tables;
     }
@@ -75,32 +78,37 @@ final class Checks {
                 .add(element("summary").text(summary), table);
     }
 
-    private static Element table(String caption, List<Row> rows) {
-        return HtmlParts.table(
-                caption,
-                List.of("Check", "Result", "Detail"),
-                rows.stream()
-                        .map(row ->
-                                HtmlParts.row(rowHead(row.name()), element("td").add(row.result()), cell(row.detail())))
-                        .toList());
+    /** Returns the expectations, and then the invariants. */
+    public static Stream<Row> rows(RunResult run) {
+        return Stream.concat(
+                run.expectations().stream().map(Checks::row),
+                run.invariants().stream().map(Checks::row));
     }
 
-    private static Row expectation(RunResult.ExpectationRun one) {
-        var status = one.status();
-        var result = status == Status.SKIPPED
-                ? element("span").text(status.toString())
-                : HtmlParts.verdict(one.passed(), status.toString());
-        return new Row(one.name(), status, result, one.detail());
+    /** Returns a table of checks. Text shows the first violation of a check, and HTML shows all. */
+    public static DataTable<Row> table(List<Row> rows, Function<Row, String> result) {
+        return DataTable.of(rows)
+                .text("Check", Row::name)
+                .text("Result", result)
+                .html((row, text) -> row.status() == Status.PASSED || row.status() == Status.FAILED
+                        ? HtmlParts.verdictCell(!row.failsRun(), text)
+                        : element("td").text(text))
+                .text("Detail", Row::detail)
+                .html((row, text) ->
+                        element("td").text(row.violations().isEmpty() ? text : String.join("; ", row.violations())));
     }
 
-    private static Row invariant(RunResult.InvariantRun one) {
-        boolean hasRun = one.status() == Status.PASSED || one.status() == Status.FAILED;
+    private static Row row(RunResult.ExpectationRun one) {
+        return new Row(one.name(), one.status(), one.failsRun(), one.status().toString(), one.detail(), List.of());
+    }
+
+    private static Row row(RunResult.InvariantRun one) {
         return new Row(
                 one.name(),
                 one.status(),
-                hasRun
-                        ? HtmlParts.verdict(!one.failsRun(), CheckText.status(one))
-                        : element("span").text(CheckText.status(one)),
-                one.status() == Status.FAILED ? String.join("; ", one.violations()) : CheckText.detail(one));
+                one.failsRun(),
+                CheckText.status(one),
+                CheckText.detail(one),
+                one.violations());
     }
 }

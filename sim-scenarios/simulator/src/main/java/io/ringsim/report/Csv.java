@@ -1,41 +1,45 @@
 package io.ringsim.report;
 
-import java.util.Arrays;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
- * Builds comma-separated text as in RFC 4180, except that lines end with a line feed. A value is written with
- * {@code toString()}, and an empty {@code Optional} as an empty field. Not thread-safe.
+ * Renders a {@link DataTable} as comma-separated text as in RFC 4180, except that lines end with a line feed. A value is
+ * written with {@code toString()}, and an empty {@code Optional} as an empty field.
  */
 public final class Csv {
-    private final StringBuilder text = new StringBuilder();
 
-    /** Starts with a header line, or without one if no columns are given. */
-    public Csv(String... columns) {
-        if (columns.length > 0) {
-            row((Object[]) columns);
-        }
+    private Csv() {}
+
+    /** Returns the fields of a table, with a header line. */
+    public static <R> String of(DataTable<R> table) {
+        return header(table)
+                + table.rows().stream().map(row -> line(table, row)).collect(Collectors.joining());
     }
 
-    /** Appends one line. */
-    public Csv row(Object... values) {
-        text.append(Arrays.stream(values).map(Csv::field).collect(Collectors.joining(",")))
-                .append('\n');
-        return this;
+    /** Returns the line with the names of the fields. */
+    public static String header(DataTable<?> table) {
+        return line(table.fields().stream().map(DataTable.Field::name));
+    }
+
+    /** Returns the line of a row, which need not be in the table. Use it for rows that do not fit in memory together. */
+    public static <R> String line(DataTable<R> table, R row) {
+        return line(table.fields().stream().map(field -> field.value().apply(row)));
+    }
+
+    private static String line(Stream<?> values) {
+        return values.map(Csv::field).collect(Collectors.joining(",", "", "\n"));
+    }
+
+    /** Returns the text of a value, or of the content of an {@code Optional}. */
+    static String text(Object value) {
+        return value instanceof Optional<?> optional ? optional.map(Csv::text).orElse("") : value.toString();
     }
 
     private static String field(Object value) {
-        if (value instanceof Optional<?> optional) {
-            return optional.map(Csv::field).orElse("");
-        }
-        String raw = value.toString();
+        String raw = text(value);
         boolean plain = raw.chars().noneMatch(c -> c == ',' || c == '"' || c == '\n' || c == '\r');
         return plain && raw.equals(raw.strip()) ? raw : '"' + raw.replace("\"", "\"\"") + '"';
-    }
-
-    @Override
-    public String toString() {
-        return text.toString();
     }
 }

@@ -1,18 +1,16 @@
 package io.ringsim.report;
 
-import static io.ringsim.report.HtmlParts.cell;
 import static io.ringsim.report.Markup.element;
 
 import io.ringsim.data.Amounts;
 import io.ringsim.report.Markup.Element;
-import io.ringsim.ring.NodeId;
 import io.ringsim.scenario.explain.KeyHistory;
 import io.ringsim.scenario.explain.KeyHistory.Entry;
 import io.ringsim.scenario.explain.KeyHistory.Kind;
 import java.util.List;
 
 /** The section of the report that explains a failed data check: the failure, a chart of the replicas, and the events. */
-final class HistorySection {
+public final class HistorySection {
     private static final int ROWS_MAX = 1_000;
 
     private HistorySection() {}
@@ -52,25 +50,33 @@ final class HistorySection {
     }
 
     private static Element table(String caption, List<Entry> events) {
-        return HtmlParts.table(
+        return HtmlTable.of(
                 caption,
-                List.of("#Time", "Node", "Event", "Value", "#Timestamp", "Holds", "Detail"),
-                events.stream().map(HistorySection::row).toList());
+                table(events).without(""),
+                event -> event.event() + event.focus().map(focus -> " " + focus).orElse(""));
     }
 
-    private static Element row(Entry event) {
-        return element(
-                        "tr",
-                        event.event() + event.focus().map(focus -> " " + focus).orElse(""))
-                .add(
-                        HtmlParts.number(
-                                event.focus().map(focus -> focus.sign() + " ").orElse("")
-                                        + Amounts.timestamp(event.at())),
-                        cell(event.node().map(NodeId::value).orElse("")),
-                        cell(event.event()),
-                        cell(event.value()),
-                        HtmlParts.number(event.timestamp().map(String::valueOf).orElse("")),
-                        cell(event.holds().orElse("")),
-                        cell(event.detail()));
+    /** Returns the events as a table. The sign of an event's focus has a column without a heading; HTML shows it with the time. */
+    public static DataTable<Entry> table(List<Entry> events) {
+        return DataTable.of(events)
+                .text("", event -> event.focus().map(KeyHistory.Focus::sign))
+                .timestamp("Time", Entry::at)
+                .csv("at")
+                .html((event, time) -> element("td", "number")
+                        .text(event.focus().map(focus -> focus.sign() + " ").orElse("") + time))
+                .text("Node", Entry::node)
+                .csv("node")
+                .text("Event", Entry::event)
+                .csv("event")
+                .text("Value", Entry::value)
+                .csv("value")
+                .number("Timestamp", Entry::timestamp)
+                .csv("timestamp")
+                .text("Holds", Entry::holds)
+                .csv("holds")
+                .text("Detail", Entry::detail)
+                .csv("detail")
+                .csv("until", Entry::until)
+                .csv("focus", Entry::focus);
     }
 }

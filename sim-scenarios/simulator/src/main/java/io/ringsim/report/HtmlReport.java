@@ -1,14 +1,10 @@
 package io.ringsim.report;
 
-import static io.ringsim.report.HtmlParts.cell;
-import static io.ringsim.report.HtmlParts.number;
 import static io.ringsim.report.HtmlParts.paragraph;
 import static io.ringsim.report.Markup.element;
 
-import io.ringsim.data.Amounts;
 import io.ringsim.report.Markup.Element;
 import io.ringsim.report.player.Script;
-import io.ringsim.ring.NodeId;
 import io.ringsim.scenario.explain.KeyHistory;
 import io.ringsim.scenario.log.RunEvent;
 import io.ringsim.scenario.log.RunResult;
@@ -31,13 +27,13 @@ final class HtmlReport {
     private final StoredRun stored;
     private final boolean inFolder;
     private final RunResult run;
-    private final List<NodesCsv.Row> nodes;
+    private final List<NodeTable.Row> nodes;
 
     private HtmlReport(StoredRun stored, boolean inFolder) {
         this.stored = stored;
         this.inFolder = inFolder;
         this.run = stored.result();
-        this.nodes = NodesCsv.rows(stored.before(), run.nodes());
+        this.nodes = NodeTable.rows(stored.before(), run.nodes());
     }
 
     /** Returns the report. If {@code inFolder} is true, the report links to the other files of the run folder. */
@@ -80,12 +76,16 @@ final class HtmlReport {
             sections.add(collapsible(
                     "nodes",
                     "Nodes before and after",
-                    List.of(NodeTable.of(nodes), BalanceTable.table(stored.before(), run.nodes()))));
+                    List.of(NodeTable.html(nodes), BalanceTable.table(stored.before(), run.nodes()))));
         }
         if (!run.resources().isEmpty()) {
-            sections.add(collapsible("resources", "Peak utilization", List.of(LoadTables.resources(run.resources()))));
+            var caption = "On the busiest node. Above 100%, the demand exceeded the capacity";
+            sections.add(collapsible(
+                    "resources",
+                    "Peak utilization",
+                    List.of(HtmlTable.of(caption, LoadTables.resources(run.resources())))));
         }
-        sections.add(collapsible("streams", "Streams", List.of(StreamTable.table(run))));
+        sections.add(collapsible("streams", "Streams", List.of(StreamTable.html(run))));
         sections.add(collapsible("network", "Network", List.of(TrafficTable.of(run.network()))));
         sections.add(collapsible("events", "Events", events()));
         sections.add(collapsible("identity", "Run details", List.of(Headline.identity(stored))));
@@ -133,21 +133,11 @@ final class HtmlReport {
         if (stored.events().isEmpty()) {
             return List.of(paragraph("No events were recorded."));
         }
-        String caption = stored.eventCount() > stored.events().size()
-                ? "The first " + stored.events().size() + " of " + Amounts.count(stored.eventCount())
-                        + " events; see events.ndjson for all"
-                : Amounts.count(stored.eventCount(), "event");
-        return List.of(HtmlParts.table(
-                caption,
-                List.of("#Time", "Node", "Event"),
-                stored.events().stream().map(HtmlReport::event).toList()));
-    }
-
-    private static Element event(RunEvent event) {
-        return element("tr")
-                .add(number(Amounts.timestamp(event.at())))
-                .add(cell(event.subject().map(NodeId::value).orElse("")))
-                .add(cell(LogLine.describe(event)));
+        var table = DataTable.of(stored.events())
+                .timestamp("Time", RunEvent::at)
+                .text("Node", RunEvent::subject)
+                .text("Event", LogLine::describe);
+        return List.of(HtmlTable.first(stored.events().size(), stored.eventCount(), "event", "events.ndjson", table));
     }
 
     private static Element footer() {

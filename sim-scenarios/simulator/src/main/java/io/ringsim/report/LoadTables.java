@@ -1,75 +1,71 @@
 package io.ringsim.report;
 
-import static io.ringsim.report.HtmlParts.number;
-import static io.ringsim.report.HtmlParts.rowHead;
 import static io.ringsim.report.Markup.element;
 
 import io.ringsim.data.Amounts;
 import io.ringsim.report.Markup.Element;
+import io.ringsim.scenario.log.RequestGroup;
 import io.ringsim.scenario.log.ResourceUse;
 import io.ringsim.scenario.log.RunResult;
 import io.ringsim.workload.RequestStats;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
 
-/** The report's tables of client requests and of resource utilization. */
-final class LoadTables {
+/** The tables of client requests and of resource utilization, for the command and the report. */
+public final class LoadTables {
+    /**
+     * The total or one group of requests.
+     *
+     * @param startsBlock whether the row is the first of its dimension, or of the phases of its step
+     */
+    public record ClientRow(String label, RequestStats stats, boolean startsBlock) {}
+
     private LoadTables() {}
 
-    /** Returns a table with the total and every group. A rule separates the dimensions, and the phases of each step. */
-    static Element clients(RunResult.ClientsRun clients) {
-        var rows = new ArrayList<Element>();
-        rows.add(row("all", clients.total()));
+    /** Returns a table with the total and the given groups. */
+    public static DataTable<ClientRow> clients(RequestStats total, List<RequestGroup> groups) {
+        var rows = new ArrayList<>(List.of(new ClientRow("all", total, false)));
         String previous = "";
-        for (var group : clients.groups()) {
+        for (var group : groups) {
             String block =
                     group.by().isPhase() ? "step " + group.name() : group.by().word();
-            var row = row(group.label(), group.stats());
-            rows.add(block.equals(previous) ? row : row.with("class", "first"));
+            rows.add(new ClientRow(group.label(), group.stats(), !block.equals(previous)));
             previous = block;
         }
-        return HtmlParts.table(
+        return DataTable.of(rows)
+                .text("Clients", ClientRow::label)
+                .count("Requests", row -> row.stats().count())
+                .count("Failed", row -> row.stats().failed())
+                .html(LoadTables::failures)
+                .percentage("Error rate", row -> row.stats().errorRate())
+                .html(LoadTables::failures)
+                .count("Retries", row -> row.stats().retries())
+                .duration("Mean", row -> row.stats().mean())
+                .duration("p50", row -> row.stats().p50())
+                .duration("p95", row -> row.stats().p95())
+                .duration("p99", row -> row.stats().p99())
+                .duration("p99.9", row -> row.stats().p999())
+                .duration("Max", row -> row.stats().max());
+    }
+
+    /** Returns the report's table of all groups, in which a rule separates the blocks. */
+    static Element clients(RunResult.ClientsRun clients) {
+        return HtmlTable.of(
                 "By workload, type, consistency level, datacenter, error and phase. Latencies include retries and failed requests.",
-                List.of(
-                        "Requests",
-                        "#Count",
-                        "#Failed",
-                        "#Error rate",
-                        "#Retries",
-                        "#Mean",
-                        "#p50",
-                        "#p95",
-                        "#p99",
-                        "#p99.9",
-                        "#Max"),
-                rows);
+                clients(clients.total(), clients.groups()),
+                row -> row.startsBlock() ? "first" : "");
     }
 
-    private static Element row(String label, RequestStats stats) {
-        var failures = element("td", stats.failed() > 0 ? "number bad" : "number");
-        return HtmlParts.row(
-                        rowHead(label),
-                        number(Amounts.count(stats.count())),
-                        failures.text(Amounts.count(stats.failed())),
-                        failures.text(Amounts.percentage(stats.errorRate())),
-                        number(Amounts.count(stats.retries())))
-                .add(Stream.of(stats.mean(), stats.p50(), stats.p95(), stats.p99(), stats.p999(), stats.max())
-                        .map(latency -> number(Amounts.duration(latency)))
-                        .toList());
+    private static Element failures(ClientRow row, String text) {
+        return element("td", row.stats().failed() > 0 ? "number bad" : "number").text(text);
     }
 
-    static Element resources(List<ResourceUse> resources) {
-        return HtmlParts.table(
-                "Above 100%, the demand exceeded the capacity",
-                List.of("Resource", "#Mean", "#Peak", "#Busiest node", "#Saturated for"),
-                resources.stream()
-                        .map(use -> HtmlParts.row(
-                                rowHead(use.resource().label()),
-                                number(Amounts.percentage(use.mean())),
-                                number(Amounts.percentage(use.peak())),
-                                number(use.node()),
-                                number(Amounts.duration(use.saturated()))))
-                        .toList());
+    public static DataTable<ResourceUse> resources(List<ResourceUse> resources) {
+        return DataTable.of(resources)
+                .text("Utilization", use -> use.resource().label())
+                .percentage("Mean", ResourceUse::mean)
+                .percentage("Peak", ResourceUse::peak)
+                .text("On", ResourceUse::node)
+                .number("Saturated", ResourceUse::saturated, time -> time.isZero() ? "-" : Amounts.duration(time));
     }
 }

@@ -1,50 +1,94 @@
 package io.ringsim.report;
 
-import static io.ringsim.report.HtmlParts.cell;
-import static io.ringsim.report.HtmlParts.number;
-
 import io.ringsim.data.Amounts;
 import io.ringsim.report.Markup.Element;
+import io.ringsim.ring.Location;
+import io.ringsim.ring.NodeId;
 import io.ringsim.scenario.log.RunResult.NodeRun;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 
-/** A report table of all nodes at the end of the run. Values that changed are shown with their initial value. */
+/**
+ * The nodes that were in the ring at the start or the end of a run, sorted by name. The report shows values that changed
+ * with their initial value. In {@code nodes.csv}, the columns for a time at which the node was absent are empty.
+ */
 final class NodeTable {
     private static final int SHOWN = 200;
 
     private NodeTable() {}
 
-    static Element of(List<NodesCsv.Row> nodes) {
-        return HtmlParts.table(
-                nodes.size() > SHOWN
-                        ? "The first " + SHOWN + " of " + Amounts.count(nodes.size()) + " nodes; see nodes.csv for all"
-                        : Amounts.count(nodes.size(), "node"),
-                List.of("Node", "Datacenter, rack", "State", "#Tokens", "#Load", "#Received", "#Sent", "#Owns"),
-                nodes.stream().limit(SHOWN).map(NodeTable::row).toList());
+    /** A node at the start and at the end of the run. At least one of the two is present. */
+    record Row(NodeId node, Optional<NodeRun> before, Optional<NodeRun> after) {
+        NodeRun latest() {
+            return after.or(() -> before).orElseThrow();
+        }
+
+        Location location() {
+            return latest().location();
+        }
     }
 
-    private static Element row(NodesCsv.Row node) {
-        var latest = node.latest();
-        return HtmlParts.row(
-                HtmlParts.rowHead(latest.node()),
-                cell(latest.location().datacenter() + ", " + latest.location().rack()),
-                cell(state(node)),
-                number(change(node, snapshot -> Amounts.count(snapshot.tokens().size()))),
-                number(change(node, snapshot -> Amounts.bytes(snapshot.load()))),
-                number(Amounts.bytes(latest.bytesIn())),
-                number(Amounts.bytes(latest.bytesOut())),
-                number(change(node, snapshot -> Amounts.percentage(snapshot.owns()))));
+    static List<Row> rows(List<NodeRun> before, List<NodeRun> after) {
+        Map<NodeId, Row> rows = new LinkedHashMap<>();
+        before.forEach(node -> rows.put(node.node(), new Row(node.node(), Optional.of(node), Optional.empty())));
+        after.forEach(node -> rows.merge(
+                node.node(),
+                new Row(node.node(), Optional.empty(), Optional.of(node)),
+                (old, now) -> new Row(old.node(), old.before(), now.after())));
+        return rows.values().stream()
+                .sorted(Comparator.comparing(row -> row.node().value(), NaturalOrder.INSTANCE))
+                .toList();
     }
 
-    private static String state(NodesCsv.Row node) {
+    static Element html(List<Row> nodes) {
+        return HtmlTable.first(SHOWN, nodes.size(), "node", "nodes.csv", table(nodes));
+    }
+
+    static String csv(StoredRun run) {
+        return Csv.of(table(rows(run.before(), run.result().nodes())));
+    }
+
+    private static DataTable<Row> table(List<Row> nodes) {
+        return DataTable.of(nodes)
+                .text("Node", Row::node)
+                .csv("node")
+                .text(
+                        "Datacenter, rack",
+                        row -> row.location().datacenter() + ", "
+                                + row.location().rack())
+                .text("State", NodeTable::state)
+                .number(
+                        "Tokens",
+                        row -> change(row, node -> Amounts.count(node.tokens().size())))
+                .number("Load", row -> change(row, node -> Amounts.bytes(node.load())))
+                .bytes("Received", row -> row.latest().bytesIn())
+                .bytes("Sent", row -> row.latest().bytesOut())
+                .number("Owns", row -> change(row, node -> Amounts.percentage(node.owns())))
+                .csv("datacenter", row -> row.location().datacenter())
+                .csv("rack", row -> row.location().rack())
+                .csv("state", row -> row.after().map(NodeRun::state))
+                .csv("up", row -> row.after().map(NodeRun::up))
+                .csv("tokens", row -> row.after().map(node -> node.tokens().size()))
+                .csv("load_bytes", row -> row.after().map(NodeRun::load))
+                .csv("bytes_received", row -> row.after().map(NodeRun::bytesIn))
+                .csv("bytes_sent", row -> row.after().map(NodeRun::bytesOut))
+                .csv("owns", row -> row.after().map(node -> Amounts.decimal(node.owns(), 6)))
+                .csv("load_bytes_before", row -> row.before().map(NodeRun::load))
+                .csv("owns_before", row -> row.before().map(node -> Amounts.decimal(node.owns(), 6)));
+    }
+
+    private static String state(Row node) {
         return node.after()
                 .map(snapshot -> snapshot.state() + (snapshot.up() ? ", up" : ", down"))
                 .orElse("gone");
     }
 
     /** Returns the node's value, or both the initial and the final value if they differ. */
-    private static String change(NodesCsv.Row node, Function<NodeRun, String> value) {
+    private static String change(Row node, Function<NodeRun, String> value) {
         String before = node.before().map(value).orElse("");
         String after = node.after().map(value).orElse("");
         return before.equals(after) ? after : HtmlParts.change(before, after);

@@ -1,63 +1,43 @@
 package io.ringsim.report;
 
-import static io.ringsim.report.HtmlParts.number;
-import static io.ringsim.report.HtmlParts.row;
-import static io.ringsim.report.HtmlParts.rowHead;
-import static io.ringsim.report.Markup.element;
-
 import io.ringsim.data.Amounts;
 import io.ringsim.report.Markup.Element;
 import io.ringsim.scenario.Expectation;
 import io.ringsim.scenario.log.RunResult;
-import java.util.List;
+import io.ringsim.scenario.log.RunResult.OperationRun;
+import io.ringsim.scenario.log.RunResult.SessionRun;
+import java.util.function.ToLongFunction;
 
 /** A report table of the operations of a run, with their outcomes and the data that they streamed. */
 final class Operations {
     private Operations() {}
 
     static Element table(RunResult run) {
-        return run.operations().isEmpty()
-                ? HtmlParts.paragraph("No operations were run.")
-                : HtmlParts.table(
-                        Amounts.count(run.operations().size(), "operation"),
-                        List.of(
-                                "Operation",
-                                "Outcome",
-                                "#Started",
-                                "#Duration",
-                                "#Peers",
-                                "#Received",
-                                "#Sent",
-                                "#Files",
-                                "#Retries"),
-                        run.operations().stream().map(Operations::operation).toList());
+        if (run.operations().isEmpty()) {
+            return HtmlParts.paragraph("No operations were run.");
+        }
+        var table = DataTable.of(run.operations())
+                .text("Operation", one -> one.operation() + " " + one.node())
+                .text(
+                        "Outcome",
+                        one -> RunJson.word(one.outcome()) + (one.reason().isEmpty() ? "" : ": " + one.reason()))
+                .html((one, text) -> HtmlParts.verdictCell(one.outcome() == Expectation.Outcome.COMPLETED, text))
+                .duration("Started", OperationRun::started)
+                .duration("Duration", one -> one.ended().minus(one.started()))
+                .count(
+                        "Peers",
+                        one -> one.sessions().stream()
+                                .map(SessionRun::peer)
+                                .distinct()
+                                .count())
+                .bytes("Received", one -> sum(one, SessionRun::bytesReceived))
+                .bytes("Sent", one -> sum(one, SessionRun::bytesSent))
+                .count("Files", one -> sum(one, SessionRun::filesReceived) + sum(one, SessionRun::filesSent))
+                .count("Retries", one -> sum(one, SessionRun::retries));
+        return HtmlTable.of(Amounts.count(run.operations().size(), "operation"), table);
     }
 
-    private static Element operation(RunResult.OperationRun operation) {
-        boolean good = operation.outcome() == Expectation.Outcome.COMPLETED;
-        String outcome =
-                RunJson.word(operation.outcome()) + (operation.reason().isEmpty() ? "" : ": " + operation.reason());
-        var sessions = operation.sessions();
-        return row(
-                rowHead(operation.operation() + " " + operation.node()),
-                element("td").add(HtmlParts.verdict(good, outcome)),
-                number(Amounts.duration(operation.started())),
-                number(Amounts.duration(operation.ended().minus(operation.started()))),
-                number(sessions.stream()
-                        .map(RunResult.SessionRun::peer)
-                        .distinct()
-                        .count()),
-                number(Amounts.bytes(sessions.stream()
-                        .mapToLong(RunResult.SessionRun::bytesReceived)
-                        .sum())),
-                number(Amounts.bytes(sessions.stream()
-                        .mapToLong(RunResult.SessionRun::bytesSent)
-                        .sum())),
-                number(Amounts.count(sessions.stream()
-                        .mapToLong(session -> session.filesReceived() + session.filesSent())
-                        .sum())),
-                number(sessions.stream()
-                        .mapToLong(RunResult.SessionRun::retries)
-                        .sum()));
+    private static long sum(OperationRun operation, ToLongFunction<SessionRun> value) {
+        return operation.sessions().stream().mapToLong(value).sum();
     }
 }

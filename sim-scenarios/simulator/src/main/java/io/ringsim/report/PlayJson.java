@@ -62,7 +62,7 @@ final class PlayJson {
         this.run = stored.result();
         this.recording = stored.recording();
         this.end = run.virtualTime().toMillis();
-        for (var row : NodesCsv.rows(stored.before(), run.nodes())) {
+        for (var row : NodeTable.rows(stored.before(), run.nodes())) {
             var location = row.latest().location();
             if (!places.contains(location)) {
                 places.add(location);
@@ -76,7 +76,7 @@ final class PlayJson {
     }
 
     /** Returns the node's initial tokens or, for a node that joined later, the tokens that it joined with. */
-    private List<Token> tokens(NodesCsv.Row row) {
+    private List<Token> tokens(NodeTable.Row row) {
         return row.before()
                 .map(NodeRun::tokens)
                 .filter(tokens -> !tokens.isEmpty())

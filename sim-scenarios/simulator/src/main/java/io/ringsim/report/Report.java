@@ -43,7 +43,7 @@ public final class Report {
             case "html" -> HtmlReport.of(run, false);
             case "svg" -> RingSvg.of(run);
             case "json" -> RunJson.pretty(run.result());
-            case "csv" -> StreamsCsv.of(run.result());
+            case "csv" -> StreamTable.csv(run.result());
             case "xml" -> JunitXml.of(run.result());
             default ->
                 throw new IllegalArgumentException(

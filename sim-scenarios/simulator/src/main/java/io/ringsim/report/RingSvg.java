@@ -23,8 +23,8 @@ final class RingSvg {
     static String of(StoredRun stored) {
         var before = stored.before();
         var after = stored.result().nodes();
-        var nodes = NodesCsv.rows(before, after);
-        var palette = new Palette(nodes.stream().map(NodesCsv.Row::node).toList());
+        var nodes = NodeTable.rows(before, after);
+        var palette = new Palette(nodes.stream().map(NodeTable.Row::node).toList());
         var out = new StringBuilder();
         element("svg")
                 .with("xmlns", "http://www.w3.org/2000/svg")
@@ -42,32 +42,32 @@ final class RingSvg {
     }
 
     /** Returns a band for the nodes that own ranges at the start of the run but not at the end. */
-    private static List<RingPicture.Band> bandsAtStart(List<NodesCsv.Row> nodes) {
+    private static List<RingPicture.Band> bandsAtStart(List<NodeTable.Row> nodes) {
         return List.of(
                 new RingPicture.Band("leaves", "Nodes that leave (dashed outer band)", nodesThat(nodes, true, false)));
     }
 
     /** Returns bands for the nodes that joined during the run, and for the nodes that are still leaving or moving. */
-    private static List<RingPicture.Band> bandsAtEnd(List<NodesCsv.Row> nodes) {
+    private static List<RingPicture.Band> bandsAtEnd(List<NodeTable.Row> nodes) {
         return List.of(
                 new RingPicture.Band("joined", "Nodes that joined (solid outer band)", nodesThat(nodes, false, true)),
                 new RingPicture.Band("leaves", "Nodes still leaving (dashed outer band)", inState(nodes, "LEAVING")),
                 new RingPicture.Band("leaves", "Nodes still moving (dashed outer band)", inState(nodes, "MOVING")));
     }
 
-    private static List<NodeId> nodesThat(List<NodesCsv.Row> nodes, boolean ownedBefore, boolean ownAfter) {
+    private static List<NodeId> nodesThat(List<NodeTable.Row> nodes, boolean ownedBefore, boolean ownAfter) {
         return nodes.stream()
                 .filter(node -> owns(node.before()) == ownedBefore && owns(node.after()) == ownAfter)
-                .map(NodesCsv.Row::node)
+                .map(NodeTable.Row::node)
                 .toList();
     }
 
-    private static List<NodeId> inState(List<NodesCsv.Row> nodes, String state) {
+    private static List<NodeId> inState(List<NodeTable.Row> nodes, String state) {
         return nodes.stream()
                 .filter(node -> node.after()
                         .filter(after -> after.state().equals(state))
                         .isPresent())
-                .map(NodesCsv.Row::node)
+                .map(NodeTable.Row::node)
                 .toList();
     }
 

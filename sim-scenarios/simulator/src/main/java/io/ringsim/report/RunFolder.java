@@ -207,8 +207,8 @@ public final class RunFolder implements RunListener, AutoCloseable {
             FolderFiles.write(folder.resolve(HOSTS_LOG), merged.collect(Collectors.joining("\n", "", "\n")));
         }
         var run = record.with(result, folder);
-        FolderFiles.write(folder.resolve(STREAMS), StreamsCsv.of(result));
-        FolderFiles.write(folder.resolve(NODES), NodesCsv.of(run));
+        FolderFiles.write(folder.resolve(STREAMS), StreamTable.csv(result));
+        FolderFiles.write(folder.resolve(NODES), NodeTable.csv(run));
         FolderFiles.write(folder.resolve(JUNIT), JunitXml.of(result));
         FolderFiles.write(folder.resolve(REPORT), HtmlReport.of(run, keyHistory, true));
         FolderFiles.write(folder.resolve(VERDICT), RunJson.pretty(result));

@@ -1,23 +1,76 @@
 package io.ringsim.report;
 
-import static io.ringsim.report.HtmlParts.cell;
-import static io.ringsim.report.HtmlParts.number;
-import static io.ringsim.report.HtmlParts.row;
-import static io.ringsim.report.HtmlParts.rowHead;
-
-import io.ringsim.data.Amounts;
 import io.ringsim.report.Markup.Element;
 import io.ringsim.scenario.log.RunResult;
 import io.ringsim.scenario.log.RunResult.OperationRun;
 import io.ringsim.scenario.log.RunResult.SessionRun;
+import java.time.Duration;
 import java.util.ArrayList;
-import java.util.List;
+import java.util.Locale;
 
-/** A report table of the stream sessions of a run. */
+/**
+ * The stream sessions of a run, for the report and {@code streams.csv}. The file has the column names of Cassandra's
+ * {@code system_views.streaming} where they apply, and milliseconds of virtual time.
+ */
 final class StreamTable {
     private static final int SHOWN = 100;
 
+    private record Row(String id, OperationRun operation, SessionRun session) {
+        Duration duration() {
+            return session.ended().minus(session.started());
+        }
+    }
+
     private StreamTable() {}
+
+    static Element html(RunResult run) {
+        var table = table(run);
+        return HtmlTable.first(SHOWN, table.rows().size(), "session", "streams.csv", table);
+    }
+
+    static String csv(RunResult run) {
+        return Csv.of(table(run));
+    }
+
+    private static DataTable<Row> table(RunResult run) {
+        var rows = new ArrayList<Row>();
+        int operations = 0;
+        for (var operation : run.operations()) {
+            operations++;
+            int sessions = 0;
+            for (var session : operation.sessions()) {
+                rows.add(new Row("op" + operations + "-s" + ++sessions, operation, session));
+            }
+        }
+        return DataTable.of(rows)
+                .csv("id", Row::id)
+                .csv("node", row -> row.session.node())
+                .text("Operation", row -> row.operation.operation() + " " + row.operation.node())
+                .csv("operation", row -> row.operation.operation())
+                .text("Session", row -> direction(row.session))
+                .csv("peers", row -> row.session.peer())
+                .csv("status", row -> status(row.session.state()))
+                .text("State", row -> row.session.state())
+                .csv("state")
+                .html((row, state) -> row.session.failure().isEmpty()
+                        ? Markup.element("td").text(state)
+                        : HtmlParts.verdictCell(false, state + ": " + row.session.failure()))
+                .duration("Started", row -> row.session.started())
+                .csv("started_millis", row -> row.session.started().toMillis())
+                .csv("ended_millis", row -> row.session.ended().toMillis())
+                .duration("Duration", Row::duration)
+                .csv("duration_millis", row -> row.duration().toMillis())
+                .csv("failure_cause", row -> row.session.failure())
+                .bytes("Received", row -> row.session.bytesReceived())
+                .csv("bytes_received")
+                .bytes("Sent", row -> row.session.bytesSent())
+                .csv("bytes_sent")
+                .count("Files", row -> row.session.filesReceived() + row.session.filesSent())
+                .csv("files_received", row -> row.session.filesReceived())
+                .csv("files_sent", row -> row.session.filesSent())
+                .count("Retries", row -> row.session.retries())
+                .csv("retries");
+    }
 
     /** Returns the direction of the transfer, such as {@code n2 → n7}. */
     private static String direction(SessionRun session) {
@@ -29,43 +82,15 @@ final class StreamTable {
                 : session.peer() + " \u2192 " + session.node();
     }
 
-    static Element table(RunResult run) {
-        var rows = new ArrayList<Element>();
-        for (var operation : run.operations()) {
-            operation.sessions().forEach(session -> rows.add(tableRow(operation, session)));
+    /** Maps a session state to the {@code status} value of {@code system_views.streaming}. */
+    private static String status(String state) {
+        String lower = state.toLowerCase(Locale.ROOT);
+        if (lower.startsWith("complete")) {
+            return "success";
         }
-        String caption = rows.size() > SHOWN
-                ? "The first " + SHOWN + " of " + Amounts.count(rows.size()) + " sessions; see streams.csv for all"
-                : Amounts.count(rows.size(), "session");
-        return HtmlParts.table(
-                caption,
-                List.of(
-                        "Operation",
-                        "Session",
-                        "State",
-                        "#Started",
-                        "#Duration",
-                        "#Received",
-                        "#Sent",
-                        "#Files",
-                        "#Retries"),
-                rows.subList(0, Math.min(rows.size(), SHOWN)));
-    }
-
-    private static Element tableRow(OperationRun operation, SessionRun session) {
-        boolean good = session.failure().isEmpty();
-        return row(
-                rowHead(operation.operation() + " " + operation.node()),
-                cell(direction(session)),
-                good
-                        ? cell(session.state())
-                        : Markup.element("td")
-                                .add(HtmlParts.verdict(false, session.state() + ": " + session.failure())),
-                number(Amounts.duration(session.started())),
-                number(Amounts.duration(session.ended().minus(session.started()))),
-                number(Amounts.bytes(session.bytesReceived())),
-                number(Amounts.bytes(session.bytesSent())),
-                number(Amounts.count(session.filesReceived() + session.filesSent())),
-                number(session.retries()));
+        if (lower.startsWith("fail")) {
+            return "failure";
+        }
+        return lower.startsWith("init") ? "init" : "start";
     }
 }

@@ -1,14 +1,9 @@
 package io.ringsim.report;
 
-import static io.ringsim.report.HtmlParts.number;
-import static io.ringsim.report.HtmlParts.rowHead;
-
 import io.ringsim.data.Amounts;
 import io.ringsim.report.Markup.Element;
-import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
-import java.util.TreeMap;
-import org.jspecify.annotations.Nullable;
 
 /** A report table of the network counters. The counters {@code messages.KIND} and {@code bytes.KIND} share a row. */
 final class TrafficTable {
@@ -21,17 +16,21 @@ final class TrafficTable {
         if (counters.isEmpty()) {
             return HtmlParts.paragraph("No network traffic was recorded.");
         }
-        var rows = new TreeMap<String, Element>(NaturalOrder.INSTANCE);
-        counters.keySet().forEach(counter -> {
-            String kind = kind(counter);
-            rows.put(
-                    kind,
-                    HtmlParts.row(
-                            rowHead(kind),
-                            number(counted(counters.get(kind.equals(counter) ? counter : MESSAGES + kind))),
-                            number(size(counters.get(BYTES + kind)))));
-        });
-        return HtmlParts.table("Messages by kind", List.of("Kind", "#Messages", "#Bytes"), List.copyOf(rows.values()));
+        var kinds = counters.keySet().stream()
+                .map(TrafficTable::kind)
+                .distinct()
+                .sorted(NaturalOrder.INSTANCE)
+                .toList();
+        var table = DataTable.of(kinds)
+                .text("Kind", kind -> kind)
+                .number(
+                        "Messages",
+                        kind -> Optional.ofNullable(counters.getOrDefault(MESSAGES + kind, counters.get(kind)))
+                                .map(Amounts::count))
+                .number(
+                        "Bytes",
+                        kind -> Optional.ofNullable(counters.get(BYTES + kind)).map(Amounts::bytes));
+        return HtmlTable.of("Messages by kind", table);
     }
 
     private static String kind(String counter) {
@@ -39,13 +38,5 @@ final class TrafficTable {
             return counter.substring(MESSAGES.length());
         }
         return counter.startsWith(BYTES) ? counter.substring(BYTES.length()) : counter;
-    }
-
-    private static String counted(@Nullable Long amount) {
-        return amount == null ? "" : Amounts.count(amount);
-    }
-
-    private static String size(@Nullable Long amount) {
-        return amount == null ? "" : Amounts.bytes(amount);
     }
 }

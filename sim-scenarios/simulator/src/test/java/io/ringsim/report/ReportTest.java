@@ -107,7 +107,7 @@ class ReportTest {
         var run = Samples.hostile(name);
 
         assertAllSessionsIn(Read.csv(Report.render(run, "csv")), run.result());
-        assertThat(Read.csv(NodesCsv.of(run)).get(1)).contains(name);
+        assertThat(Read.csv(NodeTable.csv(run)).get(1)).contains(name);
     }
 
     private static void assertAllSessionsIn(List<List<String>> rows, RunResult run) {

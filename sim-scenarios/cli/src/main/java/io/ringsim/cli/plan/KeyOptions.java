@@ -1,9 +1,12 @@
 package io.ringsim.cli.plan;
 
 import io.ringsim.cli.terminal.Shell;
+import io.ringsim.input.BadInput;
 import io.ringsim.input.Problem;
 import io.ringsim.input.Problems;
 import io.ringsim.input.Source;
+import io.ringsim.ring.Partitioner;
+import io.ringsim.ring.Token;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HexFormat;
@@ -43,8 +46,13 @@ final class KeyOptions {
             return text;
         }
 
-        byte[] bytes() {
-            return bytes.clone();
+        /** Returns the key's token, or throws {@link BadInput} if the partitioner rejects the key. */
+        Token token(Partitioner partitioner) {
+            try {
+                return partitioner.token(bytes);
+            } catch (IllegalArgumentException invalid) {
+                throw BadInput.in("KEY '" + text + "'", String.valueOf(invalid.getMessage()), "");
+            }
         }
     }
 

@@ -3,6 +3,7 @@ package io.ringsim.cli.plan;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.ringsim.cli.terminal.Color;
 import io.ringsim.cli.terminal.Format;
+import io.ringsim.cli.terminal.Printout;
 import io.ringsim.cli.terminal.Shell;
 import io.ringsim.cli.terminal.Terminal;
 import io.ringsim.cli.terminal.TextTable;
@@ -16,7 +17,7 @@ import io.ringsim.plan.Balance;
 import io.ringsim.plan.Plan;
 import io.ringsim.plan.PlanVerdict;
 import io.ringsim.plan.Topology;
-import io.ringsim.report.Csv;
+import io.ringsim.report.DataTable;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.ReplicationStrategy;
 import io.ringsim.scenario.file.Replications;
@@ -68,36 +69,39 @@ final class PlanPrinter {
                         forecast.notes())
                 .flatMap(List::stream)
                 .toList();
-        switch (format) {
-            case TEXT -> shell.out().print(text());
-            case JSON -> {
-                var keyspaces = ranges.entrySet().stream()
-                        .map(each -> new Plan.KeyspacePlan(each.getKey(), each.getValue()))
-                        .toList();
-                shell.out().print(format.json(PlanJson.of(forecast, ring, Optional.of(keyspaces), notes)));
-            }
-            case NDJSON -> {
-                shell.out().print(format.json(PlanJson.of(forecast, ring, Optional.empty(), notes)));
-                ranges.forEach((keyspace, all) ->
-                        all.forEach(range -> shell.out().print(format.json(new KeyspaceRange(keyspace, range)))));
-            }
-            case CSV -> {
-                shell.printErr("Verdict: " + forecast.verdict()
-                        + forecast.failure()
-                                .map(plan -> ". " + plan.label() + ": " + plan.reason())
-                                .orElse(""));
-                forecast.warnings().forEach(warning -> shell.printErr("! " + warning));
-                var csv = new Csv("keyspace", "left", "right", "from", "to", "bytes");
-                ranges.forEach((keyspace, all) -> all.forEach(moved -> csv.row(
-                        keyspace,
-                        moved.range().left(),
-                        moved.range().right(),
-                        moved.from(),
-                        moved.to(),
-                        moved.bytes())));
-                shell.out().print(csv);
-            }
+        if (format == Format.CSV) {
+            shell.printErr("Verdict: " + forecast.verdict()
+                    + forecast.failure()
+                            .map(plan -> ". " + plan.label() + ": " + plan.reason())
+                            .orElse(""));
+            forecast.warnings().forEach(warning -> shell.printErr("! " + warning));
         }
+        var keyspaces = ranges.entrySet().stream()
+                .map(each -> new Plan.KeyspacePlan(each.getKey(), each.getValue()))
+                .toList();
+        var table = ranges(keyspaces);
+        new Printout(
+                        table,
+                        this::text,
+                        () -> PlanJson.of(forecast, ring, Optional.of(keyspaces), notes),
+                        () -> Stream.concat(
+                                        Stream.of(PlanJson.of(forecast, ring, Optional.empty(), notes)),
+                                        table.rows().stream())
+                                .toList())
+                .print(shell, format);
+    }
+
+    private static DataTable<KeyspaceRange> ranges(List<Plan.KeyspacePlan> keyspaces) {
+        var rows = keyspaces.stream()
+                .flatMap(keyspace -> keyspace.fetch().stream().map(range -> new KeyspaceRange(keyspace.name(), range)))
+                .toList();
+        return DataTable.of(rows)
+                .csv("keyspace", KeyspaceRange::keyspace)
+                .csv("left", row -> row.range.range().left())
+                .csv("right", row -> row.range.range().right())
+                .csv("from", row -> row.range.from())
+                .csv("to", row -> row.range.to())
+                .csv("bytes", row -> row.range.bytes());
     }
 
     private String text() {
@@ -110,8 +114,7 @@ final class PlanPrinter {
         boolean isSingle = forecast.change().kind() == Change.Kind.OPERATION;
         Plan first = forecast.plans().get(0);
         if (!isSingle || !first.peers().isEmpty()) {
-            text.append(terminal.fit((isSingle ? peers(first) : steps()).toString()))
-                    .append('\n');
+            text.append(terminal.fit(isSingle ? peers(first) : steps())).append('\n');
         }
         if (forecast.verdict().works()) {
             duration();
@@ -177,47 +180,49 @@ final class PlanPrinter {
                         + (wasMember ? plan.before() : plan.after()).ring().location(node) + ")";
     }
 
-    private static TextTable peers(Plan plan) {
-        var table = new TextTable("Streams from", "To", ">Ranges", ">Bytes", ">Files");
-        plan.peers().stream()
+    private static String peers(Plan plan) {
+        var largest = plan.peers().stream()
                 .sorted(Comparator.comparingLong(peer -> -peer.bytes()))
                 .limit(MAX_ROWS)
-                .forEach(peer -> table.row(
-                        peer.from().value(),
-                        peer.to().value(),
-                        Amounts.count(peer.ranges()),
-                        Amounts.bytes(peer.bytes()),
-                        Amounts.count(peer.files())));
+                .toList();
+        var table = new TextTable(DataTable.of(largest)
+                .text("Streams from", Plan.PeerPlan::from)
+                .text("To", Plan.PeerPlan::to)
+                .count("Ranges", Plan.PeerPlan::ranges)
+                .bytes("Bytes", Plan.PeerPlan::bytes)
+                .count("Files", Plan.PeerPlan::files));
         if (plan.peers().size() > MAX_ROWS) {
-            table.row("... and " + (plan.peers().size() - MAX_ROWS) + " more", "", "", "", "");
+            table.footer("... and " + (plan.peers().size() - MAX_ROWS) + " more");
         }
-        int ranges = plan.peers().stream().mapToInt(Plan.PeerPlan::ranges).sum();
-        return table.row(
-                "total", "", Amounts.count(ranges), Amounts.bytes(plan.totalBytes()), Amounts.count(plan.totalFiles()));
+        var ranges = Amounts.count(
+                plan.peers().stream().mapToInt(Plan.PeerPlan::ranges).sum());
+        return table.footer("total", "", ranges, Amounts.bytes(plan.totalBytes()), Amounts.count(plan.totalFiles()))
+                .toString();
     }
 
     /** A narrow terminal gets no verdicts, because the lines above the table name the failures and the risks. */
-    private TextTable steps() {
-        var table = new TextTable("Step", ">Streams", ">Time", "Fullest disk", ">Balance", "Verdict");
-        for (Plan plan : forecast.plans()) {
-            table.row(
-                    label(plan),
-                    Amounts.bytes(plan.totalBytes()),
-                    plan.verdict().works() ? Amounts.duration(plan.estimate().likely()) : "",
-                    plan.fullestDisk().map(Plan.DiskUse::toString).orElse(""),
-                    ratio(plan.after().rackSkew()),
-                    painted(plan.verdict()));
-        }
-        table.row(
-                "total",
-                Amounts.bytes(forecast.totalBytes()),
-                forecast.verdict().works()
-                        ? Amounts.duration(forecast.duration().likely())
-                        : "",
-                "",
-                "",
-                "");
-        return terminal.fits(table.toString()) ? table : table.withoutLastColumn();
+    private String steps() {
+        var table = DataTable.of(forecast.plans())
+                .text("Step", PlanPrinter::label)
+                .bytes("Streams", Plan::totalBytes)
+                .number(
+                        "Time",
+                        plan -> plan.verdict().works()
+                                ? Amounts.duration(plan.estimate().likely())
+                                : "")
+                .text("Fullest disk", Plan::fullestDisk)
+                .number("Balance", plan -> ratio(plan.after().rackSkew()));
+        var wide = withTotal(table.text("Verdict", plan -> painted(plan.verdict())));
+        return terminal.fits(wide) ? wide : withTotal(table);
+    }
+
+    private String withTotal(DataTable<Plan> steps) {
+        var time = forecast.verdict().works()
+                ? Amounts.duration(forecast.duration().likely())
+                : "";
+        return new TextTable(steps)
+                .footer("total", Amounts.bytes(forecast.totalBytes()), time)
+                .toString();
     }
 
     private void duration() {
@@ -303,7 +308,7 @@ final class PlanPrinter {
                 .collect(Collectors.joining(" to "));
     }
 
-    private static String ratio(double value) {
+    static String ratio(double value) {
         return String.format(Locale.ROOT, "%.2f", value);
     }
 

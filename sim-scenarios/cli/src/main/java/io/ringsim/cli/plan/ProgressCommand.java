@@ -5,12 +5,14 @@ import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.ringsim.cli.terminal.Arguments;
 import io.ringsim.cli.terminal.ExitCode;
 import io.ringsim.cli.terminal.OutputOptions;
+import io.ringsim.cli.terminal.Printout;
 import io.ringsim.cli.terminal.Shell;
 import io.ringsim.cli.terminal.TextTable;
 import io.ringsim.data.Amounts;
 import io.ringsim.input.Units;
 import io.ringsim.nodetool.NetstatsProgress;
-import io.ringsim.report.Csv;
+import io.ringsim.nodetool.NetstatsProgress.Peer;
+import io.ringsim.report.DataTable;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -66,7 +68,7 @@ public final class ProgressCommand implements Callable<Integer> {
     }
 
     @JsonInclude(JsonInclude.Include.ALWAYS)
-    private record Row(@JsonUnwrapped NetstatsProgress.Peer session, Optional<Long> remainingSeconds) {}
+    private record Row(@JsonUnwrapped Peer session, Optional<Long> remainingSeconds) {}
 
     @JsonInclude(JsonInclude.Include.ALWAYS)
     private record Document(
@@ -89,46 +91,49 @@ public final class ProgressCommand implements Callable<Integer> {
         List<Row> rows = progress.peers().stream()
                 .map(peer -> new Row(peer, peer.remaining().map(Duration::toSeconds)))
                 .toList();
-        shell.out()
-                .print(
-                        switch (output.format()) {
-                            case TEXT -> text(progress, remaining, limit);
-                            case JSON, NDJSON ->
-                                output.format()
-                                        .json(
-                                                new Document(
-                                                        "ringsim/progress/1",
-                                                        progress.mode(),
-                                                        progress.doneBytes(),
-                                                        progress.bytes(),
-                                                        measured,
-                                                        remaining.map(Duration::toSeconds),
-                                                        rows),
-                                                rows);
-                            case CSV -> csv(progress);
-                        });
+        var document = new Document(
+                "ringsim/progress/1",
+                progress.mode(),
+                progress.doneBytes(),
+                progress.bytes(),
+                measured,
+                remaining.map(Duration::toSeconds),
+                rows);
+        var table = table(progress.peers());
+        new Printout(table, () -> text(progress, remaining, limit, table), () -> document, () -> rows)
+                .print(shell, output.format());
         return ExitCode.OK;
     }
 
-    private static String csv(NetstatsProgress progress) {
-        var csv = new Csv(
-                "operation", "peer", "direction", "done_files", "files", "done_bytes", "bytes", "remaining_seconds");
-        progress.peers()
-                .forEach(peer -> csv.row(
-                        peer.operation(),
-                        peer.peer(),
-                        peer.direction(),
-                        peer.doneFiles(),
-                        peer.files(),
-                        peer.doneBytes(),
-                        peer.bytes(),
-                        peer.remaining()
-                                .map(time -> Long.toString(time.toSeconds()))
-                                .orElse("")));
-        return csv.toString();
+    private static DataTable<Peer> table(List<Peer> peers) {
+        return DataTable.of(peers)
+                .csv("operation", Peer::operation)
+                .text("Peer", Peer::peer)
+                .csv("peer")
+                .text("Direction", Peer::direction)
+                .csv("direction")
+                .number("Files", peer -> peer.doneFiles() + "/" + peer.files())
+                .csv("done_files", Peer::doneFiles)
+                .csv("files", Peer::files)
+                .bytes("Done", Peer::doneBytes)
+                .csv("done_bytes")
+                .number("Total", peer -> peer.hasUnknownSize() ? "unknown" : Amounts.bytes(peer.bytes()))
+                .csv("bytes", Peer::bytes)
+                .number("Progress", peer -> peer.hasUnknownSize() ? "-" : percentage(peer.doneBytes(), peer.bytes()))
+                .number("Rate", ProgressCommand::rate)
+                .number("Remaining", ProgressCommand::state)
+                .csv("remaining_seconds", peer -> peer.remaining().map(Duration::toSeconds));
     }
 
-    private static String text(NetstatsProgress progress, Optional<Duration> remaining, long limit) {
+    private static String rate(Peer peer) {
+        return (peer.remainingBytes() > 0 || peer.hasUnknownSize())
+                        && peer.bytesPerSecond().isPresent()
+                ? Amounts.bytes(Math.round(peer.bytesPerSecond().getAsDouble())) + "/s"
+                : "-";
+    }
+
+    private static String text(
+            NetstatsProgress progress, Optional<Duration> remaining, long limit, DataTable<Peer> table) {
         if (progress.peers().isEmpty()) {
             return "No streams are running."
                     + (progress.mode().isEmpty() ? "" : " The node is " + progress.mode() + ".")
@@ -136,25 +141,8 @@ public final class ProgressCommand implements Callable<Integer> {
                             ? " If that persists, check nodetool compactionstats, and the log for a failed stream.\n"
                             : "\n");
         }
-        var table = new TextTable("Peer", "Direction", ">Files", ">Done", ">Total", ">Progress", ">Rate", ">Remaining");
-        for (var peer : progress.peers()) {
-            table.row(
-                    peer.peer(),
-                    peer.direction(),
-                    peer.doneFiles() + "/" + peer.files(),
-                    Amounts.bytes(peer.doneBytes()),
-                    peer.hasUnknownSize() ? "unknown" : Amounts.bytes(peer.bytes()),
-                    peer.hasUnknownSize() ? "-" : percentage(peer.doneBytes(), peer.bytes()),
-                    (peer.remainingBytes() > 0 || peer.hasUnknownSize())
-                                    && peer.bytesPerSecond().isPresent()
-                            ? Amounts.bytes(Math.round(peer.bytesPerSecond().getAsDouble())) + "/s"
-                            : "-",
-                    state(peer));
-        }
-        return progress.peers().stream()
-                        .map(NetstatsProgress.Peer::operation)
-                        .distinct()
-                        .collect(Collectors.joining(", "))
+
+        return progress.peers().stream().map(Peer::operation).distinct().collect(Collectors.joining(", "))
                 + ": "
                 + (progress.hasUnknownSize()
                         ? "running, " + Amounts.bytes(progress.doneBytes())
@@ -162,10 +150,10 @@ public final class ProgressCommand implements Callable<Integer> {
                         : percentage(progress.doneBytes(), progress.bytes()) + " done, "
                                 + Amounts.bytes(progress.doneBytes()) + " of "
                                 + Amounts.bytes(progress.bytes()) + ". " + outlook(progress, remaining, limit))
-                + "\n\n" + table;
+                + "\n\n" + TextTable.of(table);
     }
 
-    private static String state(NetstatsProgress.Peer peer) {
+    private static String state(Peer peer) {
         if (peer.waiting() || peer.isStalled()) {
             return peer.waiting() ? "waiting" : "stalled";
         }
@@ -192,7 +180,7 @@ public final class ProgressCommand implements Callable<Integer> {
                 .orElse("The time remaining is unknown: "
                         + Amounts.count(
                                 progress.peers().stream()
-                                        .filter(NetstatsProgress.Peer::isStalled)
+                                        .filter(Peer::isStalled)
                                         .count(),
                                 "session")
                         + " made no progress in " + measured + ".");

@@ -2,11 +2,11 @@ package io.ringsim.cli.plan;
 
 import io.ringsim.cli.terminal.ExitCode;
 import io.ringsim.cli.terminal.OutputOptions;
+import io.ringsim.cli.terminal.Printout;
 import io.ringsim.cli.terminal.Shell;
-import io.ringsim.cli.terminal.TextTable;
 import io.ringsim.host.Profile;
 import io.ringsim.input.BadInput;
-import io.ringsim.report.Csv;
+import io.ringsim.report.DataTable;
 import io.ringsim.ring.Keyspace;
 import io.ringsim.ring.LegacyReplicaOrder;
 import io.ringsim.ring.NetworkTopologyStrategy;
@@ -84,17 +84,21 @@ public final class ReplicasCommand implements Callable<Integer> {
             shell.printErr(
                     "Warning: nodetool status does not show where the tokens lie, so the real cluster has other replicas for these keys. Provide the output of nodetool ring.");
         }
-        print(rows);
+        var table = DataTable.of(rows)
+                .text("Key", Row::key)
+                .csv("key")
+                .number("Token", Row::token)
+                .csv("token")
+                .text("Replicas", row -> joined(row.natural, " "))
+                .csv("natural", row -> joined(row.natural, ";"))
+                .text("Pending", row -> joined(row.pending, " "))
+                .csv("pending", row -> joined(row.pending, ";"));
+        Printout.of(table).print(shell, output.format());
         return ExitCode.OK;
     }
 
     private static Row row(LoadedRing loaded, KeyOptions.Key key, Profile version) {
-        Token token;
-        try {
-            token = loaded.view().ring().partitioner().token(key.bytes());
-        } catch (IllegalArgumentException invalid) {
-            throw BadInput.in("KEY '" + key.text() + "'", String.valueOf(invalid.getMessage()), "");
-        }
+        Token token = key.token(loaded.view().ring().partitioner());
         if (loaded.keyspaces().isEmpty()) {
             return new Row(key.text(), token, loaded.described().orElseThrow().replicas(token), List.of());
         }
@@ -107,23 +111,6 @@ public final class ReplicasCommand implements Callable<Integer> {
                         ? LegacyReplicaOrder.of(topology, loaded.view().ring(), token)
                         : strategy.replicas(loaded.view().ring(), token),
                 loaded.view().pendingRanges(strategy).pending(token));
-    }
-
-    private void print(List<Row> rows) {
-        switch (output.format()) {
-            case TEXT -> {
-                var table = new TextTable("Key", ">Token", "Replicas", "Pending");
-                rows.forEach(row ->
-                        table.row(row.key, row.token.toString(), joined(row.natural, " "), joined(row.pending, " ")));
-                shell.out().print(table);
-            }
-            case JSON, NDJSON -> shell.out().print(output.format().json(rows, rows));
-            case CSV -> {
-                var csv = new Csv("key", "token", "natural", "pending");
-                rows.forEach(row -> csv.row(row.key, row.token, joined(row.natural, ";"), joined(row.pending, ";")));
-                shell.out().print(csv);
-            }
-        }
     }
 
     private static String joined(List<NodeId> nodes, String separator) {

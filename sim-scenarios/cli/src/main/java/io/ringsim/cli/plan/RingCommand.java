@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.ser.std.ToStringSerializer;
 import io.ringsim.cli.terminal.ExitCode;
 import io.ringsim.cli.terminal.Format;
 import io.ringsim.cli.terminal.OutputOptions;
+import io.ringsim.cli.terminal.Printout;
 import io.ringsim.cli.terminal.Shell;
 import io.ringsim.cli.terminal.TextTable;
 import io.ringsim.cli.terminal.TrustOption;
@@ -17,7 +18,7 @@ import io.ringsim.nodetool.ImportedNode;
 import io.ringsim.nodetool.NodetoolState;
 import io.ringsim.nodetool.UpOrDown;
 import io.ringsim.plan.Balance;
-import io.ringsim.report.Csv;
+import io.ringsim.report.DataTable;
 import io.ringsim.report.NaturalOrder;
 import io.ringsim.ring.Keyspace;
 import io.ringsim.ring.Location;
@@ -26,12 +27,12 @@ import io.ringsim.ring.RingView;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
 import java.util.OptionalDouble;
 import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
+import java.util.function.Supplier;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -97,6 +98,14 @@ public final class RingCommand implements Callable<Integer> {
         }
     }
 
+    private record Document(
+            String schema,
+            String partitioner,
+            String keyspace,
+            RingSummary summary,
+            List<Row> nodes,
+            List<Balance> balance) {}
+
     @Override
     public Integer call() {
         if (!live.isEmpty()) {
@@ -110,46 +119,18 @@ public final class RingCommand implements Callable<Integer> {
         LoadedRing loaded = ring.read(file, shell);
         List<Row> rows = rows(loaded);
         List<Balance> balances = balances(loaded);
-        if (output.format() == Format.CSV || output.format() == Format.NDJSON) {
+        if (output.format().hasOnlyRows()) {
             loaded.printNotes(shell);
         }
-        switch (output.format()) {
-            case TEXT -> {
-                shell.out().print(RingSummary.of(loaded, ring.arguments(file)).text());
-                text(loaded, rows, balances);
-            }
-            case JSON, NDJSON -> {
-                record Document(
-                        String schema,
-                        String partitioner,
-                        String keyspace,
-                        RingSummary summary,
-                        List<Row> nodes,
-                        List<Balance> balance) {}
-                String partitioner = loaded.view().ring().partitioner().name();
-                var document = new Document(
-                        "ringsim/ring/1",
-                        partitioner,
-                        keyspace(loaded),
-                        RingSummary.of(loaded, ring.arguments(file)),
-                        rows,
-                        balances);
-                shell.out().print(output.format().json(document, rows));
-            }
-            case CSV -> {
-                var csv = new Csv("node", "datacenter", "rack", "status", "state", "load", "tokens", "owns", "host_id");
-                rows.forEach(row -> csv.row(
-                        row.node(),
-                        row.location().datacenter(),
-                        row.location().rack(),
-                        row.liveness(),
-                        row.state(),
-                        row.load().isPresent() ? row.load().getAsLong() : "",
-                        row.tokens(),
-                        row.owns().isPresent() ? row.owns().getAsDouble() : "",
-                        row.hostId()));
-                shell.out().print(csv);
-            }
+        Supplier<RingSummary> summary = () -> RingSummary.of(loaded, ring.arguments(file));
+        String partitioner = loaded.view().ring().partitioner().name();
+        Printout.of(table(loaded, rows))
+                .withText(() -> summary.get().text() + text(loaded, rows, balances))
+                .withDocument(() ->
+                        new Document("ringsim/ring/1", partitioner, keyspace(loaded), summary.get(), rows, balances))
+                .print(shell, output.format());
+        if (output.format() == Format.TEXT && loaded.keyspaces().isEmpty()) {
+            shell.printErr("Note: Owns counts primary ranges only; use --replication to show effective ownership.");
         }
         return ExitCode.OK;
     }
@@ -212,51 +193,47 @@ public final class RingCommand implements Callable<Integer> {
         return share.isPresent() ? Amounts.percentage(share.getAsDouble()) : "?";
     }
 
-    private void text(LoadedRing loaded, List<Row> rows, List<Balance> balances) {
+    private static DataTable<Row> table(LoadedRing loaded, List<Row> rows) {
         boolean effective = !loaded.keyspaces().isEmpty();
-        boolean showsPrimary = effective && loaded.hasRealTokens();
+        var table = DataTable.of(rows)
+                .text("--", Row::code)
+                .text("Address", Row::node)
+                .csv("node")
+                .csv("datacenter", row -> row.location().datacenter())
+                .csv("rack", row -> row.location().rack())
+                .csv("status", Row::liveness)
+                .csv("state", Row::state)
+                .text(
+                        "Load",
+                        row -> row.load().isPresent() ? Amounts.bytes(row.load().getAsLong()) : "?")
+                .csv("load", row -> row.load().isPresent() ? row.load().getAsLong() : "")
+                .text("Tokens", Row::tokens)
+                .csv("tokens")
+                .text(effective ? "Owns (effective)" : "Owns", row -> percentage(row.owns()))
+                .csv("owns", row -> row.owns().isPresent() ? row.owns().getAsDouble() : "")
+                .text("Host ID", Row::hostId)
+                .csv("host_id")
+                .text("Rack", row -> row.location().rack());
+        return effective && loaded.hasRealTokens() ? table.text("Primary", row -> percentage(row.primary())) : table;
+    }
+
+    private static String text(LoadedRing loaded, List<Row> rows, List<Balance> balances) {
+        var text = new StringBuilder();
         for (String datacenter : loaded.datacenters()) {
             String title = "Datacenter: " + datacenter;
-            shell.out().print(title + "\n" + "=".repeat(title.length()) + "\n");
-            shell.out().print("Status=Up/Down\n|/ State=Normal/Leaving/Joining/Moving\n");
-            var table = new TextTable(
-                    "--",
-                    "Address",
-                    "Load",
-                    "Tokens",
-                    effective ? "Owns (effective)" : "Owns",
-                    "Host ID",
-                    "Rack",
-                    showsPrimary ? "Primary" : "");
-            rows.stream()
-                    .filter(row -> row.location().datacenter().equals(datacenter))
-                    .forEach(row -> table.row(
-                            row.code(),
-                            row.node().value(),
-                            row.load().isPresent() ? Amounts.bytes(row.load().getAsLong()) : "?",
-                            Integer.toString(row.tokens()),
-                            percentage(row.owns()),
-                            row.hostId(),
-                            row.location().rack(),
-                            showsPrimary ? percentage(row.primary()) : ""));
-            shell.out().print(table + "\n");
+            var own = rows.stream().filter(row -> row.location().datacenter().equals(datacenter));
+            text.append(title + "\n" + "=".repeat(title.length()) + "\n")
+                    .append("Status=Up/Down\n|/ State=Normal/Leaving/Joining/Moving\n")
+                    .append(TextTable.of(table(loaded, own.toList())) + "\n");
         }
-        var table = new TextTable("Datacenter", "Keyspace", ">Nodes", ">Min", ">Mean", ">Max", ">Max/Mean");
-        for (Balance balance : balances) {
-            table.row(
-                    balance.datacenter(),
-                    balance.keyspace().isEmpty() ? "(primary)" : balance.keyspace(),
-                    Integer.toString(balance.nodes()),
-                    Amounts.percentage(balance.min()),
-                    Amounts.percentage(balance.mean()),
-                    Amounts.percentage(balance.max()),
-                    String.format(Locale.ROOT, "%.2f", balance.skew()));
-        }
-        if (!balances.isEmpty()) {
-            shell.out().print("Balance\n" + table);
-        }
-        if (!effective) {
-            shell.printErr("Note: Owns counts primary ranges only; use --replication to show effective ownership.");
-        }
+        var table = DataTable.of(balances)
+                .text("Datacenter", Balance::datacenter)
+                .text("Keyspace", balance -> balance.keyspace().isEmpty() ? "(primary)" : balance.keyspace())
+                .number("Nodes", Balance::nodes)
+                .percentage("Min", Balance::min)
+                .percentage("Mean", Balance::mean)
+                .percentage("Max", Balance::max)
+                .number("Max/Mean", Balance::skew, PlanPrinter::ratio);
+        return text + (balances.isEmpty() ? "" : "Balance\n" + TextTable.of(table));
     }
 }

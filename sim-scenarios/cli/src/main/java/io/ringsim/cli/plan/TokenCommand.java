@@ -3,14 +3,11 @@ package io.ringsim.cli.plan;
 import io.ringsim.cli.terminal.Arguments;
 import io.ringsim.cli.terminal.ExitCode;
 import io.ringsim.cli.terminal.OutputOptions;
+import io.ringsim.cli.terminal.Printout;
 import io.ringsim.cli.terminal.Shell;
-import io.ringsim.cli.terminal.TextTable;
-import io.ringsim.input.BadInput;
-import io.ringsim.report.Csv;
+import io.ringsim.report.DataTable;
 import io.ringsim.ring.Partitioner;
 import io.ringsim.ring.Token;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -51,31 +48,15 @@ public final class TokenCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         Partitioner selected = Arguments.partitioner(partitioner);
-        var rows = new ArrayList<Row>();
-        for (KeyOptions.Key key : keys.read(shell)) {
-            try {
-                rows.add(new Row(key.text(), selected.token(key.bytes())));
-            } catch (IllegalArgumentException invalid) {
-                throw BadInput.in("KEY '" + key.text() + "'", String.valueOf(invalid.getMessage()), "");
-            }
-        }
-        print(rows);
+        var rows = keys.read(shell).stream()
+                .map(key -> new Row(key.text(), key.token(selected)))
+                .toList();
+        var table = DataTable.of(rows)
+                .text("Key", Row::key)
+                .csv("key")
+                .number("Token", Row::token)
+                .csv("token");
+        Printout.of(table).print(shell, output.format());
         return ExitCode.OK;
-    }
-
-    private void print(List<Row> rows) {
-        switch (output.format()) {
-            case TEXT -> {
-                var table = new TextTable("Key", ">Token");
-                rows.forEach(row -> table.row(row.key, row.token.toString()));
-                shell.out().print(table);
-            }
-            case JSON, NDJSON -> shell.out().print(output.format().json(rows, rows));
-            case CSV -> {
-                var csv = new Csv("key", "token");
-                rows.forEach(row -> csv.row(row.key, row.token));
-                shell.out().print(csv);
-            }
-        }
     }
 }

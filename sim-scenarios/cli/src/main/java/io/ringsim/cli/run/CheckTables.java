@@ -5,6 +5,8 @@ import io.ringsim.cli.terminal.Terminal;
 import io.ringsim.cli.terminal.TextTable;
 import io.ringsim.data.Amounts;
 import io.ringsim.report.CheckText;
+import io.ringsim.report.Checks;
+import io.ringsim.report.DataTable;
 import io.ringsim.scenario.log.RunResult;
 import io.ringsim.sweep.CheckCoverage;
 import java.util.List;
@@ -23,20 +25,12 @@ final class CheckTables {
         var summary = "Checks: " + terminal.paint(Color.of(run.outcome()), CheckText.summary(run));
 
         var failed = terminal.paint(Color.RED, "FAILED");
-        var table = new TextTable("Check", "Result", "Detail");
-        run.expectations().stream()
-                .filter(one -> isVerbose || one.failsRun())
-                .forEach(one -> table.row(
-                        one.name(), one.failsRun() ? failed : one.status().toString(), one.detail()));
-        run.invariants().stream()
-                .filter(one -> isVerbose || one.failsRun())
-                .forEach(one ->
-                        table.row(one.name(), one.failsRun() ? failed : CheckText.status(one), CheckText.detail(one)));
+        var rows = Checks.rows(run).filter(row -> isVerbose || row.failsRun()).toList();
+        var table = TextTable.of(Checks.table(rows, row -> row.failsRun() ? failed : row.result()));
         if (!isVerbose) {
-            boolean hasRows = table.toString().lines().count() > 1;
-            return (hasRows ? table + "\n" : "") + summary + "; --verbose lists them\n";
+            return (rows.isEmpty() ? "" : table + "\n") + summary + "; --verbose lists them\n";
         }
-        var text = new StringBuilder().append(table).append('\n');
+        var text = new StringBuilder(table).append('\n');
         var tolerated = run.invariants().stream()
                 .flatMap(check -> CheckText.tolerated(check).stream().map(line -> "  " + check.name() + ": " + line))
                 .toList();
@@ -53,24 +47,19 @@ final class CheckTables {
         if (checks.isEmpty()) {
             return "";
         }
-        var table = new TextTable(
-                "Check, in seeds",
-                ">Ran",
-                ">Failed",
-                ">Skipped",
-                ">Not applicable",
-                ">Anomalies tolerated",
-                "Examined");
+        var table = TextTable.of(DataTable.of(checks)
+                .text("Check, in seeds", CheckCoverage::name)
+                .count("Ran", CheckCoverage::ran)
+                .count("Failed", CheckCoverage::failed)
+                .count("Skipped", CheckCoverage::skipped)
+                .count("Not applicable", CheckCoverage::notApplicable)
+                .count("Anomalies tolerated", CheckCoverage::tolerated)
+                .text(
+                        "Examined",
+                        check -> Amounts.count(check.examined()) + " "
+                                + CheckText.plural(check.unit(), check.examined())));
         var reasons = new StringBuilder();
         for (var check : checks) {
-            table.row(
-                    check.name(),
-                    Amounts.count(check.ran()),
-                    Amounts.count(check.failed()),
-                    Amounts.count(check.skipped()),
-                    Amounts.count(check.notApplicable()),
-                    Amounts.count(check.tolerated()),
-                    Amounts.count(check.examined()) + " " + CheckText.plural(check.unit(), check.examined()));
             check.skipReasons()
                     .forEach((reason, seeds) -> reasons.append(
                             "  " + check.name() + ", " + Amounts.count(seeds, "seed") + ": " + reason + "\n"));

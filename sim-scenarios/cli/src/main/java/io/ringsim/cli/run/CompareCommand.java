@@ -4,6 +4,7 @@ import io.ringsim.cli.terminal.Arguments;
 import io.ringsim.cli.terminal.ExitCode;
 import io.ringsim.cli.terminal.Format;
 import io.ringsim.cli.terminal.OutputOptions;
+import io.ringsim.cli.terminal.Printout;
 import io.ringsim.cli.terminal.Shell;
 import io.ringsim.cli.terminal.Terminal;
 import io.ringsim.cli.terminal.TextTable;
@@ -16,7 +17,7 @@ import io.ringsim.experiment.ScenarioResult;
 import io.ringsim.experiment.SuiteResult;
 import io.ringsim.experiment.Tolerances;
 import io.ringsim.input.BadInput;
-import io.ringsim.report.Csv;
+import io.ringsim.report.DataTable;
 import io.ringsim.report.RunFolder;
 import io.ringsim.report.RunJson;
 import io.ringsim.report.StoredRun;
@@ -117,11 +118,7 @@ public final class CompareCommand implements Callable<Integer> {
         StoredRun other = RunFolder.read(Arguments.read("RUN", second, Path::of));
         var comparison = RunComparison.of(one, other, this::select);
         var regressions = regressions(one, other);
-        shell.out()
-                .print(
-                        output.format() == Format.TEXT
-                                ? text(new Side(one), new Side(other), comparison)
-                                : data(new Side(one), new Side(other), comparison));
+        printout(new Side(one), new Side(other), comparison).print(shell, output.format());
         regressions.forEach(regression -> shell.printErr("Regression: " + regression));
         return regressions.isEmpty() ? ExitCode.OK : ExitCode.FAILED;
     }
@@ -172,27 +169,30 @@ public final class CompareCommand implements Callable<Integer> {
     }
 
     private String text(Side one, Side other, RunComparison comparison) {
-        var settings = new TextTable("Setting", "A", "B");
-        comparison.settings().stream()
-                .limit(SETTINGS_SHOWN)
-                .forEach(setting -> settings.row(
-                        setting.key(),
-                        setting.first().orElse("-"),
-                        setting.second().orElse("-")));
+        var settings = DataTable.of(
+                        comparison.settings().stream().limit(SETTINGS_SHOWN).toList())
+                .text("Setting", setting -> setting.key())
+                .text("A", setting -> setting.first().orElse("-"))
+                .text("B", setting -> setting.second().orElse("-"));
         int more = comparison.settings().size() - SETTINGS_SHOWN;
-        var table = new TextTable("Metric", ">A", ">B", ">Change", ">");
-        for (var change : comparison.metrics()) {
-            var metric = change.metric();
-            table.row(
-                    metric.name(),
-                    change.first().map(metric::format).orElse("-"),
-                    change.second().map(metric::format).orElse("-"),
-                    signed(change.absolute(), value -> metric.format(value).replace("%", " points")),
-                    signed(change.percent(), percent -> Amounts.decimal(percent, 1) + "%"));
-        }
+        var table = DataTable.of(comparison.metrics())
+                .text("Metric", change -> change.metric().name())
+                .number(
+                        "A",
+                        change -> change.first().map(change.metric()::format).orElse("-"))
+                .number(
+                        "B",
+                        change -> change.second().map(change.metric()::format).orElse("-"))
+                .number(
+                        "Change",
+                        change -> signed(
+                                change.absolute(),
+                                value -> change.metric().format(value).replace("%", " points")))
+                .number("", change -> signed(change.percent(), percent -> Amounts.decimal(percent, 1) + "%"));
         return "A  " + one.text(shell.terminal()) + "\nB  " + other.text(shell.terminal()) + "\n\n"
-                + (comparison.settings().isEmpty() ? "The settings are equal.\n" : settings)
-                + (more > 0 ? "... and " + more + " more; --format csv lists all of them\n" : "") + "\n" + table;
+                + (comparison.settings().isEmpty() ? "The settings are equal.\n" : TextTable.of(settings))
+                + (more > 0 ? "... and " + more + " more; --format csv lists all of them\n" : "") + "\n"
+                + TextTable.of(table);
     }
 
     private static String signed(Optional<Double> change, Function<Double, String> format) {
@@ -201,7 +201,7 @@ public final class CompareCommand implements Callable<Integer> {
                 .orElse("");
     }
 
-    private String data(Side one, Side other, RunComparison comparison) {
+    private Printout printout(Side one, Side other, RunComparison comparison) {
         var settings = comparison.settings().stream()
                 .map(setting -> new Row("setting", setting.key(), setting.first(), setting.second()))
                 .toList();
@@ -219,18 +219,16 @@ public final class CompareCommand implements Callable<Integer> {
         var rows = Stream.of(List.of(outcome), settings, changes)
                 .flatMap(List::stream)
                 .toList();
-        if (output.format() != Format.CSV) {
-            return output.format().json(new Document("ringsim/compare/1", one, other, settings, changes), rows);
-        }
-        var csv = new Csv("kind", "name", "first", "second", "change", "change_percent");
-        rows.forEach(row -> csv.row(
-                row.kind(),
-                row.name(),
-                cell(row.first()),
-                cell(row.second()),
-                cell(row.change()),
-                cell(row.changePercent())));
-        return csv.toString();
+        var table = DataTable.of(rows)
+                .csv("kind", Row::kind)
+                .csv("name", Row::name)
+                .csv("first", row -> cell(row.first()))
+                .csv("second", row -> cell(row.second()))
+                .csv("change", row -> cell(row.change()))
+                .csv("change_percent", row -> cell(row.changePercent()));
+        return Printout.of(table)
+                .withText(() -> text(one, other, comparison))
+                .withDocument(() -> new Document("ringsim/compare/1", one, other, settings, changes));
     }
 
     private static Optional<String> cell(Optional<?> value) {

@@ -5,9 +5,10 @@ import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import com.fasterxml.jackson.databind.util.RawValue;
 import io.ringsim.cli.terminal.Color;
 import io.ringsim.cli.terminal.Format;
+import io.ringsim.cli.terminal.Printout;
 import io.ringsim.cli.terminal.Shell;
 import io.ringsim.data.Amounts;
-import io.ringsim.report.Csv;
+import io.ringsim.report.DataTable;
 import io.ringsim.report.Divergence;
 import io.ringsim.report.RunDiff;
 import java.util.List;
@@ -38,17 +39,11 @@ final class DiffPrinter {
     }
 
     void print(RunDiff diff) {
-        switch (format) {
-            case TEXT -> shell.out().print(text(diff));
-            case JSON, NDJSON -> shell.out().print(format.json(json(diff)));
-            case CSV -> {
-                var csv = new Csv("field", "first", "second");
-                diff.first()
-                        .ifPresent(found ->
-                                found.fields().forEach(field -> csv.row(field.name(), field.first(), field.second())));
-                shell.out().print(csv);
-            }
-        }
+        var table = DataTable.of(diff.first().map(Divergence::fields).orElse(List.of()))
+                .csv("field", Divergence.Field::name)
+                .csv("first", Divergence.Field::first)
+                .csv("second", Divergence.Field::second);
+        new Printout(table, () -> text(diff), () -> json(diff), () -> List.of(json(diff))).print(shell, format);
     }
 
     private String text(RunDiff diff) {

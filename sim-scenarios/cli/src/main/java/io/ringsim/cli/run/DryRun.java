@@ -1,13 +1,14 @@
 package io.ringsim.cli.run;
 
 import io.ringsim.cli.terminal.Format;
+import io.ringsim.cli.terminal.Printout;
 import io.ringsim.cli.terminal.Shell;
 import io.ringsim.cli.terminal.TextTable;
 import io.ringsim.data.Amounts;
 import io.ringsim.plan.Estimate;
 import io.ringsim.plan.Plan;
 import io.ringsim.plan.PlanVerdict;
-import io.ringsim.report.Csv;
+import io.ringsim.report.DataTable;
 import io.ringsim.scenario.Scenario;
 import io.ringsim.scenario.Step;
 import io.ringsim.scenario.file.Experiment;
@@ -23,8 +24,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /** Prints the plan of each operation in a scenario without running the scenario. */
 final class DryRun {
@@ -99,11 +100,13 @@ final class DryRun {
                     .variants()) {
                 plans.put(variant, plan(variant.scenario(), seed));
             }
-            switch (format) {
-                case TEXT -> text(seed, plans);
-                case CSV -> csv(experiment.variants().get(0).values().keySet(), plans);
-                case JSON, NDJSON -> json(seed, plans);
-            }
+            var documents = documents(seed, plans);
+            new Printout(
+                            csv(experiment.variants().get(0).values().keySet(), plans),
+                            () -> text(seed, plans),
+                            () -> documents.size() == 1 ? documents.get(0) : documents,
+                            () -> documents)
+                    .print(shell, format);
             plans.keySet().stream()
                     .flatMap(variant -> variant.scenario().unplannedLoad().stream())
                     .distinct()
@@ -123,18 +126,22 @@ final class DryRun {
                 : lines(scenario, TimelinePlan.of(scenario, seed));
     }
 
-    private void csv(Set<String> keys, Map<Variant, List<PlannedStep>> plans) {
-        var csv = new Csv()
-                .row(Stream.concat(Stream.of("step", "bytes", "likely", "limited_by"), keys.stream())
-                        .toArray());
-        plans.forEach((variant, lines) -> lines.forEach(line -> csv.row(Stream.concat(
-                        Stream.of(line.step, line.bytes(), line.duration(), line.limitedBy()),
-                        variant.values().values().stream())
-                .toArray())));
-        shell.out().print(csv);
+    private static DataTable<?> csv(Set<String> keys, Map<Variant, List<PlannedStep>> plans) {
+        record Row(Variant variant, PlannedStep line) {}
+        var rows = new ArrayList<Row>();
+        plans.forEach((variant, lines) -> lines.forEach(line -> rows.add(new Row(variant, line))));
+        var table = DataTable.of(rows)
+                .csv("step", row -> row.line.step)
+                .csv("bytes", row -> row.line.bytes())
+                .csv("likely", row -> row.line.duration())
+                .csv("limited_by", row -> row.line.limitedBy());
+        for (String key : keys) {
+            table = table.csv(key, row -> row.variant.values().getOrDefault(key, ""));
+        }
+        return table;
     }
 
-    private void json(long seed, Map<Variant, List<PlannedStep>> plans) {
+    private static List<Document> documents(long seed, Map<Variant, List<PlannedStep>> plans) {
         var documents = new ArrayList<Document>();
         plans.forEach((variant, lines) -> documents.add(new Document(
                 "ringsim/dry-run/1",
@@ -143,20 +150,19 @@ final class DryRun {
                 seed,
                 variant.scenario().ring().nodes().size(),
                 lines.stream().map(PlannedStep::json).toList())));
-        shell.out().print(format.json(documents.size() == 1 ? documents.get(0) : documents, documents));
+        return documents;
     }
 
     /** Prints each variant, and then once the warnings that several variants all have. */
-    private void text(long seed, Map<Variant, List<PlannedStep>> plans) {
+    private static String text(long seed, Map<Variant, List<PlannedStep>> plans) {
         var common = new ArrayList<String>();
         if (plans.size() > 1) {
             common.addAll(warnings(plans.values().iterator().next()));
             plans.values().forEach(lines -> common.retainAll(warnings(lines)));
         }
-        plans.forEach((variant, lines) -> text(variant, seed, lines, common));
-        if (!common.isEmpty()) {
-            shell.out().print("\nIn every variant:\n" + String.join("", common));
-        }
+        var text = new StringBuilder();
+        plans.forEach((variant, lines) -> text.append(text(variant, seed, lines, common)));
+        return text + (common.isEmpty() ? "" : "\nIn every variant:\n" + String.join("", common));
     }
 
     private static List<String> warnings(List<PlannedStep> lines) {
@@ -165,26 +171,21 @@ final class DryRun {
                 .toList();
     }
 
-    private void text(Variant variant, long seed, List<PlannedStep> lines, List<String> omitted) {
+    private static String text(Variant variant, long seed, List<PlannedStep> lines, List<String> omitted) {
         Scenario scenario = variant.scenario();
-        var text = new StringBuilder();
-        text.append(variant.label(scenario.name()))
-                .append(", seed ")
-                .append(seed)
-                .append(": ");
-        text.append(scenario.ring().nodes().size()).append(" nodes, ");
-        text.append(scenario.ring().partitioner().name())
-                .append(", profile ")
-                .append(scenario.profile())
-                .append("\n\n");
-        var table = new TextTable("Step", ">Streams", ">Duration", "Limited by");
-        lines.forEach(line -> table.row(line.step, line.bytes(), line.duration(), line.limitedBy()));
-        text.append(table).append('\n');
-        warnings(lines).stream().filter(warning -> !omitted.contains(warning)).forEach(text::append);
-        text.append(Amounts.count(scenario.expect().size(), "expectation")).append("; limited to ");
-        text.append(Amounts.duration(scenario.limits().virtual())).append(" of virtual time or ");
-        text.append(Amounts.count(scenario.limits().events())).append(" events. Nothing was run.\n");
-        shell.out().print(text);
+        var table = DataTable.of(lines)
+                .text("Step", PlannedStep::step)
+                .number("Streams", PlannedStep::bytes)
+                .number("Duration", PlannedStep::duration)
+                .text("Limited by", PlannedStep::limitedBy);
+        var warnings = warnings(lines).stream().filter(warning -> !omitted.contains(warning));
+        return variant.label(scenario.name()) + ", seed " + seed + ": "
+                + scenario.ring().nodes().size() + " nodes, "
+                + scenario.ring().partitioner().name() + ", profile " + scenario.profile() + "\n\n"
+                + TextTable.of(table) + "\n" + warnings.collect(Collectors.joining())
+                + Amounts.count(scenario.expect().size(), "expectation") + "; limited to "
+                + Amounts.duration(scenario.limits().virtual()) + " of virtual time or "
+                + Amounts.count(scenario.limits().events()) + " events. Nothing was run.\n";
     }
 
     private static List<PlannedStep> lines(Scenario scenario, TimelinePlan timeline) {

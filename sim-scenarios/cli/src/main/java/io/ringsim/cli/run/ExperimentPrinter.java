@@ -11,6 +11,7 @@ import io.ringsim.experiment.SampleMean;
 import io.ringsim.experiment.SuiteResult;
 import io.ringsim.experiment.VariantResult;
 import io.ringsim.report.Csv;
+import io.ringsim.report.DataTable;
 import io.ringsim.report.Json;
 import io.ringsim.report.RunJson;
 import io.ringsim.scenario.log.RunResult;
@@ -22,7 +23,6 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
 import java.util.function.BiPredicate;
-import java.util.stream.Stream;
 
 /** Prints the results of {@code run}: a table that compares the variants, or one row of data for each run. */
 final class ExperimentPrinter {
@@ -91,7 +91,7 @@ final class ExperimentPrinter {
         } else if (metrics.isEmpty()) {
             return;
         }
-        String table = (result.keys().isEmpty() ? rowPerMetric() : rowPerVariant()).toString();
+        String table = TextTable.of(result.keys().isEmpty() ? rowPerMetric() : rowPerVariant());
         shell.out().print(shell.terminal().fit(table) + "\n");
         if (showsAnyMean((mean, runs) -> mean.ci95().isPresent())) {
             shell.out().print("Values are means over the seeds +/- their 95% confidence intervals.\n");
@@ -125,65 +125,51 @@ final class ExperimentPrinter {
         }
     }
 
-    private TextTable rowPerMetric() {
-        var table = new TextTable("Metric", ">Mean");
-        metrics.forEach(
-                metric -> table.row(metric.name(), result.variants().get(0).format(metric)));
-        return table;
+    private DataTable<RunMetric> rowPerMetric() {
+        return DataTable.of(metrics)
+                .text("Metric", RunMetric::name)
+                .number("Mean", result.variants().get(0)::format);
     }
 
-    private TextTable rowPerVariant() {
-        var keys = result.keys();
-        var table = new TextTable(cells(
-                keys.stream().map(result::heading),
-                Stream.of("Runs"),
-                metrics.stream().map(metric -> ">" + metric.name())));
-        for (var variant : result.variants()) {
-            table.row(cells(
-                    keys.stream().map(variant::value),
-                    Stream.of(ExperimentResult.outcomes(variant.totals()::count, sweepPrinter(variant)::verdict)),
-                    metrics.stream().map(variant::format)));
+    private DataTable<VariantResult> rowPerVariant() {
+        var table = result.byKeys()
+                .text(
+                        "Runs",
+                        variant -> ExperimentResult.outcomes(variant.totals()::count, sweepPrinter(variant)::verdict));
+        for (var metric : metrics) {
+            table = table.number(metric.name(), variant -> variant.format(metric));
         }
         return table;
     }
 
+    /** Prints a line for each run. Only one run at a time is in memory. */
     private void csv() {
-        var keys = result.keys();
-        shell.out()
-                .print(new Csv(cells(
-                        Stream.of(
-                                "scenario",
-                                "seed",
-                                "outcome",
-                                "reason",
-                                "virtual_time",
-                                "wall_time",
-                                "events",
-                                "trace_hash"),
-                        keys.stream(),
-                        metrics.stream().map(RunMetric::column))));
-        forEachRun((variant, run) -> {
-            var values = variant.metricsOf(run);
-            shell.out()
-                    .print(new Csv(cells(
-                            Stream.of(
-                                    variant.folder().name(),
-                                    run.seed(),
-                                    RunJson.word(run.outcome()),
-                                    run.reason(),
-                                    run.virtualTime(),
-                                    run.wallTime(),
-                                    run.events(),
-                                    run.traceHash()),
-                            keys.stream().map(variant::value),
-                            metrics.stream()
-                                    .map(metric ->
-                                            values.containsKey(metric) ? RunMetric.plain(values.get(metric)) : ""))));
-        });
+        var table = csvFields();
+        shell.out().print(Csv.header(table));
+        forEachRun((variant, run) -> shell.out().print(Csv.line(table, new Row(variant, run, variant.metricsOf(run)))));
     }
 
-    private static String[] cells(Stream<?>... groups) {
-        return Stream.of(groups).flatMap(group -> group.map(Object::toString)).toArray(String[]::new);
+    private record Row(VariantResult variant, RunResult run, Map<RunMetric, Double> values) {}
+
+    private DataTable<Row> csvFields() {
+        var table = DataTable.<Row>of(List.of())
+                .csv("scenario", row -> row.variant.folder().name())
+                .csv("seed", row -> row.run.seed())
+                .csv("outcome", row -> RunJson.word(row.run.outcome()))
+                .csv("reason", row -> row.run.reason())
+                .csv("virtual_time", row -> row.run.virtualTime())
+                .csv("wall_time", row -> row.run.wallTime())
+                .csv("events", row -> row.run.events())
+                .csv("trace_hash", row -> row.run.traceHash());
+        for (var key : result.keys()) {
+            table = table.csv(key, row -> row.variant.value(key));
+        }
+        for (var metric : metrics) {
+            table = table.csv(
+                    metric.column(),
+                    row -> Optional.ofNullable(row.values.get(metric)).map(RunMetric::plain));
+        }
+        return table;
     }
 
     /** Prints an indented document in which each run takes one line. Only one run at a time is in memory. */

@@ -4,15 +4,16 @@ import io.ringsim.cli.terminal.Arguments;
 import io.ringsim.cli.terminal.ExitCode;
 import io.ringsim.cli.terminal.Interrupt;
 import io.ringsim.cli.terminal.OutputOptions;
+import io.ringsim.cli.terminal.Printout;
 import io.ringsim.cli.terminal.ProgressStyle;
 import io.ringsim.cli.terminal.Shell;
 import io.ringsim.cli.terminal.TextTable;
 import io.ringsim.data.Amounts;
 import io.ringsim.input.BadInput;
-import io.ringsim.report.Csv;
+import io.ringsim.report.DataTable;
+import io.ringsim.report.HistorySection;
 import io.ringsim.report.RunFolder;
 import io.ringsim.report.StoredRun;
-import io.ringsim.ring.NodeId;
 import io.ringsim.scenario.Scenario;
 import io.ringsim.scenario.explain.HistoryRecorder;
 import io.ringsim.scenario.explain.KeyHistory;
@@ -141,74 +142,40 @@ public final class ExplainCommand implements Callable<Integer> {
             shell.printErr(
                     "Faults and operations on other nodes are not shown: " + history.unrelated() + ". See log.txt.");
         }
-        shell.out()
-                .print(
-                        switch (output.format()) {
-                            case TEXT ->
-                                history.scenario() + ", seed " + history.seed() + ": "
-                                        + history.location().describe() + "\n\n" + text(history.events(), true);
-                            case CSV -> csv(history);
-                            case JSON, NDJSON -> output.format().json(history, history.events());
-                        });
+        var title = history.scenario() + ", seed " + history.seed() + ": "
+                + history.location().describe();
+        Printout.of(HistorySection.table(history.events()))
+                .withText(() -> text(title, history.events()))
+                .withDocument(() -> history)
+                .print(shell, output.format());
     }
 
     private void print(MetadataRecorder.Log log) {
-
-        var csv = new Csv("at", "epoch", "hash", "parent", "node", "change");
-        for (var entry : log.entries()) {
-
-            csv.row(entry.at(), entry.epoch(), entry.hash(), entry.parent(), entry.node(), entry.change());
-        }
-        shell.out()
-                .print(
-                        switch (output.format()) {
-                            case TEXT ->
-                                log.scenario() + ", seed " + log.seed()
-                                        + ": the metadata log, faults and operations\n\n" + text(log.events(), false);
-                            case CSV -> csv.toString();
-                            case JSON, NDJSON -> output.format().json(log, log.entries());
-                        });
+        var table = DataTable.of(log.entries())
+                .csv("at", MetadataRecorder.Entry::at)
+                .csv("epoch", MetadataRecorder.Entry::epoch)
+                .csv("hash", MetadataRecorder.Entry::hash)
+                .csv("parent", MetadataRecorder.Entry::parent)
+                .csv("node", MetadataRecorder.Entry::node)
+                .csv("change", MetadataRecorder.Entry::change);
+        var title = log.scenario() + ", seed " + log.seed() + ": the metadata log, faults and operations";
+        Printout.of(table)
+                .withText(() -> text(title, log.events(), "Timestamp", "Holds"))
+                .withDocument(() -> log)
+                .print(shell, output.format());
     }
 
-    private String text(List<KeyHistory.Entry> events, boolean hasData) {
+    private String text(String title, List<KeyHistory.Entry> events, String... emptyColumns) {
         var shown = events.stream()
                 .filter(event -> showsAll || event.focus().isPresent())
                 .toList();
-        var table = new TextTable(
-                "", ">Time", "Node", "Event", "Value", hasData ? ">Timestamp" : "", hasData ? "Holds" : "", "Detail");
-        for (var event : shown) {
-            table.row(
-                    event.focus().map(KeyHistory.Focus::sign).orElse(""),
-                    Amounts.timestamp(event.at()),
-                    event.node().map(NodeId::value).orElse(""),
-                    event.event().toString(),
-                    event.value(),
-                    event.timestamp().map(String::valueOf).orElse(""),
-                    event.holds().orElse(""),
-                    event.detail());
-        }
+
         boolean hasSigns = shown.stream()
                 .flatMap(event -> event.focus().stream())
                 .anyMatch(focus -> !focus.sign().isEmpty());
         int omitted = events.size() - shown.size();
-        return table
+        return title + "\n\n" + TextTable.of(HistorySection.table(shown).without(emptyColumns))
                 + (hasSigns ? "\n" + KeyHistory.LEGEND + "\n" : "")
                 + (omitted == 0 ? "" : "Not shown: " + Amounts.count(omitted, "event") + ". Add --all to see them.\n");
-    }
-
-    private static String csv(KeyHistory history) {
-        var csv = new Csv("at", "node", "event", "value", "timestamp", "holds", "detail", "until", "focus");
-        history.events()
-                .forEach(event -> csv.row(
-                        event.at(),
-                        event.node(),
-                        event.event(),
-                        event.value(),
-                        event.timestamp(),
-                        event.holds(),
-                        event.detail(),
-                        event.until(),
-                        event.focus()));
-        return csv.toString();
     }
 }

@@ -7,12 +7,15 @@ import io.ringsim.cli.terminal.Terminal;
 import io.ringsim.cli.terminal.TextTable;
 import io.ringsim.data.Amounts;
 import io.ringsim.experiment.RunWarnings;
+import io.ringsim.report.DataTable;
+import io.ringsim.report.LoadTables;
 import io.ringsim.report.RunJson;
 import io.ringsim.report.StoredRun;
 import io.ringsim.scenario.Expectation;
 import io.ringsim.scenario.explain.Offender;
 import io.ringsim.scenario.log.ResourceUse;
 import io.ringsim.scenario.log.RunResult;
+import io.ringsim.scenario.log.RunResult.SessionRun;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -104,37 +107,27 @@ final class RunPrinter {
         }
         text.append('\n');
         if (!operation.sessions().isEmpty()) {
-            var table = new TextTable("  Peer", "State", ">Received", ">Files", ">Sent", ">Files", ">Retries");
-            operation
-                    .sessions()
-                    .forEach(session -> table.row(
-                            "  " + (session.node().equals(operation.node()) ? "" : session.node() + " with ")
-                                    + session.peer(),
-                            session.state(),
-                            Amounts.bytes(session.bytesReceived()),
-                            Amounts.count(session.filesReceived()),
-                            Amounts.bytes(session.bytesSent()),
-                            Amounts.count(session.filesSent()),
-                            Amounts.count(session.retries())));
-            text.append(table);
+            text.append(TextTable.of(DataTable.of(operation.sessions())
+                    .text(
+                            "  Peer",
+                            one -> "  " + (one.node().equals(operation.node()) ? "" : one.node() + " with ")
+                                    + one.peer())
+                    .text("State", SessionRun::state)
+                    .bytes("Received", SessionRun::bytesReceived)
+                    .count("Files", SessionRun::filesReceived)
+                    .bytes("Sent", SessionRun::bytesSent)
+                    .count("Files", SessionRun::filesSent)
+                    .count("Retries", SessionRun::retries)));
         }
         text.append('\n');
     }
 
     private void resources(List<ResourceUse> resources, StringBuilder text) {
         if (resources.stream()
-                .noneMatch(use ->
+                .anyMatch(use ->
                         isVerbose || use.mean() >= BUSY || !use.saturated().isZero())) {
-            return;
+            text.append(TextTable.of(LoadTables.resources(resources))).append('\n');
         }
-        var table = new TextTable("Utilization", ">Mean", ">Peak", "On", ">Saturated");
-        resources.forEach(use -> table.row(
-                use.resource().label(),
-                Amounts.percentage(use.mean()),
-                Amounts.percentage(use.peak()),
-                use.node().value(),
-                use.saturated().isZero() ? "-" : Amounts.duration(use.saturated())));
-        text.append(table).append('\n');
     }
 
     private static Color color(RunResult.OperationRun operation) {

@@ -3,13 +3,13 @@ package io.ringsim.cli.run;
 import io.ringsim.cli.terminal.Arguments;
 import io.ringsim.cli.terminal.ExitCode;
 import io.ringsim.cli.terminal.Format;
+import io.ringsim.cli.terminal.Printout;
 import io.ringsim.cli.terminal.Shell;
-import io.ringsim.cli.terminal.TextTable;
 import io.ringsim.data.Amounts;
 import io.ringsim.input.BadInput;
 import io.ringsim.input.Suggestion;
 import io.ringsim.node.Node;
-import io.ringsim.report.Csv;
+import io.ringsim.report.DataTable;
 import io.ringsim.report.RunFolder;
 import io.ringsim.ring.NodeId;
 import io.ringsim.scenario.file.PluginJars;
@@ -116,8 +116,10 @@ final class StartupTrace implements RunListener, RingListener {
                                 entry.detail())))
                 .toList();
         var rows = all.stream().filter(row -> row.ended().compareTo(until) <= 0).toList();
-        shell.out().print(render(rows, format));
-        shell.out().flush();
+        record Document(String schema, List<Row> steps) {}
+        Printout.of(table(rows))
+                .withDocument(() -> new Document("ringsim/trace-startup/1", rows))
+                .print(shell, format);
         if (rows.size() < all.size()) {
             shell.printErr("Omitted " + Amounts.count(all.size() - rows.size(), "step") + " after --until.");
         }
@@ -130,29 +132,18 @@ final class StartupTrace implements RunListener, RingListener {
         }
     }
 
-    private static String render(List<Row> rows, Format format) {
-        return switch (format) {
-            case TEXT -> {
-                var table = new TextTable(">Ended", "Node", "Step", ">Duration", "Detail");
-                rows.forEach(row -> table.row(
-                        (row.ended().isNegative() ? "-" : "")
-                                + Amounts.timestamp(row.ended().abs()),
-                        row.node().value(),
-                        row.step(),
-                        Amounts.duration(row.duration()),
-                        row.detail()));
-                yield table.toString();
-            }
-            case CSV -> {
-                var csv = new Csv("node", "start", "step", "ended", "duration", "detail");
-                rows.forEach(
-                        row -> csv.row(row.node(), row.start(), row.step(), row.ended(), row.duration(), row.detail()));
-                yield csv.toString();
-            }
-            case JSON, NDJSON -> {
-                record Document(String schema, List<Row> steps) {}
-                yield format.json(new Document("ringsim/trace-startup/1", rows), rows);
-            }
-        };
+    private static DataTable<Row> table(List<Row> rows) {
+        return DataTable.of(rows)
+                .number("Ended", Row::ended, time -> (time.isNegative() ? "-" : "") + Amounts.timestamp(time.abs()))
+                .text("Node", Row::node)
+                .csv("node")
+                .csv("start", Row::start)
+                .text("Step", Row::step)
+                .csv("step")
+                .csv("ended", Row::ended)
+                .duration("Duration", Row::duration)
+                .csv("duration")
+                .text("Detail", Row::detail)
+                .csv("detail");
     }
 }

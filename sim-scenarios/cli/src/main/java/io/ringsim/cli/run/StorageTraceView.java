@@ -3,12 +3,11 @@ package io.ringsim.cli.run;
 import io.ringsim.cli.terminal.Arguments;
 import io.ringsim.cli.terminal.ExitCode;
 import io.ringsim.cli.terminal.Format;
+import io.ringsim.cli.terminal.Printout;
 import io.ringsim.cli.terminal.Shell;
-import io.ringsim.cli.terminal.TextTable;
-import io.ringsim.data.Amounts;
 import io.ringsim.input.BadInput;
 import io.ringsim.input.Suggestion;
-import io.ringsim.report.Csv;
+import io.ringsim.report.DataTable;
 import io.ringsim.report.RunFolder;
 import io.ringsim.report.StoredRun;
 import io.ringsim.ring.NodeId;
@@ -45,8 +44,21 @@ record StorageTraceView(Shell shell, Format format, String run) {
             return ExitCode.INTERRUPTED;
         }
         var entries = trace.entries();
-        shell.out().print(text(entries));
-        shell.out().flush();
+        record Document(String schema, List<StorageTrace.Entry> events) {}
+        var table = DataTable.of(entries)
+                .timestamp("Time", StorageTrace.Entry::at)
+                .csv("at")
+                .text("Node", StorageTrace.Entry::node)
+                .csv("node")
+                .text("Component", StorageTrace.Entry::component)
+                .csv("component")
+                .text("Event", StorageTrace.Entry::event)
+                .csv("event")
+                .text("Detail", StorageTrace.Entry::detail)
+                .csv("detail");
+        Printout.of(table)
+                .withDocument(() -> new Document("ringsim/storage-trace/1", entries))
+                .print(shell, format);
         if (trace.count() > entries.size()) {
             shell.printErr("Showing the last " + entries.size() + " of " + trace.count()
                     + " events; use --last to show more.");
@@ -68,30 +80,5 @@ record StorageTraceView(Shell shell, Format format, String run) {
                     Suggestion.remedy(name, List.copyOf(known)));
         }
         return new NodeId(name);
-    }
-
-    private String text(List<StorageTrace.Entry> entries) {
-        return switch (format) {
-            case TEXT -> {
-                var table = new TextTable(">Time", "Node", "Component", "Event", "Detail");
-                entries.forEach(entry -> table.row(
-                        Amounts.timestamp(entry.at()),
-                        entry.node().value(),
-                        entry.component(),
-                        entry.event(),
-                        entry.detail()));
-                yield table.toString();
-            }
-            case CSV -> {
-                var csv = new Csv("at", "node", "component", "event", "detail");
-                entries.forEach(
-                        entry -> csv.row(entry.at(), entry.node(), entry.component(), entry.event(), entry.detail()));
-                yield csv.toString();
-            }
-            case JSON, NDJSON -> {
-                record Document(String schema, List<StorageTrace.Entry> events) {}
-                yield format.json(new Document("ringsim/storage-trace/1", entries), entries);
-            }
-        };
     }
 }

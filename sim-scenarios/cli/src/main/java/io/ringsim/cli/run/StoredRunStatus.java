@@ -61,7 +61,7 @@ public final class StoredRunStatus implements RunListener, RingListener {
      */
     public static int show(
             Shell shell, StatusPage page, String run, Optional<String> at, Optional<String> node, Format format) {
-        if (format == Format.CSV || format == Format.NDJSON) {
+        if (format.hasOnlyRows()) {
             throw BadInput.in("--format", "this command supports only text and json", "use --format json");
         }
         var time = at.map(text -> Arguments.read("--at", text, Units::time));

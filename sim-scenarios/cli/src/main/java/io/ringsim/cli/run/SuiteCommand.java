@@ -3,12 +3,12 @@ package io.ringsim.cli.run;
 import io.ringsim.cli.terminal.ExitCode;
 import io.ringsim.cli.terminal.OutputOptions;
 import io.ringsim.cli.terminal.Outputs;
+import io.ringsim.cli.terminal.Printout;
 import io.ringsim.cli.terminal.Shell;
-import io.ringsim.cli.terminal.TextTable;
 import io.ringsim.input.BadInput;
 import io.ringsim.input.Problems;
 import io.ringsim.input.Source;
-import io.ringsim.report.Csv;
+import io.ringsim.report.DataTable;
 import io.ringsim.scenario.Scenario;
 import io.ringsim.scenario.file.ScenarioReader;
 import java.nio.file.Path;
@@ -61,19 +61,14 @@ public final class SuiteCommand {
                 Scenario suite = ScenarioFiles.read(name, List.of(), new Problems(), shell);
                 rows.add(new Row(name, suite.ring().nodes().size(), suite.description()));
             }
-            switch (output.format()) {
-                case TEXT -> {
-                    var table = new TextTable("Suite", ">Nodes", "Description");
-                    rows.forEach(row -> table.row(row.name(), Integer.toString(row.nodes()), row.description()));
-                    shell.out().print(table);
-                }
-                case CSV -> {
-                    var csv = new Csv("name", "nodes", "description");
-                    rows.forEach(row -> csv.row(row.name(), row.nodes(), row.description()));
-                    shell.out().print(csv);
-                }
-                case JSON, NDJSON -> shell.out().print(output.format().json(rows, rows));
-            }
+            var table = DataTable.of(rows)
+                    .text("Suite", Row::name)
+                    .csv("name")
+                    .number("Nodes", Row::nodes)
+                    .csv("nodes")
+                    .text("Description", Row::description)
+                    .csv("description");
+            Printout.of(table).print(shell, output.format());
             return ExitCode.OK;
         }
     }

@@ -8,6 +8,7 @@ import io.ringsim.experiment.ExperimentResult;
 import io.ringsim.experiment.SampleMean;
 import io.ringsim.experiment.VariantResult;
 import io.ringsim.probe.Probe;
+import io.ringsim.report.DataTable;
 import io.ringsim.report.RunJson;
 import io.ringsim.scenario.log.RequestCounts;
 import io.ringsim.scenario.log.RunResult;
@@ -68,14 +69,12 @@ final class SweepPrinter {
             text.append(requests(sweep)).append('\n');
         }
         text.append(CheckTables.ofSweep(sweep.checks(), isVerbose));
-        var table = new TextTable("", ">p50", ">p90", ">p99", ">max");
-        sweep.metrics()
-                .forEach(metric -> table.row(
-                        metric.name(),
-                        formatPercentile(metric, 50),
-                        formatPercentile(metric, 90),
-                        formatPercentile(metric, 99),
-                        formatPercentile(metric, 100)));
+        var table = TextTable.of(DataTable.of(sweep.metrics())
+                .text("", SweepResult.Metric::name)
+                .number("p50", metric -> formatPercentile(metric, 50))
+                .number("p90", metric -> formatPercentile(metric, 90))
+                .number("p99", metric -> formatPercentile(metric, 99))
+                .number("max", metric -> formatPercentile(metric, 100)));
         shell.out().print(shell.terminal().fit(text.append(sweep.metrics().isEmpty() ? "" : table + "\n")));
     }
 
@@ -100,18 +99,14 @@ final class SweepPrinter {
                 .collect(Collectors.joining(", ", heading + " ", more + "\n\n"));
     }
 
-    private static TextTable requests(SweepResult sweep) {
-        var table = new TextTable("Request", ">Sent", ">Succeeded", ">Had to succeed", ">Overload", ">Contention");
-        for (var counts : sweep.requests()) {
-            table.row(
-                    counts.kind(),
-                    Amounts.count(counts.sent()),
-                    Amounts.percentage((double) counts.succeeded() / counts.sent()),
-                    Amounts.percentage((double) counts.required() / counts.sent()),
-                    Amounts.count(counts.overloaded()),
-                    Amounts.count(counts.contended()));
-        }
-        return table;
+    private static String requests(SweepResult sweep) {
+        return TextTable.of(DataTable.of(sweep.requests())
+                .text("Request", RequestCounts::kind)
+                .count("Sent", RequestCounts::sent)
+                .percentage("Succeeded", counts -> (double) counts.succeeded() / counts.sent())
+                .percentage("Had to succeed", counts -> (double) counts.required() / counts.sent())
+                .count("Overload", RequestCounts::overloaded)
+                .count("Contention", RequestCounts::contended));
     }
 
     private String group(FailureGroup group, int seeds) {

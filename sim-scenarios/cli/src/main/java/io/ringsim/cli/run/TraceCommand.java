@@ -7,13 +7,14 @@ import io.ringsim.cli.terminal.ExitCode;
 import io.ringsim.cli.terminal.Format;
 import io.ringsim.cli.terminal.Interrupt;
 import io.ringsim.cli.terminal.OutputOptions;
+import io.ringsim.cli.terminal.Printout;
 import io.ringsim.cli.terminal.ProgressStyle;
 import io.ringsim.cli.terminal.Shell;
 import io.ringsim.data.Amounts;
 import io.ringsim.gossip.cassandra.PacketFields;
 import io.ringsim.input.BadInput;
 import io.ringsim.input.Units;
-import io.ringsim.report.Csv;
+import io.ringsim.report.DataTable;
 import io.ringsim.report.Report;
 import io.ringsim.report.RunFolder;
 import io.ringsim.report.StoredRun;
@@ -176,7 +177,7 @@ public final class TraceCommand implements Callable<Integer> {
             Report.writeTrace(title, messages, Arguments.read("--output", file, Path::of));
             shell.printErr("Wrote " + file + ".");
         }
-        shell.out().flush();
+
         printOmissions(trace, messages.size());
         if (!stored.isPartial() && !replayed.traceHash().equals(stored.result().traceHash())) {
             shell.printErr("These messages are from a replay that differs from the stored run. To see where, run:"
@@ -213,33 +214,26 @@ public final class TraceCommand implements Callable<Integer> {
     private void print(List<TraceRow> rows) {
         var messages = only(TracedMessage.class, rows);
         var steps = only(TraceRow.Step.class, rows);
-        if (!steps.isEmpty() && (output.format() == Format.CSV || output.format() == Format.NDJSON)) {
+        if (!steps.isEmpty() && output.format().hasOnlyRows()) {
             shell.printErr("Omitted " + Amounts.count(steps.size(), "state change")
                     + " and task results; use --format text or json to include them.");
         }
-        switch (output.format()) {
-            case TEXT -> shell.out().print(TraceText.of(rows, full));
-            case CSV -> {
-                var csv =
-                        new Csv("sent", "arrived", "from", "to", "kind", "trouble", "text", "verb", "phase", "packet");
-                messages.forEach(message -> csv.row(
-                        message.sent(),
-                        message.arrived(),
-                        message.from(),
-                        message.to(),
-                        message.kind(),
-                        message.trouble(),
-                        message.text(),
-                        message.verb(),
-                        message.phase(),
-                        message.packet().map(PacketFields::hex)));
-                shell.out().print(csv);
-            }
-            case JSON, NDJSON -> {
-                record Document(String schema, List<TracedMessage> messages, List<TraceRow.Step> steps) {}
-                shell.out().print(output.format().json(new Document("ringsim/trace/1", messages, steps), messages));
-            }
-        }
+        record Document(String schema, List<TracedMessage> messages, List<TraceRow.Step> steps) {}
+        var table = DataTable.of(messages)
+                .csv("sent", TracedMessage::sent)
+                .csv("arrived", TracedMessage::arrived)
+                .csv("from", TracedMessage::from)
+                .csv("to", TracedMessage::to)
+                .csv("kind", TracedMessage::kind)
+                .csv("trouble", TracedMessage::trouble)
+                .csv("text", TracedMessage::text)
+                .csv("verb", TracedMessage::verb)
+                .csv("phase", TracedMessage::phase)
+                .csv("packet", message -> message.packet().map(PacketFields::hex));
+        Printout.of(table)
+                .withText(() -> TraceText.of(rows, full))
+                .withDocument(() -> new Document("ringsim/trace/1", messages, steps))
+                .print(shell, output.format());
     }
 
     private static <T> List<T> only(Class<T> type, List<TraceRow> rows) {

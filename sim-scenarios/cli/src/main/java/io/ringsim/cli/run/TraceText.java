@@ -3,8 +3,11 @@ package io.ringsim.cli.run;
 import io.ringsim.cli.terminal.TextTable;
 import io.ringsim.data.Amounts;
 import io.ringsim.gossip.cassandra.PacketFields;
+import io.ringsim.report.DataTable;
+import io.ringsim.ring.NodeId;
 import io.ringsim.scenario.trace.TraceRow;
 import io.ringsim.scenario.trace.TracedMessage;
+import java.time.Duration;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
@@ -21,9 +24,13 @@ final class TraceText {
 
     /** @param isFull whether to print all bytes of a long packet */
     static String of(List<TraceRow> rows, boolean isFull) {
-        var table = new TextTable(">Sent", "From", "To", ">Latency", "Message");
-        rows.forEach(row -> table.row(cells(row)));
-        var lines = table.toString().lines().toList();
+        var table = DataTable.of(rows.stream().map(TraceText::line).toList())
+                .timestamp("Sent", Line::at)
+                .text("From", Line::from)
+                .text("To", Line::to)
+                .number("Latency", Line::latency)
+                .text("Message", Line::text);
+        var lines = TextTable.of(table).lines().toList();
         var text = new StringBuilder(lines.get(0)).append('\n');
         Optional<String> phase = Optional.empty();
         for (int i = 0; i < rows.size(); i++) {
@@ -48,25 +55,17 @@ final class TraceText {
         return message.text().lines().count() > 1;
     }
 
-    private static String[] cells(TraceRow row) {
+    private record Line(Duration at, NodeId from, String to, String latency, String text) {}
+
+    private static Line line(TraceRow row) {
         if (row instanceof TracedMessage message) {
-            return new String[] {
-                Amounts.timestamp(message.sent()),
-                message.from().value(),
-                message.to().value(),
-                latency(message),
-                message.verb() + (hasLines(message) ? "" : " " + message.text().replaceAll("\\R", " "))
-            };
+            String text = message.verb()
+                    + (hasLines(message) ? "" : " " + message.text().replaceAll("\\R", " "));
+            return new Line(message.sent(), message.from(), message.to().value(), latency(message), text);
         }
         var step = (TraceRow.Step) row;
         String label = "[" + (step.step().isState() ? "state " : "") + step.step() + "] ";
-        return new String[] {
-            Amounts.timestamp(step.at()),
-            step.node().value(),
-            "",
-            "",
-            label + step.text().replaceAll("\\R", " ")
-        };
+        return new Line(step.at(), step.node(), "", "", label + step.text().replaceAll("\\R", " "));
     }
 
     private static String latency(TracedMessage message) {

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonIncludeProperties;
 import io.ringsim.cli.terminal.Color;
 import io.ringsim.cli.terminal.ExitCode;
 import io.ringsim.cli.terminal.OutputOptions;
+import io.ringsim.cli.terminal.Printout;
 import io.ringsim.cli.terminal.Shell;
 import io.ringsim.data.Amounts;
 import io.ringsim.input.BadInput;
@@ -11,6 +12,7 @@ import io.ringsim.input.Problem;
 import io.ringsim.input.Problems;
 import io.ringsim.plugin.PluginException;
 import io.ringsim.report.Csv;
+import io.ringsim.report.DataTable;
 import io.ringsim.scenario.Scenario;
 import io.ringsim.scenario.file.Experiment;
 import io.ringsim.scenario.file.PluginChecks;
@@ -88,21 +90,21 @@ public final class ValidateCommand implements Callable<Integer> {
                 .flatMap(name -> ScenarioFiles.expand(name).stream())
                 .map(this::check)
                 .toList();
-        switch (output.format()) {
-            case TEXT -> checked.forEach(this::text);
-            case CSV -> {
-                var csv = new Csv();
-                checked.stream()
+        var errors = DataTable.of(checked.stream()
                         .flatMap(file -> file.errors().stream())
                         .distinct()
-                        .forEach(error ->
-                                csv.row(error.file(), error.line(), error.column(), error.what(), error.remedy()));
-                shell.out().print(csv);
-            }
-            case JSON, NDJSON -> {
-                var rows = checked.stream().map(Checked::json).toList();
-                shell.out().print(output.format().json(rows, rows));
-            }
+                        .toList())
+                .csv("file", Problem::file)
+                .csv("line", Problem::line)
+                .csv("column", Problem::column)
+                .csv("what", Problem::what)
+                .csv("remedy", Problem::remedy);
+        switch (output.format()) {
+            case TEXT -> checked.forEach(this::text);
+            case CSV -> errors.rows().forEach(error -> shell.out().print(Csv.line(errors, error)));
+            case JSON, NDJSON ->
+                Printout.of(DataTable.of(checked.stream().map(Checked::json).toList()))
+                        .print(shell, output.format());
         }
         return checked.stream().allMatch(file -> file.experiment().isPresent()) ? ExitCode.OK : ExitCode.BAD_INPUT;
     }

@@ -2,9 +2,7 @@ package io.ringsim.cli.terminal;
 
 import io.ringsim.report.Json;
 import java.util.Iterator;
-import java.util.List;
 import java.util.Locale;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The output formats of the {@code --format} option. */
@@ -16,14 +14,12 @@ public enum Format {
 
     /** Returns a value as JSON with a trailing newline: indented for {@link #JSON}, otherwise on one line. */
     public String json(Object document) {
-        return json(document, List.of(document));
+        return this == JSON ? Json.pretty(document) : Json.compact(document) + "\n";
     }
 
-    /** Returns the indented document for {@link #JSON}, and one line of JSON per row for any other format. */
-    public String json(Object document, List<?> rows) {
-        return this == JSON
-                ? Json.pretty(document)
-                : rows.stream().map(row -> Json.compact(row) + "\n").collect(Collectors.joining());
+    /** Returns whether the format consists of rows, and so has no place for notes or a summary. */
+    public boolean hasOnlyRows() {
+        return this == CSV || this == NDJSON;
     }
 
     /** The names of the formats, for shell completion. */

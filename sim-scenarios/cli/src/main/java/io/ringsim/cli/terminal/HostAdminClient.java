@@ -61,7 +61,7 @@ public final class HostAdminClient {
 
     /** Fetches a status page from the host, prints it unchanged, and returns the exit code. */
     public int show(String page, Format format, Shell shell) {
-        if (format == Format.CSV || format == Format.NDJSON) {
+        if (format.hasOnlyRows()) {
             throw BadInput.in("--format", "a running host supports only text and json", "use --format json");
         }
         var connection = connect("/" + page + (format == Format.TEXT ? "?format=text" : ""));

@@ -1,37 +1,33 @@
 package io.ringsim.cli.terminal;
 
+import io.ringsim.report.DataTable;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/** A plain-text table. Each column is as wide as its widest value, and columns are separated by two spaces. */
+/** Renders a {@link DataTable} as text. Each column is as wide as its widest value, and columns are separated by two spaces. */
 public final class TextTable {
     private final List<List<String>> rows = new ArrayList<>();
-    private final List<Boolean> right = new ArrayList<>();
+    private final List<Boolean> right;
 
-    /**
-     * Creates a table with a header row.
-     *
-     * @param columns the column names; the prefix {@code >} right-aligns a column
-     */
-    public TextTable(String... columns) {
-        var names = new ArrayList<String>();
-        for (String column : columns) {
-            right.add(column.startsWith(">"));
-            names.add(column.startsWith(">") ? column.substring(1) : column);
+    /** Formats the heading and all rows of a table. */
+    public <R> TextTable(DataTable<R> table) {
+        right = table.columns().stream().map(DataTable.Column::isNumber).toList();
+        rows.add(table.columns().stream().map(DataTable.Column::heading).toList());
+        for (R row : table.rows()) {
+            rows.add(table.columns().stream()
+                    .map(column -> column.text().apply(row))
+                    .toList());
         }
-        rows.add(names);
     }
 
-    public TextTable row(String... values) {
+    public static String of(DataTable<?> table) {
+        return new TextTable(table).toString();
+    }
+
+    /** Appends a row of formatted values, such as a total, and returns this table. The remaining cells are empty. */
+    public TextTable footer(String... values) {
         rows.add(List.of(values));
-        return this;
-    }
-
-    /** Removes the last column, and returns this table. */
-    public TextTable withoutLastColumn() {
-        right.remove(right.size() - 1);
-        rows.replaceAll(row -> row.subList(0, right.size()));
         return this;
     }
 
@@ -53,6 +49,7 @@ public final class TextTable {
 
     private int width(int column) {
         return rows.stream()
+                .filter(row -> column < row.size())
                 .mapToInt(row -> Color.strip(row.get(column)).length())
                 .max()
                 .orElse(0);

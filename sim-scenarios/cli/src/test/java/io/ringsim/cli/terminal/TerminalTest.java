@@ -2,6 +2,8 @@ package io.ringsim.cli.terminal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ringsim.report.DataTable;
+import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import org.junit.jupiter.api.Test;
@@ -23,9 +25,11 @@ class TerminalTest {
     @Test
     void aColouredTableStaysAlignedAndWrapsBetweenWords() {
         var terminal = new Terminal(true, true, 20, true);
-        var table = new TextTable("Result", "Detail").row(terminal.paint(Color.RED, "no"), "three writes were lost");
+        var table = DataTable.of(List.of("three writes were lost"))
+                .text("Result", row -> terminal.paint(Color.RED, "no"))
+                .text("Detail", row -> row);
 
-        assertThat(Color.strip(terminal.fit(table.toString())))
+        assertThat(Color.strip(terminal.fit(TextTable.of(table))))
                 .isEqualTo("Result  Detail\nno      three writes\n    were lost\n");
     }
 }
