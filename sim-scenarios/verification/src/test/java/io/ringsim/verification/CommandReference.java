@@ -37,6 +37,7 @@ final class CommandReference {
     private static final List<Group> GROUPS = List.of(
             GLOBAL,
             new Group("Output format", "OutputOptions"),
+            new Group("Progress display", "ProgressOption"),
             new Group("Ring input", "RingOptions"),
             new Group("Plan options", "PlanOptions"),
             new Group("Ring to change", "ForRing"),

@@ -70,25 +70,8 @@ final class Imports {
                                 .map(Imports::table)
                                 .toList()))
                 .toList();
-        return new Scenario(
-                name,
-                "",
-                List.of(),
-                profile,
-                RingSettings.of(profile).membership(),
-                Scenario.DEFAULT_SEED,
-                ImportReader.ring(imported),
-                specs,
-                loaded.model(),
-                List.of(),
-                ImportReader.initialSteps(imported),
-                Optional.empty(),
-                Optional.empty(),
-                List.of(),
-                Limits.DEFAULTS,
-                List.of(),
-                List.of(),
-                List.of());
+        return scenario(name, "", profile, ImportReader.ring(imported), specs, loaded.model())
+                .withTimeline(ImportReader.initialSteps(imported));
     }
 
     private static KeyspaceSpec.Table table(ClusterTable table) {
@@ -186,16 +169,27 @@ final class Imports {
         for (NodeConfig.KeyspaceConfig keyspace : config.keyspaces()) {
             keyspaces.add(keyspace(keyspace, count));
         }
+        var description = config.clusterName().isEmpty() ? "" : "Cluster " + config.clusterName() + ".";
+        return scenario(name, description, profile, ring, keyspaces, model(config, profile, List.of()));
+    }
+
+    private static Scenario scenario(
+            String name,
+            String description,
+            Profile profile,
+            RingSpec ring,
+            List<KeyspaceSpec> keyspaces,
+            Model model) {
         return new Scenario(
                 name,
-                config.clusterName().isEmpty() ? "" : "Cluster " + config.clusterName() + ".",
+                description,
                 List.of(),
                 profile,
                 RingSettings.of(profile).membership(),
                 Scenario.DEFAULT_SEED,
                 ring,
                 keyspaces,
-                model(config, profile, List.of()),
+                model,
                 List.of(),
                 List.of(),
                 Optional.empty(),

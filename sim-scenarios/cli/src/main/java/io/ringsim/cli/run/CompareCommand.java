@@ -1,6 +1,5 @@
 package io.ringsim.cli.run;
 
-import io.ringsim.cli.terminal.Arguments;
 import io.ringsim.cli.terminal.ExitCode;
 import io.ringsim.cli.terminal.Format;
 import io.ringsim.cli.terminal.OutputOptions;
@@ -18,7 +17,6 @@ import io.ringsim.experiment.SuiteResult;
 import io.ringsim.experiment.Tolerances;
 import io.ringsim.input.BadInput;
 import io.ringsim.report.DataTable;
-import io.ringsim.report.RunFolder;
 import io.ringsim.report.RunJson;
 import io.ringsim.report.StoredRun;
 import io.ringsim.scenario.log.RunResult;
@@ -114,8 +112,8 @@ public final class CompareCommand implements Callable<Integer> {
         if (Stream.of(first, second).anyMatch(name -> Files.exists(Path.of(name, SuiteResult.FILE)))) {
             return compareSuites(SuiteResult.read(Path.of(first)), SuiteResult.read(Path.of(second)));
         }
-        StoredRun one = RunFolder.read(Arguments.read("RUN", first, Path::of));
-        StoredRun other = RunFolder.read(Arguments.read("RUN", second, Path::of));
+        StoredRun one = Replays.read(first);
+        StoredRun other = Replays.read(second);
         var comparison = RunComparison.of(one, other, this::select);
         var regressions = regressions(one, other);
         printout(new Side(one), new Side(other), comparison).print(shell, output.format());

@@ -1,13 +1,10 @@
 package io.ringsim.cli.run;
 
-import io.ringsim.cli.terminal.Arguments;
 import io.ringsim.cli.terminal.ExitCode;
 import io.ringsim.cli.terminal.OutputOptions;
 import io.ringsim.cli.terminal.Shell;
 import io.ringsim.report.RunDiff;
-import io.ringsim.report.RunFolder;
 import io.ringsim.report.StoredRun;
-import java.nio.file.Path;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -45,8 +42,8 @@ public final class DiffCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        StoredRun one = RunFolder.read(Arguments.read("RUN", first, Path::of));
-        StoredRun other = RunFolder.read(Arguments.read("RUN", second, Path::of));
+        StoredRun one = Replays.read(first);
+        StoredRun other = Replays.read(second);
         RunDiff diff = RunDiff.of(one, other);
         new DiffPrinter(shell, output.format(), first, second).print(diff);
         if (diff.first().isEmpty()) {

@@ -1,8 +1,6 @@
 package io.ringsim.cli.run;
 
-import io.ringsim.cli.terminal.Arguments;
 import io.ringsim.cli.terminal.ExitCode;
-import io.ringsim.cli.terminal.Interrupt;
 import io.ringsim.cli.terminal.OutputOptions;
 import io.ringsim.cli.terminal.Printout;
 import io.ringsim.cli.terminal.ProgressStyle;
@@ -12,16 +10,13 @@ import io.ringsim.data.Amounts;
 import io.ringsim.input.BadInput;
 import io.ringsim.report.DataTable;
 import io.ringsim.report.HistorySection;
-import io.ringsim.report.RunFolder;
 import io.ringsim.report.StoredRun;
-import io.ringsim.scenario.Scenario;
 import io.ringsim.scenario.explain.HistoryRecorder;
 import io.ringsim.scenario.explain.KeyHistory;
 import io.ringsim.scenario.explain.MetadataRecorder;
 import io.ringsim.scenario.explain.Offender;
 import io.ringsim.scenario.log.RunListener;
 import io.ringsim.scenario.log.RunResult;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -90,7 +85,7 @@ public final class ExplainCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        StoredRun stored = RunFolder.read(Arguments.read("RUN", run, Path::of));
+        StoredRun stored = Replays.read(run);
         if (stored.isPartial()) {
             throw BadInput.in(
                     run,
@@ -109,18 +104,12 @@ public final class ExplainCommand implements Callable<Integer> {
     }
 
     private int replay(StoredRun stored, RunListener recorder, Consumer<RunResult> print) {
-        Scenario scenario = ScenarioFiles.read(stored);
-        RunResult replay;
-        try (var interrupt = Interrupt.watch();
-                var line = new ProgressLine(shell, ProgressStyle.of("auto", shell.terminal()), scenario, interrupt)) {
-            replay = shell.runner()
-                    .get()
-                    .run(scenario, stored.result().seed(), new CompositeRunListener(List.of(recorder, line)));
-            line.clear();
-            if (interrupt.isRequested()) {
-                return ExitCode.INTERRUPTED;
-            }
+        var style = ProgressStyle.auto(shell.terminal());
+        var replayed = Replays.run(shell, style, stored, ScenarioFiles.read(stored), recorder);
+        if (replayed.isEmpty()) {
+            return ExitCode.INTERRUPTED;
         }
+        RunResult replay = replayed.get();
         if (!replay.traceHash().equals(stored.result().traceHash())) {
             shell.printErr(KeyExplanations.describeDifference(stored.result(), replay)
                     + " If another version of RingSim stored it, run it again: " + stored.replay());

@@ -30,6 +30,7 @@ final class ProgressLine implements RunListener, AutoCloseable {
     private static final int BAR_WIDTH = 16;
 
     private final Shell shell;
+    private final StatusLine status;
     private final ProgressStyle style;
     private final Interrupt interrupt;
     private final String name;
@@ -43,10 +44,10 @@ final class ProgressLine implements RunListener, AutoCloseable {
     private long lastDrawn;
     private long ended;
     private int lastPercent;
-    private int drawnWidth;
 
     ProgressLine(Shell shell, ProgressStyle style, Scenario scenario, Interrupt interrupt) {
         this.shell = shell;
+        status = new StatusLine(shell);
         this.style = style;
         this.interrupt = interrupt;
         name = scenario.name();
@@ -96,7 +97,7 @@ final class ProgressLine implements RunListener, AutoCloseable {
         Supplier<String> line = () -> String.format(Locale.ROOT, "%3d%%", percent) + details.apply(now);
         if (style == ProgressStyle.BAR && now - lastDrawn >= REDRAW_NANOS) {
             lastDrawn = now;
-            draw("\r" + bar(fraction) + " " + line.get());
+            status.draw(bar(fraction) + " " + line.get());
         } else if (style == ProgressStyle.PLAIN
                 && now - startNanos >= QUIET_NANOS
                 && percent >= lastPercent + STEP_PERCENT) {
@@ -160,25 +161,8 @@ final class ProgressLine implements RunListener, AutoCloseable {
         return text + "; " + Amounts.count(Math.round(progress.events() / seconds)) + " events/s";
     }
 
-    private void draw(String line) {
-        int width = shell.terminal().columns();
-        String cut = line.length() > width ? line.substring(0, width) : line;
-        shell.err().print(cut + " ".repeat(Math.max(0, drawnWidth - cut.length())));
-        shell.err().flush();
-        drawnWidth = cut.length();
-    }
-
     @Override
     public void close() {
-        clear();
-    }
-
-    /** Erases the progress bar. */
-    void clear() {
-        if (drawnWidth > 0) {
-            shell.err().print("\r" + " ".repeat(drawnWidth) + "\r");
-            shell.err().flush();
-            drawnWidth = 0;
-        }
+        status.erase();
     }
 }

@@ -1,22 +1,17 @@
 package io.ringsim.cli.run;
 
-import io.ringsim.cli.terminal.Arguments;
 import io.ringsim.cli.terminal.ExitCode;
-import io.ringsim.cli.terminal.Interrupt;
 import io.ringsim.cli.terminal.OutputOptions;
+import io.ringsim.cli.terminal.ProgressOption;
 import io.ringsim.cli.terminal.ProgressStyle;
 import io.ringsim.cli.terminal.Shell;
 import io.ringsim.report.ReplayCheck;
-import io.ringsim.report.RunFolder;
 import io.ringsim.report.StoredRun;
 import io.ringsim.scenario.Scenario;
 import io.ringsim.scenario.log.RunResult;
-import java.nio.file.Path;
-import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** The {@code replay} command, which checks that a stored run is reproducible. */
@@ -40,12 +35,8 @@ public final class ReplayCommand implements Callable<Integer> {
     @Parameters(paramLabel = "RUN", description = "A run folder, such as out/latest.")
     private String run = "";
 
-    @Option(
-            names = "--progress",
-            completionCandidates = ProgressStyle.Names.class,
-            paramLabel = "STYLE",
-            description = "The progress display: auto, bar, plain or none (default: auto).")
-    private String progress = "auto";
+    @Mixin
+    private ProgressOption progress = new ProgressOption();
 
     @Mixin
     private OutputOptions output = new OutputOptions();
@@ -56,20 +47,16 @@ public final class ReplayCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        ProgressStyle style = ProgressStyle.of(progress, shell.terminal());
-        StoredRun stored = RunFolder.read(Arguments.read("RUN", run, Path::of));
+        ProgressStyle style = progress.style(shell.terminal());
+        StoredRun stored = Replays.read(run);
         Scenario scenario = ScenarioFiles.read(stored);
-        long seed = stored.result().seed();
-        shell.printErr(scenario.name() + ": replaying seed " + seed);
-        try (var interrupt = Interrupt.watch();
-                var replay = ReplayCheck.of(stored);
-                var line = new ProgressLine(shell, style, scenario, interrupt)) {
-            RunResult result =
-                    shell.runner().get().run(scenario, seed, new CompositeRunListener(List.of(replay, line)));
-            line.clear();
-            if (interrupt.isRequested()) {
+        shell.printErr(scenario.name() + ": replaying seed " + stored.result().seed());
+        try (var replay = ReplayCheck.of(stored)) {
+            var replayed = Replays.run(shell, style, stored, scenario, replay);
+            if (replayed.isEmpty()) {
                 return ExitCode.INTERRUPTED;
             }
+            RunResult result = replayed.get();
             replay.finish(result);
             new DiffPrinter(shell, output.format(), "stored", "now").print(replay.diff());
             boolean hasOtherMessages = replay.hasDifferentTrace(result);

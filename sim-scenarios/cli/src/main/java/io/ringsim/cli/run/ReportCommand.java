@@ -6,7 +6,6 @@ import io.ringsim.cli.terminal.Format;
 import io.ringsim.cli.terminal.OutputOptions;
 import io.ringsim.cli.terminal.Shell;
 import io.ringsim.report.Report;
-import io.ringsim.report.RunFolder;
 import io.ringsim.report.StoredRun;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -61,7 +60,7 @@ public final class ReportCommand implements Callable<Integer> {
                 .map(file -> Arguments.read("--output", file, Path::of))
                 .toList();
         targets.forEach(Report::checkFormat);
-        StoredRun stored = RunFolder.read(Arguments.read("RUN", run, Path::of));
+        StoredRun stored = Replays.read(run);
         for (Path target : targets) {
             Report.write(stored, target);
             shell.printErr("Wrote " + target + ".");

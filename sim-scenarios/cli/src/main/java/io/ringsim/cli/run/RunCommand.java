@@ -4,6 +4,7 @@ import io.ringsim.cli.terminal.ExitCode;
 import io.ringsim.cli.terminal.Format;
 import io.ringsim.cli.terminal.Interrupt;
 import io.ringsim.cli.terminal.OutputOptions;
+import io.ringsim.cli.terminal.ProgressOption;
 import io.ringsim.cli.terminal.ProgressStyle;
 import io.ringsim.cli.terminal.Shell;
 import io.ringsim.data.Amounts;
@@ -118,12 +119,8 @@ public final class RunCommand implements Callable<Integer> {
             description = "The parent directory of the run folders (default: out).")
     private String out = "out";
 
-    @Option(
-            names = "--progress",
-            completionCandidates = ProgressStyle.Names.class,
-            paramLabel = "STYLE",
-            description = "The progress display: auto, bar, plain or none (default: auto).")
-    private String progress = "auto";
+    @Mixin
+    private ProgressOption progress = new ProgressOption();
 
     @Option(
             names = {"-v", "--verbose"},
@@ -147,7 +144,7 @@ public final class RunCommand implements Callable<Integer> {
         var files = filter.select(found, shell);
         boolean isSuite = scenarios.isSuite();
         boolean isSweep = isSuite || files.get(0).experiment().isSweep();
-        ProgressStyle style = ProgressStyle.of(progress, shell.terminal());
+        ProgressStyle style = progress.style(shell.terminal());
         sweep.check(isSweep);
         if (!metrics.isEmpty()) {
             new MetricSelection(metrics).requireAmong(possibleMetrics(files), "--metric");

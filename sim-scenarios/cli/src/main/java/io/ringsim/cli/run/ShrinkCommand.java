@@ -6,11 +6,11 @@ import io.ringsim.cli.terminal.Format;
 import io.ringsim.cli.terminal.Interrupt;
 import io.ringsim.cli.terminal.OutputOptions;
 import io.ringsim.cli.terminal.Outputs;
+import io.ringsim.cli.terminal.ProgressOption;
 import io.ringsim.cli.terminal.ProgressStyle;
 import io.ringsim.cli.terminal.Shell;
 import io.ringsim.data.Amounts;
 import io.ringsim.input.BadInput;
-import io.ringsim.report.RunFolder;
 import io.ringsim.report.StoredRun;
 import io.ringsim.scenario.Scenario;
 import io.ringsim.scenario.file.BriefScenario;
@@ -56,12 +56,8 @@ public final class ShrinkCommand implements Callable<Integer> {
     @Option(names = "--jobs", paramLabel = "N", description = "The number of parallel runs (default: one per core).")
     private int jobs = Runtime.getRuntime().availableProcessors();
 
-    @Option(
-            names = "--progress",
-            completionCandidates = ProgressStyle.Names.class,
-            paramLabel = "STYLE",
-            description = "The progress display: auto, bar, plain or none (default: auto).")
-    private String progress = "auto";
+    @Mixin
+    private ProgressOption progress = new ProgressOption();
 
     @Mixin
     private OutputOptions output = new OutputOptions();
@@ -74,9 +70,8 @@ public final class ShrinkCommand implements Callable<Integer> {
     public Integer call() {
         SweepOptions.checkJobs(jobs);
         Outputs.requireYaml("--output", file);
-        ProgressStyle style = ProgressStyle.of(progress, shell.terminal());
-        Path folder = Arguments.read("RUN", run, Path::of);
-        StoredRun stored = RunFolder.read(folder);
+        ProgressStyle style = progress.style(shell.terminal());
+        StoredRun stored = Replays.read(run);
         if (stored.result().outcome() != RunResult.Verdict.FAILED) {
             throw BadInput.in(run, "this run did not fail", "specify the folder of a failed run");
         }

@@ -11,9 +11,9 @@ import java.time.Duration;
 @RealWorld("progress is shown in wall-clock time")
 final class ShrinkProgress implements Shrinker.Watcher {
     private static final long NANOS_PER_SECOND = 1_000_000_000;
-    private static final int WIDTH = 100;
 
     private final Shell shell;
+    private final StatusLine status;
     private final ProgressStyle style;
     private final String name;
     private final long startNanos = System.nanoTime();
@@ -21,6 +21,7 @@ final class ShrinkProgress implements Shrinker.Watcher {
 
     ShrinkProgress(Shell shell, ProgressStyle style, String name) {
         this.shell = shell;
+        status = new StatusLine(shell);
         this.style = style;
         this.name = name;
     }
@@ -39,8 +40,7 @@ final class ShrinkProgress implements Shrinker.Watcher {
                 + " more in this round, about "
                 + Amounts.duration(left);
         if (style == ProgressStyle.BAR) {
-            shell.err().printf("\r%-" + WIDTH + "s", line);
-            shell.err().flush();
+            status.draw(line);
         } else {
             shell.printErr(line);
         }
@@ -48,9 +48,6 @@ final class ShrinkProgress implements Shrinker.Watcher {
 
     /** Erases the progress line. */
     void clear() {
-        if (style == ProgressStyle.BAR) {
-            shell.err().print("\r" + " ".repeat(WIDTH) + "\r");
-            shell.err().flush();
-        }
+        status.erase();
     }
 }

@@ -1,6 +1,5 @@
 package io.ringsim.cli.run;
 
-import io.ringsim.cli.terminal.Arguments;
 import io.ringsim.cli.terminal.ExitCode;
 import io.ringsim.cli.terminal.Format;
 import io.ringsim.cli.terminal.Printout;
@@ -10,14 +9,11 @@ import io.ringsim.input.BadInput;
 import io.ringsim.input.Suggestion;
 import io.ringsim.node.Node;
 import io.ringsim.report.DataTable;
-import io.ringsim.report.RunFolder;
 import io.ringsim.ring.NodeId;
-import io.ringsim.scenario.file.PluginJars;
 import io.ringsim.scenario.log.RunListener;
 import io.ringsim.sim.RingListener;
 import io.ringsim.sim.SimulatedRing;
 import io.ringsim.spi.StartupLog;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -26,11 +22,9 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import picocli.CommandLine.ParseResult;
 
 /** The view {@code trace --startup}: the start-up steps of the nodes of a stored run. */
 final class StartupTrace implements RunListener, RingListener {
-    private static final List<String> OPTIONS = List.of("--startup", "--until", "--format", PluginJars.OPTION);
 
     /**
      * One step of the output.
@@ -50,13 +44,9 @@ final class StartupTrace implements RunListener, RingListener {
     private StartupTrace() {}
 
     /** Replays the run, prints the steps of the given nodes or else of all, and returns the exit code. */
-    static int show(Shell shell, ParseResult given, String run, List<String> nodes, Duration until, Format format) {
-        for (var option : given.matchedOptions()) {
-            if (!OPTIONS.contains(option.longestName())) {
-                throw BadInput.in(option.longestName(), "this option does not apply to --startup", "omit it");
-            }
-        }
-        var stored = RunFolder.read(Arguments.read("RUN", run, Path::of));
+    static int show(Shell shell, String run, List<String> nodes, Duration until, Format format) {
+
+        var stored = Replays.read(run);
         var scenario = ScenarioFiles.read(stored);
 
         var trace = new StartupTrace();

@@ -1,6 +1,5 @@
 package io.ringsim.cli.run;
 
-import io.ringsim.cli.terminal.Arguments;
 import io.ringsim.cli.terminal.ExitCode;
 import io.ringsim.cli.terminal.Format;
 import io.ringsim.cli.terminal.Printout;
@@ -8,35 +7,25 @@ import io.ringsim.cli.terminal.Shell;
 import io.ringsim.input.BadInput;
 import io.ringsim.input.Suggestion;
 import io.ringsim.report.DataTable;
-import io.ringsim.report.RunFolder;
 import io.ringsim.report.StoredRun;
 import io.ringsim.ring.NodeId;
 import io.ringsim.scenario.Scenario;
-import io.ringsim.scenario.file.PluginJars;
 import io.ringsim.scenario.trace.StorageTrace;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.TreeSet;
-import picocli.CommandLine.ParseResult;
 
 /** The view {@code trace --storage}, which replays a run and prints the events of its storage engines. */
 record StorageTraceView(Shell shell, Format format, String run) {
-    private static final List<String> OPTIONS =
-            List.of("--storage", "--until", "--last", "--format", PluginJars.OPTION);
 
     /**
      * Replays the run and prints the last events up to a virtual time. Returns the exit code.
      *
      * @param names the nodes to show; empty for all nodes
      */
-    int show(ParseResult given, List<String> names, Duration until, int last) {
-        for (var option : given.matchedOptions()) {
-            if (!OPTIONS.contains(option.longestName())) {
-                throw BadInput.in(option.longestName(), "this option does not apply to --storage", "omit it");
-            }
-        }
-        var stored = RunFolder.read(Arguments.read("RUN", run, Path::of));
+    int show(List<String> names, Duration until, int last) {
+
+        var stored = Replays.read(run);
         var scenario = ScenarioFiles.read(stored);
         var trace = new StorageTrace(
                 names.stream().map(name -> node(name, scenario, stored)).toList(), until, last);

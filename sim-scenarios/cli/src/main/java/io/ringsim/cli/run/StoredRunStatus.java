@@ -12,7 +12,6 @@ import io.ringsim.input.Suggestion;
 import io.ringsim.input.Units;
 import io.ringsim.node.Mode;
 import io.ringsim.node.Node;
-import io.ringsim.report.RunFolder;
 import io.ringsim.ring.NodeId;
 import io.ringsim.scenario.log.RunListener;
 import io.ringsim.server.StatusPage;
@@ -21,7 +20,6 @@ import io.ringsim.sim.SimulatedNode;
 import io.ringsim.sim.SimulatedRing;
 import io.ringsim.spi.Membership;
 import io.ringsim.spi.StartupLog;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.Optional;
@@ -65,7 +63,7 @@ public final class StoredRunStatus implements RunListener, RingListener {
             throw BadInput.in("--format", "this command supports only text and json", "use --format json");
         }
         var time = at.map(text -> Arguments.read("--at", text, Units::time));
-        var stored = RunFolder.read(Arguments.read("RUN", run, Path::of));
+        var stored = Replays.read(run);
         var scenario = ScenarioFiles.read(stored);
         var end = stored.result().virtualTime();
         if (time.filter(given -> given.compareTo(end) > 0).isPresent()) {

@@ -17,6 +17,7 @@ final class SweepProgress implements AutoCloseable {
     private static final long STEPS = 20;
 
     private final Shell shell;
+    private final StatusLine status;
     private final ProgressStyle style;
     private final String name;
     private final long total;
@@ -24,10 +25,10 @@ final class SweepProgress implements AutoCloseable {
     private final long startNanos = System.nanoTime();
     private final Set<FailurePattern> reportedFailures = new HashSet<>();
     private long done;
-    private int drawnWidth;
 
     SweepProgress(Shell shell, ProgressStyle style, String name, long total, int jobs) {
         this.shell = shell;
+        status = new StatusLine(shell);
         this.style = style;
         this.name = name;
         this.total = total;
@@ -44,7 +45,7 @@ final class SweepProgress implements AutoCloseable {
         if (label.isPresent()
                 && result.outcome() != RunResult.Verdict.PASSED
                 && reportedFailures.add(FailurePattern.of(result))) {
-            draw("");
+            status.erase();
             shell.printErr(text() + "; " + label.get() + ": " + result.reason());
         } else if (style == ProgressStyle.PLAIN && done * STEPS / total != (done - 1) * STEPS / total) {
             shell.printErr(text());
@@ -54,7 +55,7 @@ final class SweepProgress implements AutoCloseable {
 
     /** Erases the progress bar until the next result, so that a line can be printed. */
     void erase() {
-        draw("");
+        status.erase();
     }
 
     private String text() {
@@ -68,14 +69,12 @@ final class SweepProgress implements AutoCloseable {
 
     private void draw(String line) {
         if (style == ProgressStyle.BAR) {
-            shell.err().print("\r" + " ".repeat(drawnWidth) + "\r" + line);
-            shell.err().flush();
-            drawnWidth = line.length();
+            status.draw(line);
         }
     }
 
     @Override
     public void close() {
-        draw("");
+        status.erase();
     }
 }

@@ -5,10 +5,8 @@ import static java.util.Objects.requireNonNull;
 import io.ringsim.cli.terminal.Arguments;
 import io.ringsim.cli.terminal.ExitCode;
 import io.ringsim.cli.terminal.Format;
-import io.ringsim.cli.terminal.Interrupt;
 import io.ringsim.cli.terminal.OutputOptions;
 import io.ringsim.cli.terminal.Printout;
-import io.ringsim.cli.terminal.ProgressStyle;
 import io.ringsim.cli.terminal.Shell;
 import io.ringsim.data.Amounts;
 import io.ringsim.gossip.cassandra.PacketFields;
@@ -16,10 +14,9 @@ import io.ringsim.input.BadInput;
 import io.ringsim.input.Units;
 import io.ringsim.report.DataTable;
 import io.ringsim.report.Report;
-import io.ringsim.report.RunFolder;
 import io.ringsim.report.StoredRun;
 import io.ringsim.scenario.Scenario;
-import io.ringsim.scenario.log.RunResult;
+import io.ringsim.scenario.file.PluginJars;
 import io.ringsim.scenario.trace.MessageTrace;
 import io.ringsim.scenario.trace.TraceRow;
 import io.ringsim.scenario.trace.TracedMessage;
@@ -145,28 +142,20 @@ public final class TraceCommand implements Callable<Integer> {
         }
         var end = until.isEmpty() ? Duration.ofSeconds(Long.MAX_VALUE) : Arguments.read("--until", until, Units::time);
         if (startup) {
-            var given = requireNonNull(spec).commandLine().getParseResult();
-            return StartupTrace.show(shell, given, run, subjects, end, output.format());
+            requireOnly("--startup");
+            return StartupTrace.show(shell, run, subjects, end, output.format());
         }
         if (storage) {
-            var given = requireNonNull(spec).commandLine().getParseResult();
-            return new StorageTraceView(shell, output.format(), run).show(given, subjects, end, last);
+            requireOnly("--storage", "--last");
+            return new StorageTraceView(shell, output.format(), run).show(subjects, end, last);
         }
-        StoredRun stored = RunFolder.read(Arguments.read("RUN", run, Path::of));
+        StoredRun stored = Replays.read(run);
         Scenario scenario = ScenarioFiles.read(stored);
         boolean isFull = full || output.format() != Format.TEXT;
         var trace = new MessageTrace(
                 scenario, stored.result(), new MessageTrace.Query(subjects, end, last, all, isFull, round, wire));
-        RunResult replayed;
-        try (var interrupt = Interrupt.watch();
-                var line = new ProgressLine(shell, ProgressStyle.of("auto", shell.terminal()), scenario, interrupt)) {
-            replayed = shell.runner()
-                    .get()
-                    .run(scenario, stored.result().seed(), new CompositeRunListener(List.of(trace, line)));
-            line.clear();
-            if (interrupt.isRequested()) {
-                return ExitCode.INTERRUPTED;
-            }
+        if (!Replays.observe(shell, run, stored, scenario, trace)) {
+            return ExitCode.INTERRUPTED;
         }
         var messages = trace.rows();
         if (file.isEmpty()) {
@@ -179,11 +168,19 @@ public final class TraceCommand implements Callable<Integer> {
         }
 
         printOmissions(trace, messages.size());
-        if (!stored.isPartial() && !replayed.traceHash().equals(stored.result().traceHash())) {
-            shell.printErr("These messages are from a replay that differs from the stored run. To see where, run:"
-                    + " ringsim replay " + run + StoredRun.pluginOptions());
-        }
+
         return ExitCode.OK;
+    }
+
+    /** Rejects the options that apply neither to all views nor to the given one. */
+    private void requireOnly(String view, String... ownOptions) {
+        var allowed = new ArrayList<>(List.of(view, "--until", "--format", PluginJars.OPTION));
+        allowed.addAll(List.of(ownOptions));
+        for (var option : requireNonNull(spec).commandLine().getParseResult().matchedOptions()) {
+            if (!allowed.contains(option.longestName())) {
+                throw BadInput.in(option.longestName(), "this option does not apply to " + view, "omit it");
+            }
+        }
     }
 
     /** Says what the output leaves out, and which option shows it. */

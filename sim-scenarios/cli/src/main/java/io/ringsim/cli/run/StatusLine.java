@@ -1,0 +1,27 @@
+package io.ringsim.cli.run;
+
+import io.ringsim.cli.terminal.Shell;
+
+/** A line on standard error that is redrawn in place, and cut to the width of the terminal. Not thread-safe. */
+final class StatusLine {
+    private final Shell shell;
+    private int drawnWidth;
+
+    StatusLine(Shell shell) {
+        this.shell = shell;
+    }
+
+    void draw(String line) {
+        String cut = line.substring(0, Math.min(line.length(), shell.terminal().columns()));
+        shell.err()
+                .print("\r" + cut + " ".repeat(Math.max(0, drawnWidth - cut.length())) + (cut.isEmpty() ? "\r" : ""));
+        shell.err().flush();
+        drawnWidth = cut.length();
+    }
+
+    void erase() {
+        if (drawnWidth > 0) {
+            draw("");
+        }
+    }
+}
