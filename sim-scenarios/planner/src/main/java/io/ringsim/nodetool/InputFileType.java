@@ -7,7 +7,7 @@ import java.util.regex.Pattern;
 
 /** The type of an input file, detected from its first lines. */
 public enum InputFileType {
-    SCENARIO("a scenario", "^ringsim:"),
+    SCENARIO("a scenario", "^(ringsim|extends):"),
     RING("the output of nodetool ring", "\\bAddress\\s+(DC\\s+)?(Rack\\s+)?Status\\s+State\\b"),
     STATUS("the output of nodetool status", "-+\\s+Address\\s+Load\\b"),
     DESCRIBERING("the output of nodetool describering", "\\bTokenRange(:\\s*$|\\()"),

@@ -383,6 +383,14 @@ class PlanCommandTest {
                 .contains("every node except n2 is up", "ringsim admin unsafe-recover");
     }
 
+    @Test
+    void aScenarioThatExtendsABaseIsPlanned() {
+        assertThat(CommandResult.with("plan", "../../examples/recipes/scale-out.yaml")
+                        .out())
+                .startsWith("Verdict:")
+                .contains("bootstrap");
+    }
+
     @ParameterizedTest
     @ValueSource(
             strings = {"flush", "drain --ring x --node n1", "assassinate --help", "unsafe-recover --force", "snapshot"})
