@@ -1,7 +1,6 @@
 package io.ringsim.cli.plan;
 
 import io.ringsim.cli.terminal.Arguments;
-import io.ringsim.cli.terminal.Shell;
 import io.ringsim.input.BadInput;
 import io.ringsim.input.MalformedText;
 import io.ringsim.ring.NodeId;
@@ -11,7 +10,6 @@ import io.ringsim.scenario.OperatorAction;
 import io.ringsim.scenario.Scenario;
 import java.util.List;
 import java.util.TreeSet;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -28,11 +26,7 @@ import picocli.CommandLine.Option;
             "  ringsim plan bootstrap --ring examples/cluster/status.txt --node 10.0.1.13 --rack rack1 --num-tokens 16",
             "  ringsim plan bootstrap --ring examples/rings/two-datacenters.txt --node 10.0.1.15 --dc dc1 --tokens -42,1042"
         })
-final class PlanBootstrapCommand implements Callable<Integer> {
-    private final Shell shell;
-
-    @Mixin
-    private PlanOptions.ForRing options = new PlanOptions.ForRing();
+final class PlanBootstrapCommand implements PlanOptions.ChangeFactory {
 
     @Option(names = "--node", required = true, paramLabel = "NODE", description = "The new node.")
     private String name = "";
@@ -49,22 +43,14 @@ final class PlanBootstrapCommand implements Callable<Integer> {
             description = "The node's datacenter (default: the ring's only datacenter).")
     private String dc = "";
 
-    PlanBootstrapCommand(Shell shell) {
-        this.shell = shell;
-    }
-
     @Override
-    public Integer call() {
+    public Change of(LoadedRing ring, Scenario base) {
         if (!tokens.isEmpty() && placement.choosesTokens()) {
             throw BadInput.in(
                     "--tokens",
                     "explicit tokens cannot be combined with token allocation",
                     "omit --num-tokens and --allocation");
         }
-        return options.run(shell, this::change);
-    }
-
-    private Change change(LoadedRing ring, Scenario base) {
         NodeId node = Arguments.read("--node", name, NodeId::new);
         if (ring.view().ring().isMember(node)) {
             throw BadInput.in("--node", node + " is already a member", "give the joining node a new name");

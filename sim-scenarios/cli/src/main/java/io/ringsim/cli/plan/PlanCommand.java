@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -96,20 +97,24 @@ public final class PlanCommand implements Callable<Integer> {
 
     /** Adds the subcommand that the arguments name, or all if they name none. Building all takes longer than a small plan. */
     public static void addOperations(CommandLine plan, Shell shell, String... args) {
-        var all = new LinkedHashMap<String, Supplier<Object>>();
-        all.put("add", () -> new PlanSequenceCommands.Add(shell));
-        all.put("shrink", () -> new PlanSequenceCommands.Shrink(shell));
-        all.put("add-datacenter", () -> new PlanSequenceCommands.AddDatacenter(shell));
-        all.put(PlanSequenceCommands.RemoveDatacenter.NAME, () -> new PlanSequenceCommands.RemoveDatacenter(shell));
-        all.put("bootstrap", () -> new PlanBootstrapCommand(shell));
-        all.put("replace", () -> new ReplaceCommand(shell));
+        var all = new LinkedHashMap<String, Supplier<CommandSpec>>();
+        Stream.of(
+                        new PlanSequenceCommands.Add(),
+                        new PlanSequenceCommands.Shrink(),
+                        new PlanSequenceCommands.AddDatacenter(),
+                        new PlanSequenceCommands.RemoveDatacenter(),
+                        new PlanBootstrapCommand(),
+                        new ReplaceCommand())
+                .forEach(operation -> all.put(
+                        operation.getClass().getAnnotation(Command.class).name(),
+                        () -> CommandSpec.forAnnotatedObject(operation)));
         RequestForms.ALL.stream()
                 .filter(form -> !WITHOUT_SUBCOMMAND.contains(form.name()))
-                .forEach(form -> all.put(form.name(), () -> PlanFormCommand.of(form, shell)));
+                .forEach(form -> all.put(form.name(), () -> PlanFormCommand.spec(form)));
         if (args.length > 1 && args[0].equals(plan.getCommandName()) && all.containsKey(args[1])) {
             all.keySet().retainAll(List.of(args[1]));
         }
-        all.forEach((name, command) -> plan.addSubcommand(name, command.get()));
+        all.forEach((name, operation) -> plan.addSubcommand(name, PlanOptions.ForRing.spec(shell, operation.get())));
     }
 
     /** The {@code plan replace} command. */
@@ -124,11 +129,7 @@ public final class PlanCommand implements Callable<Integer> {
                 "Example:",
                 "  ringsim plan replace --ring examples/rings/node-down.txt --node 10.0.1.13 --replaced 10.0.1.12"
             })
-    static final class ReplaceCommand implements Callable<Integer> {
-        private final Shell shell;
-
-        @Mixin
-        private PlanOptions.ForRing options = new PlanOptions.ForRing();
+    static final class ReplaceCommand implements PlanOptions.ChangeFactory {
 
         @Option(names = "--node", required = true, paramLabel = "NODE", description = "The new node.")
         private String name = "";
@@ -148,30 +149,24 @@ public final class PlanCommand implements Callable<Integer> {
                 description = "The new node's rack (default: that of the dead node).")
         private String rack = "";
 
-        ReplaceCommand(Shell shell) {
-            this.shell = shell;
-        }
-
         @Override
-        public Integer call() {
-            return options.run(shell, (ring, base) -> {
-                NodeId dead = PlanOptions.requireMember(
-                        ring, "--replaced", Arguments.read("--replaced", replaced, NodeId::new));
-                Location old = ring.view().location(dead);
-                String datacenter = dc.isEmpty() ? old.datacenter() : datacenter(ring, "--dc", dc);
-                NewNodeOptions.checkCase(
-                        rack,
-                        ring.view().ring().nodes().stream()
-                                .map(ring.view()::location)
-                                .filter(location -> location.datacenter().equals(datacenter))
-                                .map(Location::rack)
-                                .toList());
-                var action = new OperatorAction.Replace(
-                        Arguments.read("--node", name, NodeId::new),
-                        dead,
-                        new Location(datacenter, rack.isEmpty() ? old.rack() : rack));
-                return operation(ring, base, action, Optional.of(dead));
-            });
+        public Change of(LoadedRing ring, Scenario base) {
+            NodeId dead =
+                    PlanOptions.requireMember(ring, "--replaced", Arguments.read("--replaced", replaced, NodeId::new));
+            Location old = ring.view().location(dead);
+            String datacenter = dc.isEmpty() ? old.datacenter() : datacenter(ring, "--dc", dc);
+            NewNodeOptions.checkCase(
+                    rack,
+                    ring.view().ring().nodes().stream()
+                            .map(ring.view()::location)
+                            .filter(location -> location.datacenter().equals(datacenter))
+                            .map(Location::rack)
+                            .toList());
+            var action = new OperatorAction.Replace(
+                    Arguments.read("--node", name, NodeId::new),
+                    dead,
+                    new Location(datacenter, rack.isEmpty() ? old.rack() : rack));
+            return operation(ring, base, action, Optional.of(dead));
         }
     }
 

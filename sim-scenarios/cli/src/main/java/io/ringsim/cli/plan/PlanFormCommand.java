@@ -1,7 +1,6 @@
 package io.ringsim.cli.plan;
 
 import io.ringsim.cli.terminal.Arguments;
-import io.ringsim.cli.terminal.Shell;
 import io.ringsim.operation.FormValues;
 import io.ringsim.operation.Rebuild;
 import io.ringsim.operation.Request;
@@ -15,9 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
@@ -25,16 +22,12 @@ import picocli.CommandLine.Spec;
 
 /** The {@code plan} subcommand for a {@link RequestForm}. Each field of the form becomes an option. */
 @Command
-public final class PlanFormCommand implements Callable<Integer> {
+public final class PlanFormCommand implements PlanOptions.ChangeFactory {
 
-    private final Shell shell;
     private final RequestForm form;
 
     @Spec
     private CommandSpec spec = CommandSpec.create();
-
-    @Mixin
-    private PlanOptions.ForRing options = new PlanOptions.ForRing();
 
     @Option(
             names = "--node",
@@ -43,13 +36,12 @@ public final class PlanFormCommand implements Callable<Integer> {
             description = "The node that the operation applies to.")
     private String name = "";
 
-    private PlanFormCommand(Shell shell, RequestForm form) {
-        this.shell = shell;
+    private PlanFormCommand(RequestForm form) {
         this.form = form;
     }
 
-    static CommandSpec of(RequestForm form, Shell shell) {
-        var spec = CommandSpec.forAnnotatedObject(new PlanFormCommand(shell, form));
+    static CommandSpec spec(RequestForm form) {
+        var spec = CommandSpec.forAnnotatedObject(new PlanFormCommand(form));
         var ring = form.isRunByAnotherNode() ? "node-down.txt" : "two-datacenters.txt";
         var example = new StringBuilder(
                 "  ringsim plan " + form.name() + " --ring examples/rings/" + ring + " --node 10.0.1.12");
@@ -85,11 +77,7 @@ public final class PlanFormCommand implements Callable<Integer> {
     }
 
     @Override
-    public Integer call() {
-        return options.run(shell, this::change);
-    }
-
-    private Change change(LoadedRing ring, Scenario base) {
+    public Change of(LoadedRing ring, Scenario base) {
         NodeId node = Arguments.read("--node", name, NodeId::new);
         var own = base.step(form.name(), node)
                 .map(Step::action)

@@ -47,7 +47,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.Callable;
 import java.util.stream.Stream;
+import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -173,8 +175,12 @@ final class PlanOptions {
         Change of(LoadedRing ring, Scenario base);
     }
 
-    /** These options together with {@code --ring}. */
-    static final class ForRing {
+    /** A subcommand of {@code plan}: these options, {@code --ring}, and the options of one operation. */
+    @Command
+    static final class ForRing implements Callable<Integer> {
+        private final Shell shell;
+        private final ChangeFactory factory;
+
         @Option(
                 names = "--ring",
                 required = true,
@@ -186,10 +192,22 @@ final class PlanOptions {
         @Mixin
         private PlanOptions options = new PlanOptions();
 
-        @Spec(Spec.Target.MIXEE)
+        @Spec
         private CommandSpec command = CommandSpec.create();
 
-        int run(Shell shell, ChangeFactory factory) {
+        private ForRing(Shell shell, ChangeFactory factory) {
+            this.shell = shell;
+            this.factory = factory;
+        }
+
+        /** Returns the subcommand for an operation, whose user object must be a {@link ChangeFactory}. */
+        static CommandSpec spec(Shell shell, CommandSpec operation) {
+            return CommandSpec.forAnnotatedObject(new ForRing(shell, (ChangeFactory) operation.userObject()))
+                    .addMixin("operation", operation);
+        }
+
+        @Override
+        public Integer call() {
             if (command.parent().commandLine().getParseResult().matchedArgs().stream()
                     .anyMatch(argument -> !argument.hidden())) {
                 throw BadInput.in("plan", "there are arguments before " + command.name(), "put them after it");

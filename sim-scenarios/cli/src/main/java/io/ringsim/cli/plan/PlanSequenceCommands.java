@@ -1,7 +1,6 @@
 package io.ringsim.cli.plan;
 
 import io.ringsim.cli.terminal.Arguments;
-import io.ringsim.cli.terminal.Shell;
 import io.ringsim.data.Amounts;
 import io.ringsim.input.BadInput;
 import io.ringsim.plan.Topology;
@@ -12,7 +11,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
-import java.util.concurrent.Callable;
 import java.util.stream.IntStream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -64,11 +62,7 @@ final class PlanSequenceCommands {
             name = "add",
             description = "Plans the bootstrap of several nodes, one after another, and the final cleanup.",
             footer = {"", "Example:", "  ringsim plan add --ring examples/cluster/status.txt --count 3"})
-    static final class Add implements Callable<Integer> {
-        private final Shell shell;
-
-        @Mixin
-        private PlanOptions.ForRing options = new PlanOptions.ForRing();
+    static final class Add implements PlanOptions.ChangeFactory {
 
         @Mixin
         private Names names = new Names();
@@ -79,19 +73,13 @@ final class PlanSequenceCommands {
         @Option(names = "--dc", paramLabel = "NAME", description = ONLY_DATACENTER)
         private String dc = "";
 
-        Add(Shell shell) {
-            this.shell = shell;
-        }
-
         @Override
-        public Integer call() {
-            return options.run(shell, (ring, base) -> {
-                String datacenter = PlanCommand.datacenter(ring, "--dc", dc);
-                return Change.sequence(
-                        "add",
-                        placement.allocating(base, ring, datacenter),
-                        placement.place(ring, names.nodes(ring, 1), datacenter, datacenter, true));
-            });
+        public Change of(LoadedRing ring, Scenario base) {
+            String datacenter = PlanCommand.datacenter(ring, "--dc", dc);
+            return Change.sequence(
+                    "add",
+                    placement.allocating(base, ring, datacenter),
+                    placement.place(ring, names.nodes(ring, 1), datacenter, datacenter, true));
         }
     }
 
@@ -105,11 +93,7 @@ final class PlanSequenceCommands {
                 "Example:",
                 "  ringsim plan shrink --ring examples/cluster/status.txt --count 2"
             })
-    static final class Shrink implements Callable<Integer> {
-        private final Shell shell;
-
-        @Mixin
-        private PlanOptions.ForRing options = new PlanOptions.ForRing();
+    static final class Shrink implements PlanOptions.ChangeFactory {
 
         @Option(names = "--count", paramLabel = "N", description = "The number of nodes to take out (default: 1).")
         private int count = 1;
@@ -122,28 +106,22 @@ final class PlanSequenceCommands {
                 description = "Decommissions even if fewer nodes than the replication factor would remain.")
         private boolean force;
 
-        Shrink(Shell shell) {
-            this.shell = shell;
-        }
-
         @Override
-        public Integer call() {
-            return options.run(shell, (ring, base) -> {
-                String datacenter = PlanCommand.datacenter(ring, "--dc", dc);
-                Topology topology = Change.settled(base);
-                int nodes = topology.nodesIn(datacenter).size();
-                if (count >= nodes) {
-                    throw BadInput.in(
-                            "--count",
-                            datacenter + " has only " + Amounts.count(nodes, "node"),
-                            "use a smaller count, or plan remove-datacenter");
-                }
-                return Change.sequence(
-                        "shrink",
-                        base,
-                        Sequences.shrink(
-                                topology, datacenter, PlanCommand.requireRange("--count", count, nodes - 1), force));
-            });
+        public Change of(LoadedRing ring, Scenario base) {
+            String datacenter = PlanCommand.datacenter(ring, "--dc", dc);
+            Topology topology = Change.settled(base);
+            int nodes = topology.nodesIn(datacenter).size();
+            if (count >= nodes) {
+                throw BadInput.in(
+                        "--count",
+                        datacenter + " has only " + Amounts.count(nodes, "node"),
+                        "use a smaller count, or plan remove-datacenter");
+            }
+            return Change.sequence(
+                    "shrink",
+                    base,
+                    Sequences.shrink(
+                            topology, datacenter, PlanCommand.requireRange("--count", count, nodes - 1), force));
         }
     }
 
@@ -157,11 +135,7 @@ final class PlanSequenceCommands {
                 "Example:",
                 "  ringsim plan add-datacenter --ring examples/cluster/status.txt --dc dc2 --count 3"
             })
-    static final class AddDatacenter implements Callable<Integer> {
-        private final Shell shell;
-
-        @Mixin
-        private PlanOptions.ForRing options = new PlanOptions.ForRing();
+    static final class AddDatacenter implements PlanOptions.ChangeFactory {
 
         @Mixin
         private Names names = new Names();
@@ -184,16 +158,8 @@ final class PlanSequenceCommands {
                 description = "The replication factor in the new datacenter.")
         private Optional<Integer> factor = Optional.empty();
 
-        AddDatacenter(Shell shell) {
-            this.shell = shell;
-        }
-
         @Override
-        public Integer call() {
-            return options.run(shell, this::change);
-        }
-
-        private Change change(LoadedRing ring, Scenario base) {
+        public Change of(LoadedRing ring, Scenario base) {
             if (ring.datacenters().contains(dc)) {
                 throw BadInput.in(
                         "--dc", dc + " already has nodes", "name a new datacenter, or use plan add or plan rebuild");
@@ -231,34 +197,23 @@ final class PlanSequenceCommands {
                 "Example:",
                 "  ringsim plan remove-datacenter --ring examples/rings/two-datacenters.txt --dc dc2"
             })
-    static final class RemoveDatacenter implements Callable<Integer> {
+    static final class RemoveDatacenter implements PlanOptions.ChangeFactory {
         static final String NAME = "remove-datacenter";
-
-        private final Shell shell;
-
-        @Mixin
-        private PlanOptions.ForRing options = new PlanOptions.ForRing();
 
         @Option(names = "--dc", required = true, paramLabel = "NAME", description = "The datacenter to remove.")
         private String dc = "";
 
-        RemoveDatacenter(Shell shell) {
-            this.shell = shell;
-        }
-
         @Override
-        public Integer call() {
-            return options.run(shell, (ring, base) -> {
-                String datacenter = PlanCommand.datacenter(ring, "--dc", dc);
-                Topology topology = Change.settled(base);
-                if (topology.ring().datacenters().size() < 2) {
-                    throw BadInput.in(
-                            "--dc",
-                            datacenter + " is the only datacenter",
-                            "add another one first, with plan add-datacenter");
-                }
-                return Change.sequence(NAME, base, Sequences.removeDatacenter(topology, datacenter));
-            });
+        public Change of(LoadedRing ring, Scenario base) {
+            String datacenter = PlanCommand.datacenter(ring, "--dc", dc);
+            Topology topology = Change.settled(base);
+            if (topology.ring().datacenters().size() < 2) {
+                throw BadInput.in(
+                        "--dc",
+                        datacenter + " is the only datacenter",
+                        "add another one first, with plan add-datacenter");
+            }
+            return Change.sequence(NAME, base, Sequences.removeDatacenter(topology, datacenter));
         }
     }
 }
