@@ -23,13 +23,13 @@ import java.util.stream.Stream;
  *
  * @param first the timeline index of the first step that the command asks about
  */
-record Change(String name, Kind kind, Scenario scenario, int first) {
+public record Change(String name, Kind kind, Scenario scenario, int first) {
     /** The pause between steps. Within it, gossip settles and dead nodes are marked down. */
     private static final Duration PAUSE = Duration.ofMinutes(2);
 
     private static final Step.At BEGINNING = new Step.At(Duration.ZERO);
 
-    enum Kind {
+    public enum Kind {
         /** One operation. The other steps only lead to the state in which it starts. */
         OPERATION,
         /** Steps that an operator runs one after another, stopping at the first failure, and then a cleanup. */
@@ -39,7 +39,7 @@ record Change(String name, Kind kind, Scenario scenario, int first) {
     }
 
     /** Returns an operation that takes the place of its step in the timeline or, without such a step, starts now. */
-    static Change operation(Scenario base, OperatorAction action) {
+    public static Change operation(Scenario base, OperatorAction action) {
         var own = base.step(action.name(), action.node());
         if (own.isPresent() && !own.get().start().equals(BEGINNING)) {
             var steps = new ArrayList<>(base.timeline());
@@ -54,7 +54,7 @@ record Change(String name, Kind kind, Scenario scenario, int first) {
     }
 
     /** Returns steps that start once the operations in progress have ended. */
-    static Change sequence(String name, Scenario base, List<? extends OperatorAction> actions) {
+    public static Change sequence(String name, Scenario base, List<? extends OperatorAction> actions) {
         Scenario present = present(base);
         return new Change(
                 name,
@@ -74,7 +74,7 @@ record Change(String name, Kind kind, Scenario scenario, int first) {
     }
 
     /** Returns the scenario with only the steps that describe its present state: dead nodes and operations in progress. */
-    static Scenario present(Scenario base) {
+    public static Scenario present(Scenario base) {
         var steps = new ArrayList<Step>();
         base.initiallyDown().forEach(node -> steps.add(crash(node)));
         base.timeline().stream()
@@ -85,12 +85,12 @@ record Change(String name, Kind kind, Scenario scenario, int first) {
     }
 
     /** Returns the topology once the operations in progress have ended. */
-    static Topology settled(Scenario base) {
+    public static Topology settled(Scenario base) {
         return TimelinePlan.of(present(base), base.seed()).end().topology();
     }
 
     /** Returns the scenario in which the nodes are down from the beginning. */
-    static Scenario withDown(Scenario base, List<NodeId> nodes) {
+    public static Scenario withDown(Scenario base, List<NodeId> nodes) {
         var crashes = nodes.stream()
                 .distinct()
                 .filter(node -> !base.initiallyDown().contains(node))
@@ -124,11 +124,11 @@ record Change(String name, Kind kind, Scenario scenario, int first) {
                         .toList())));
     }
 
-    Change with(Scenario other) {
+    public Change with(Scenario other) {
         return new Change(name, kind, other, first);
     }
 
-    TimelinePlan plan(long seed) {
+    public TimelinePlan plan(long seed) {
         return switch (kind) {
             case OPERATION -> TimelinePlan.until(scenario, seed, step -> step.index() == first);
             case SEQUENCE ->
@@ -139,13 +139,13 @@ record Change(String name, Kind kind, Scenario scenario, int first) {
     }
 
     /** Returns the planned steps that the command reports. A step that never starts is explained by the steps before it. */
-    List<TimelinePlan.Entry> reported(TimelinePlan plan) {
+    public List<TimelinePlan.Entry> reported(TimelinePlan plan) {
         var own = plan.steps().stream().filter(step -> step.index() == first).toList();
         return kind == Kind.OPERATION && !own.isEmpty() ? own : plan.steps();
     }
 
     /** Returns whether a joining node's tokens depend on the seed. */
-    boolean hasRandomTokens() {
+    public boolean hasRandomTokens() {
         return scenario.model().plugins().hasRandomTokens(scenario.profile())
                 && scenario.bootstraps().stream()
                         .anyMatch(joining -> joining.tokens().isEmpty());

@@ -37,7 +37,7 @@ import java.util.stream.Stream;
  * @param cleanup the cleanups that follow the last step
  * @param samples the spread of the results, if tokens are random or fitted
  */
-record Forecast(
+public record Forecast(
         Change change,
         List<Entry> steps,
         List<Plan> cleanup,
@@ -48,27 +48,28 @@ record Forecast(
         List<String> notes) {
     private static final int MAX_SAMPLES = 51;
     private static final int MIN_SAMPLES = 3;
+    private static final int MAX_ITEMS = 20;
 
     /** Divided by the square root of a plan's size, this is its number of samples: about 20 for one join with 256 tokens. */
     private static final int SAMPLE_BUDGET = 2_000;
 
-    record Durations(Duration low, Duration likely, Duration high) {}
+    public record Durations(Duration low, Duration likely, Duration high) {}
 
-    record Spread<T>(T lowest, T median, T highest) {
+    public record Spread<T>(T lowest, T median, T highest) {
         static <T extends Comparable<T>> Spread<T> of(List<T> values) {
             var sorted = values.stream().sorted().toList();
             return new Spread<>(sorted.get(0), sorted.get(sorted.size() / 2), sorted.get(sorted.size() - 1));
         }
 
-        String format(Function<T, String> text) {
+        public String format(Function<T, String> text) {
             return text.apply(lowest) + " / " + text.apply(median) + " / " + text.apply(highest);
         }
     }
 
-    record Samples(
+    public record Samples(
             int count, int failing, Spread<Long> totalBytes, Spread<Duration> duration, Spread<Double> balance) {}
 
-    static Forecast of(Change change, LoadedRing ring) {
+    public static Forecast of(Change change, LoadedRing ring) {
         TimelinePlan plan = change.plan(change.scenario().seed());
         List<Entry> steps = change.reported(plan);
         if (steps.isEmpty()) {
@@ -109,8 +110,7 @@ record Forecast(
                     .forEach(each -> warnings.add(each.label() + ": " + each.reason()));
             if (!plan.unfilled().isEmpty()
                     && steps.stream().anyMatch(step -> !step.plan().unfilled().isEmpty())) {
-                warnings.add(
-                        "reads can miss data until rebuild or repair has run on " + PlanPrinter.names(plan.unfilled()));
+                warnings.add("reads can miss data until rebuild or repair has run on " + names(plan.unfilled()));
             }
         }
         if (!plan.unplanned().isEmpty()) {
@@ -162,12 +162,12 @@ record Forecast(
         return steps.stream().allMatch(step -> step.plan().verdict().works());
     }
 
-    List<Plan> plans() {
+    public List<Plan> plans() {
         return steps.stream().map(Entry::plan).toList();
     }
 
     /** Returns the first step that does not work. */
-    Optional<Plan> failure() {
+    public Optional<Plan> failure() {
         return Stream.concat(plans().stream(), ownCleanup().stream())
                 .filter(plan -> !plan.verdict().works())
                 .findFirst();
@@ -178,17 +178,17 @@ record Forecast(
         return change.kind() == Change.Kind.SEQUENCE ? cleanup : List.of();
     }
 
-    PlanVerdict verdict() {
+    public PlanVerdict verdict() {
         return failure().map(Plan::verdict).orElse(warnings.isEmpty() ? PlanVerdict.WILL_WORK : PlanVerdict.WITH_RISKS);
     }
 
-    Plan slowest() {
+    public Plan slowest() {
         return Collections.max(
                 plans(), Comparator.comparing(plan -> plan.estimate().likely()));
     }
 
     /** Returns the topology with the most dead members that any step runs in. */
-    Topology during() {
+    public Topology during() {
         return Collections.max(
                 plans().stream()
                         .flatMap(plan -> Stream.of(plan.before(), plan.after()))
@@ -198,7 +198,7 @@ record Forecast(
                         .count()));
     }
 
-    long totalBytes() {
+    public long totalBytes() {
         return totalBytes(steps);
     }
 
@@ -206,7 +206,7 @@ record Forecast(
         return steps.stream().mapToLong(step -> step.plan().totalBytes()).sum();
     }
 
-    Durations duration() {
+    public Durations duration() {
         return new Durations(time(steps, Estimate::low), time(steps, Estimate::likely), time(steps, Estimate::high));
     }
 
@@ -227,12 +227,12 @@ record Forecast(
     }
 
     /** Returns the likely time to clean up one node after another. */
-    Duration cleanupTime() {
+    public Duration cleanupTime() {
         return cleanup.stream().map(plan -> plan.estimate().likely()).reduce(Duration.ZERO, Duration::plus);
     }
 
     /** Returns the bytes that the final cleanup frees on each node. */
-    SortedMap<NodeId, Long> freed() {
+    public SortedMap<NodeId, Long> freed() {
         var freed = new TreeMap<NodeId, Long>();
         for (Plan plan : plans()) {
             plan.cleanup().forEach((node, bytes) -> freed.merge(node, bytes, Long::sum));
@@ -245,7 +245,7 @@ record Forecast(
     }
 
     /** Returns the change as a scenario that declares the new racks and datacenters, and has time to finish. */
-    Scenario scenario() {
+    public Scenario scenario() {
         Scenario planned = Change.followedBy(
                 change.scenario(),
                 ownCleanup().stream()
@@ -271,5 +271,17 @@ record Forecast(
                 .with(new Limits(
                         planned.limits().virtual().plusDays(days),
                         planned.limits().events()));
+    }
+
+    static String names(List<NodeId> nodes) {
+        return String.join(", ", abridged(nodes.stream().map(NodeId::value).toList()));
+    }
+
+    /** Returns the first items of a list, followed by the number of the others if there are any. */
+    public static List<String> abridged(List<String> all) {
+        return all.size() <= MAX_ITEMS
+                ? all
+                : Stream.concat(all.stream().limit(MAX_ITEMS), Stream.of("and " + (all.size() - MAX_ITEMS) + " more"))
+                        .toList();
     }
 }

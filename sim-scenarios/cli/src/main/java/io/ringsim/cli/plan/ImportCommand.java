@@ -145,7 +145,7 @@ public final class ImportCommand implements Callable<Integer> {
         if (loaded.imported().isEmpty()) {
             throw BadInput.in(file, "is already a scenario", "specify a file with nodetool output");
         }
-        loaded.printNotes(shell);
+        RingOptions.printNotes(loaded, shell);
         if (loaded.keyspaces().isEmpty()) {
             shell.printErr("Note: the scenario has no keyspace; add one with --keyspace and --replication.");
         } else if (loaded.tables().stream()

@@ -35,7 +35,7 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /** Builds scenarios from imported rings and node configurations. */
-final class Imports {
+public final class Imports {
     private static final String DATACENTER = "dc1";
     private static final String TABLE = "data";
     private static final long DEFAULT_KEYSPACE_BYTES = 1L << 30;
@@ -46,7 +46,7 @@ final class Imports {
     private Imports() {}
 
     /** Returns the settings that a cassandra.yaml can have, each with the check of its value. */
-    static Map<String, Consumer<String>> settings() {
+    public static Map<String, Consumer<String>> settings() {
         var checks = new LinkedHashMap<String, Consumer<String>>();
         SettingTable.ofRealNodes()
                 .forEach(setting ->
@@ -57,7 +57,7 @@ final class Imports {
     /**
      * Returns a scenario that reproduces the imported ring. The reported loads become the data sizes of the keyspaces.
      */
-    static Scenario scenario(String name, LoadedRing loaded) {
+    public static Scenario scenario(String name, LoadedRing loaded) {
         ImportedRing imported = loaded.imported().orElseThrow();
         Profile profile = loaded.profile();
         List<ClusterTable> tables = loaded.tables();
@@ -147,7 +147,7 @@ final class Imports {
     }
 
     /** Returns a scenario with {@code count} identically configured nodes. The first has the initial tokens, if there are any. */
-    static Scenario scenario(
+    public static Scenario scenario(
             String name, Profile profile, NodeConfig config, Partitioner partitioner, List<Token> initial, int count) {
         int numTokens = config.numTokens()
                 .orElse(
@@ -257,7 +257,7 @@ final class Imports {
     }
 
     /** Returns a warning for each setting of the file that the profile cannot use. */
-    static List<String> withoutEffect(NodeConfig config, Profile profile) {
+    public static List<String> withoutEffect(NodeConfig config, Profile profile) {
         var warnings = new ArrayList<String>();
         tuning(config, profile, warnings::add);
         return warnings;

@@ -1,6 +1,5 @@
 package io.ringsim.cli.plan;
 
-import io.ringsim.cli.terminal.Shell;
 import io.ringsim.host.Profile;
 import io.ringsim.nodetool.ClusterTable;
 import io.ringsim.nodetool.DescribedReplicas;
@@ -34,7 +33,7 @@ import java.util.stream.Stream;
  * @param version a phrase that says how the profile was detected, or empty if it was given
  * @param scenario present, together with {@code scenarioRing}, if the file is a scenario
  */
-record LoadedRing(
+public record LoadedRing(
         String file,
         RingView view,
         List<Keyspace> keyspaces,
@@ -44,12 +43,12 @@ record LoadedRing(
         Optional<String> version,
         Optional<Scenario> scenario,
         Optional<ScenarioRing> scenarioRing) {
-    LoadedRing {
+    public LoadedRing {
         keyspaces = List.copyOf(keyspaces);
     }
 
     /** Returns this ring, followed by other rings that fit the input equally well if its tokens are uncertain. */
-    List<LoadedRing> samples() {
+    public List<LoadedRing> samples() {
         return Stream.concat(
                         Stream.of(this),
                         ofCluster(ImportedCluster::alternatives).stream()
@@ -67,34 +66,34 @@ record LoadedRing(
     }
 
     /** Returns the file's scenario, or a scenario that reproduces the imported cluster. */
-    Scenario toScenario(String name) {
+    public Scenario toScenario(String name) {
         return scenario.map(written -> written.withName(name)).orElseGet(() -> Imports.scenario(name, this));
     }
 
     /** Returns the scenario's model, or the profile's defaults with cassandra.yaml and df applied. */
-    Model model() {
+    public Model model() {
         return scenario.map(Scenario::model).orElseGet(() -> Imports.model(this));
     }
 
-    List<String> assumptions() {
+    public List<String> assumptions() {
         return Stream.concat(version.stream(), ofCluster(ImportedCluster::assumptions).stream())
                 .toList();
     }
 
-    List<String> taken() {
+    public List<String> taken() {
         return ofCluster(real -> real.files().taken());
     }
 
-    List<String> warnings() {
+    public List<String> warnings() {
         return Stream.concat(ofCluster(ImportedCluster::warnings).stream(), Imports.unmodelled(this).stream())
                 .toList();
     }
 
-    List<ImportedCluster.Unknown> unknowns() {
+    public List<ImportedCluster.Unknown> unknowns() {
         return ofCluster(ImportedCluster::unknowns);
     }
 
-    List<ClusterTable> tables() {
+    public List<ClusterTable> tables() {
         return ofCluster(ImportedCluster::tables);
     }
 
@@ -102,29 +101,20 @@ record LoadedRing(
         return ofCluster(real -> real.files().systemKeyspaces());
     }
 
-    SortedMap<NodeId, DiskSpace> disks() {
+    public SortedMap<NodeId, DiskSpace> disks() {
         return cluster.map(real -> real.files().disks()).orElseGet(TreeMap::new);
     }
 
-    Optional<NodeConfig> config() {
+    public Optional<NodeConfig> config() {
         return cluster.flatMap(real -> real.files().config());
     }
 
-    boolean hasRealTokens() {
+    public boolean hasRealTokens() {
         return cluster.map(ImportedCluster::hasRealTokens).orElse(true);
     }
 
-    boolean knowsOwnership(Keyspace keyspace) {
+    public boolean knowsOwnership(Keyspace keyspace) {
         return cluster.map(real -> real.knowsOwnership(keyspace)).orElse(true);
-    }
-
-    /** Prints what was read and assumed to standard error, for commands whose output has no place for it. */
-    void printNotes(Shell shell) {
-        taken().forEach(line -> shell.printErr("Read " + line + "."));
-        if (!assumptions().isEmpty()) {
-            shell.printErr("Assumed: " + String.join("; ", assumptions()) + ".");
-        }
-        warnings().forEach(warning -> shell.printErr("Warning: " + warning));
     }
 
     private <T> List<T> ofCluster(Function<ImportedCluster, List<T>> part) {
@@ -132,40 +122,40 @@ record LoadedRing(
     }
 
     /** Returns the node as nodetool reported it, or empty if nodetool did not report it. */
-    Optional<ImportedNode> reported(NodeId node) {
+    public Optional<ImportedNode> reported(NodeId node) {
         return imported.flatMap(ring -> ring.node(node));
     }
 
-    Optional<DescribedReplicas> described() {
+    public Optional<DescribedReplicas> described() {
         return imported.flatMap(ImportedRing::described);
     }
 
-    boolean isDown(NodeId node) {
+    public boolean isDown(NodeId node) {
         return reported(node)
                 .map(reported -> reported.liveness() == UpOrDown.DOWN)
                 .orElse(false);
     }
 
-    boolean isUp(NodeId node) {
+    public boolean isUp(NodeId node) {
         return reported(node)
                 .map(reported -> reported.liveness() == UpOrDown.UP)
                 .orElse(false);
     }
 
     /** Returns the reported load of each member, in bytes. */
-    SortedMap<NodeId, Long> loads() {
+    public SortedMap<NodeId, Long> loads() {
         return imported.map(ImportedRing::loads).orElseGet(TreeMap::new);
     }
 
     /** Returns the datacenter and rack of each member and joining node. */
-    SortedMap<NodeId, Location> locations() {
+    public SortedMap<NodeId, Location> locations() {
         var locations = new TreeMap<NodeId, Location>();
         view.ring().nodes().forEach(node -> locations.put(node, view.location(node)));
         view.joining().keySet().forEach(node -> locations.put(node, view.location(node)));
         return locations;
     }
 
-    List<String> datacenters() {
+    public List<String> datacenters() {
         var names = new TreeSet<String>();
         locations().values().forEach(location -> names.add(location.datacenter()));
         return List.copyOf(names);

@@ -109,7 +109,7 @@ final class PlanPrinter {
         forecast.plans().stream()
                 .filter(plan -> !plan.verdict().works())
                 .forEach(plan -> append("! " + plan.label() + ": " + plan.reason(), "  "));
-        abridged(forecast.warnings()).forEach(warning -> append("! " + warning, "  "));
+        Forecast.abridged(forecast.warnings()).forEach(warning -> append("! " + warning, "  "));
         text.append('\n').append(terminal.wrap(headline(), "      ")).append("\n\n");
         boolean isSingle = forecast.change().kind() == Change.Kind.OPERATION;
         Plan first = forecast.plans().get(0);
@@ -378,17 +378,6 @@ final class PlanPrinter {
             }
             append("   Wait until " + instruction.waitFor() + ".", "   ");
         }
-    }
-
-    static String names(List<NodeId> nodes) {
-        return String.join(", ", abridged(nodes.stream().map(NodeId::value).toList()));
-    }
-
-    private static List<String> abridged(List<String> all) {
-        return all.size() <= MAX_ROWS
-                ? all
-                : Stream.concat(all.stream().limit(MAX_ROWS), Stream.of("and " + (all.size() - MAX_ROWS) + " more"))
-                        .toList();
     }
 
     private void lines(String title, List<String> lines) {

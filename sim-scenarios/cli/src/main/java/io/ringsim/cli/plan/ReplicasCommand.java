@@ -77,7 +77,7 @@ public final class ReplicasCommand implements Callable<Integer> {
         for (KeyOptions.Key key : keys.read(shell)) {
             rows.add(row(loaded, key, loaded.profile()));
         }
-        loaded.printNotes(shell);
+        RingOptions.printNotes(loaded, shell);
         if (!loaded.hasRealTokens()
                 && rows.stream()
                         .anyMatch(row -> row.natural.size() < loaded.locations().size())) {

@@ -120,7 +120,7 @@ public final class RingCommand implements Callable<Integer> {
         List<Row> rows = rows(loaded);
         List<Balance> balances = balances(loaded);
         if (output.format().hasOnlyRows()) {
-            loaded.printNotes(shell);
+            RingOptions.printNotes(loaded, shell);
         }
         Supplier<RingSummary> summary = () -> RingSummary.of(loaded, ring.arguments(file));
         String partitioner = loaded.view().ring().partitioner().name();

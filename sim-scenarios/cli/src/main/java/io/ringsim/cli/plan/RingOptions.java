@@ -347,4 +347,13 @@ final class RingOptions {
                             "add them, for example --keyspace shop --replication SimpleStrategy:3");
         }
     }
+
+    /** Prints what was read and assumed to standard error, for commands whose output has no place for it. */
+    static void printNotes(LoadedRing ring, Shell shell) {
+        ring.taken().forEach(line -> shell.printErr("Read " + line + "."));
+        if (!ring.assumptions().isEmpty()) {
+            shell.printErr("Assumed: " + String.join("; ", ring.assumptions()) + ".");
+        }
+        ring.warnings().forEach(warning -> shell.printErr("Warning: " + warning));
+    }
 }

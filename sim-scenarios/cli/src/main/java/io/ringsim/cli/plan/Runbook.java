@@ -33,14 +33,14 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /** The instructions that carry out a change on a Cassandra cluster of the profile's version. */
-final class Runbook {
+public final class Runbook {
     private static final String RETURNS = "the command returns";
 
     private static final Optional<String> SYSTEM_AUTH = Optional.of("system_auth");
     private static final long MIB = 1 << 20;
 
     /** The commands to run on some nodes, one node at a time, and the sign that they have finished. */
-    record Instruction(List<NodeId> nodes, List<String> commands, String waitFor) {}
+    public record Instruction(List<NodeId> nodes, List<String> commands, String waitFor) {}
 
     private final Forecast forecast;
     private final LoadedRing ring;
@@ -62,7 +62,7 @@ final class Runbook {
     }
 
     /** Returns the instructions in order, or none if the change does not work. */
-    static List<Instruction> of(Forecast forecast, LoadedRing ring) {
+    public static List<Instruction> of(Forecast forecast, LoadedRing ring) {
         return forecast.verdict().works() ? new Runbook(forecast, ring).write() : List.of();
     }
 
@@ -138,7 +138,7 @@ final class Runbook {
                 liveNode(before),
                 (before.down().isEmpty()
                                 ? "every node is up"
-                                : "every node except " + PlanPrinter.names(List.copyOf(before.down())) + " is up")
+                                : "every node except " + Forecast.names(List.copyOf(before.down())) + " is up")
                         + ", and all have one schema version",
                 checks);
         for (String datacenter : before.ring().datacenters()) {
@@ -444,13 +444,13 @@ final class Runbook {
     }
 
     /** Returns the name of a limit in the profile's cassandra.yaml. */
-    static String setting(Estimate.Limit limit, Profile profile) {
+    public static String setting(Estimate.Limit limit, Profile profile) {
         String unit = limit.resource() == Estimate.Resource.COMPACTION ? "_mb_per_sec" : "_megabits_per_sec";
         return limit.resource().setting() + (profile.isAtLeast(Profile.V4_1) ? "" : unit);
     }
 
     /** Returns the command that raises a limit. Without a flag, {@code SetStreamThroughput#execute} reads megabits. */
-    static String raise(Estimate.Limit limit, Profile profile) {
+    public static String raise(Estimate.Limit limit, Profile profile) {
         long mebibytes = Math.max(100, Math.round(2.0 * limit.bytesPerSecond() / MIB));
         String rate = profile.isAtLeast(Profile.V4_1) ? "-m " + mebibytes : Long.toString(8 * mebibytes);
         return "nodetool "

@@ -25,7 +25,7 @@ import java.util.function.IntUnaryOperator;
 import java.util.stream.Collectors;
 
 /** Chooses the steps of the changes that consist of several operations. */
-final class Sequences {
+public final class Sequences {
     private static final int SYSTEM_REPLICAS = 3;
 
     /** The number of token positions that a shrink may evaluate, which bounds its search in a large ring. */
@@ -34,7 +34,7 @@ final class Sequences {
     private Sequences() {}
 
     /** Returns decommissions that keep the racks equal in size, and the largest ownership as small as possible. */
-    static List<OperatorAction> shrink(Topology topology, String datacenter, int count, boolean force) {
+    public static List<OperatorAction> shrink(Topology topology, String datacenter, int count, boolean force) {
         var strategy = topology.userKeyspaces().stream()
                 .map(Keyspace::replication)
                 .max(Comparator.comparingInt(any -> any.replicationFactor(datacenter)))
@@ -83,7 +83,7 @@ final class Sequences {
     }
 
     /** Returns the steps that start empty nodes, extend the replication to them, and rebuild each of them. */
-    static List<OperatorAction> addDatacenter(
+    public static List<OperatorAction> addDatacenter(
             Topology topology,
             Profile profile,
             List<OperatorAction.Bootstrap> joins,
@@ -121,7 +121,8 @@ final class Sequences {
     }
 
     /** Returns the steps that extend each keyspace of one datacenter to another. */
-    static List<OperatorAction> replicate(Topology topology, String source, String target, IntUnaryOperator factor) {
+    public static List<OperatorAction> replicate(
+            Topology topology, String source, String target, IntUnaryOperator factor) {
         return topology.userKeyspaces().stream()
                 .filter(keyspace -> keyspace.replication().replicationFactor(source) > 0)
                 .map(keyspace -> alter(
@@ -137,7 +138,7 @@ final class Sequences {
      * datacenter that has nodes ({@code NetworkTopologyStrategy#validateExpectedOptions}), so it is altered last, and the
      * decommissions are forced.
      */
-    static List<OperatorAction> removeDatacenter(Topology topology, String datacenter) {
+    public static List<OperatorAction> removeDatacenter(Topology topology, String datacenter) {
         NodeId by = coordinator(topology, datacenter);
         var steps = new ArrayList<OperatorAction>();
         var last = new ArrayList<OperatorAction>();
