@@ -51,6 +51,7 @@
       <artifactId>jline</artifactId>
     </dependency>
     <dependency>
+      <!-- Optional in ringsim-simulator. -->
       <groupId>org.apache.commons</groupId>
       <artifactId>commons-math3</artifactId>
     </dependency>

@@ -43,6 +43,12 @@
       </exclusions>
     </dependency>
     <dependency>
+      <!-- For io.ringsim.experiment. Optional, so that applications that only write scenarios do not get it. -->
+      <groupId>org.apache.commons</groupId>
+      <artifactId>commons-math3</artifactId>
+      <optional>true</optional>
+    </dependency>
+    <dependency>
       <!-- For io.ringsim.testkit. -->
       <groupId>org.junit.jupiter</groupId>
       <artifactId>junit-jupiter-api</artifactId>

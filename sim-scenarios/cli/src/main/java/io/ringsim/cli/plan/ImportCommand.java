@@ -3,6 +3,8 @@ package io.ringsim.cli.plan;
 import io.ringsim.cli.terminal.ExitCode;
 import io.ringsim.cli.terminal.Outputs;
 import io.ringsim.cli.terminal.Shell;
+import io.ringsim.forecast.Imports;
+import io.ringsim.forecast.LoadedRing;
 import io.ringsim.host.Profile;
 import io.ringsim.input.BadInput;
 import io.ringsim.input.Problems;

@@ -1,6 +1,7 @@
 package io.ringsim.cli.plan;
 
 import io.ringsim.cli.terminal.Arguments;
+import io.ringsim.forecast.LoadedRing;
 import io.ringsim.host.Profile;
 import io.ringsim.input.BadInput;
 import io.ringsim.nodetool.NodeConfig;

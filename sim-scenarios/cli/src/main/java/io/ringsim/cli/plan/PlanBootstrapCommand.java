@@ -1,6 +1,8 @@
 package io.ringsim.cli.plan;
 
 import io.ringsim.cli.terminal.Arguments;
+import io.ringsim.forecast.Change;
+import io.ringsim.forecast.LoadedRing;
 import io.ringsim.input.BadInput;
 import io.ringsim.input.MalformedText;
 import io.ringsim.ring.NodeId;

@@ -1,6 +1,9 @@
 package io.ringsim.cli.plan;
 
 import io.ringsim.cli.terminal.Arguments;
+import io.ringsim.forecast.Change;
+import io.ringsim.forecast.LoadedRing;
+import io.ringsim.forecast.Sequences;
 import io.ringsim.operation.FormValues;
 import io.ringsim.operation.Rebuild;
 import io.ringsim.operation.Request;

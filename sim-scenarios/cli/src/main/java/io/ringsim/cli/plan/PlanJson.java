@@ -2,6 +2,9 @@ package io.ringsim.cli.plan;
 
 import com.fasterxml.jackson.databind.annotation.JsonSerialize;
 import com.fasterxml.jackson.databind.ser.std.ToStringSerializer;
+import io.ringsim.forecast.Forecast;
+import io.ringsim.forecast.LoadedRing;
+import io.ringsim.forecast.Runbook;
 import io.ringsim.host.Profile;
 import io.ringsim.plan.Availability;
 import io.ringsim.plan.Balance;

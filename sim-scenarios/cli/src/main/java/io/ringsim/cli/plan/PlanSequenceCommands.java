@@ -2,6 +2,9 @@ package io.ringsim.cli.plan;
 
 import io.ringsim.cli.terminal.Arguments;
 import io.ringsim.data.Amounts;
+import io.ringsim.forecast.Change;
+import io.ringsim.forecast.LoadedRing;
+import io.ringsim.forecast.Sequences;
 import io.ringsim.input.BadInput;
 import io.ringsim.plan.Topology;
 import io.ringsim.ring.NodeId;

@@ -4,6 +4,7 @@ import io.ringsim.cli.terminal.ExitCode;
 import io.ringsim.cli.terminal.OutputOptions;
 import io.ringsim.cli.terminal.Printout;
 import io.ringsim.cli.terminal.Shell;
+import io.ringsim.forecast.LoadedRing;
 import io.ringsim.host.Profile;
 import io.ringsim.input.BadInput;
 import io.ringsim.report.DataTable;

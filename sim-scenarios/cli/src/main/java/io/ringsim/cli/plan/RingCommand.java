@@ -13,6 +13,7 @@ import io.ringsim.cli.terminal.Shell;
 import io.ringsim.cli.terminal.TextTable;
 import io.ringsim.cli.terminal.TrustOption;
 import io.ringsim.data.Amounts;
+import io.ringsim.forecast.LoadedRing;
 import io.ringsim.input.BadInput;
 import io.ringsim.nodetool.ImportedNode;
 import io.ringsim.nodetool.NodetoolState;

@@ -1,6 +1,7 @@
 package io.ringsim.cli.plan;
 
 import io.ringsim.data.Amounts;
+import io.ringsim.forecast.LoadedRing;
 import io.ringsim.host.Profile;
 import io.ringsim.nodetool.ImportedCluster;
 import io.ringsim.nodetool.ReportedOwnership;

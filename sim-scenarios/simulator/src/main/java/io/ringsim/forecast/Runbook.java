@@ -1,4 +1,4 @@
-package io.ringsim.cli.plan;
+package io.ringsim.forecast;
 
 import io.ringsim.data.Amounts;
 import io.ringsim.host.Profile;

@@ -1,4 +1,4 @@
-package io.ringsim.cli.plan;
+package io.ringsim.forecast;
 
 import io.ringsim.plan.Topology;
 import io.ringsim.ring.NodeId;
