@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringsim.bench.harness.BenchResult;
 import io.ringsim.cli.CommandResult;
+import io.ringsim.cli.terminal.TextTable;
+import io.ringsim.report.Csv;
 import io.ringsim.workload.Percentiles;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -36,10 +38,17 @@ class BenchCommandTest {
     }
 
     @Test
+    void benchIsListedIfTheBenchmarksArePresent() {
+        assertThat(CommandResult.with("help").out()).contains("  bench ");
+        assertThat(CommandResult.with("completion").out()).contains("_picocli_ringsim_bench");
+        assertThat(CommandResult.with("bench", "--help").out()).contains("Usage: ringsim bench", "Example");
+    }
+
+    @Test
     void aResultWithoutABaselineHasNoRatio() {
-        assertThat(BenchTable.csv(RESULTS))
+        assertThat(Csv.of(BenchTable.table(RESULTS)))
                 .contains("nodes-10/bytes,per node and second,1500.0,,,\n")
                 .contains("full-1k,CPU s/simulated s,0.05,0.1,target,2.0\n");
-        assertThat(BenchTable.text(RESULTS).toString()).contains("1,500").doesNotContain("NaN");
+        assertThat(TextTable.of(BenchTable.table(RESULTS))).contains("1,500").doesNotContain("NaN");
     }
 }

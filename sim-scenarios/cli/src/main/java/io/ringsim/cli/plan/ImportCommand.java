@@ -3,6 +3,8 @@ package io.ringsim.cli.plan;
 import io.ringsim.cli.terminal.ExitCode;
 import io.ringsim.cli.terminal.Outputs;
 import io.ringsim.cli.terminal.Shell;
+import io.ringsim.forecast.Imports;
+import io.ringsim.forecast.LoadedRing;
 import io.ringsim.host.Profile;
 import io.ringsim.input.BadInput;
 import io.ringsim.input.Problems;
@@ -145,7 +147,7 @@ public final class ImportCommand implements Callable<Integer> {
         if (loaded.imported().isEmpty()) {
             throw BadInput.in(file, "is already a scenario", "specify a file with nodetool output");
         }
-        loaded.printNotes(shell);
+        RingOptions.printNotes(loaded, shell);
         if (loaded.keyspaces().isEmpty()) {
             shell.printErr("Note: the scenario has no keyspace; add one with --keyspace and --replication.");
         } else if (loaded.tables().stream()

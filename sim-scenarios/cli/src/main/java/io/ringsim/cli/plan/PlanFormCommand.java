@@ -1,9 +1,10 @@
 package io.ringsim.cli.plan;
 
 import io.ringsim.cli.terminal.Arguments;
-import io.ringsim.cli.terminal.Shell;
+import io.ringsim.forecast.Change;
+import io.ringsim.forecast.LoadedRing;
+import io.ringsim.forecast.Sequences;
 import io.ringsim.operation.FormValues;
-import io.ringsim.operation.OperationKind;
 import io.ringsim.operation.Rebuild;
 import io.ringsim.operation.Request;
 import io.ringsim.operation.RequestForm;
@@ -16,9 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
@@ -26,16 +25,12 @@ import picocli.CommandLine.Spec;
 
 /** The {@code plan} subcommand for a {@link RequestForm}. Each field of the form becomes an option. */
 @Command
-public final class PlanFormCommand implements Callable<Integer> {
+public final class PlanFormCommand implements PlanOptions.ChangeFactory {
 
-    private final Shell shell;
     private final RequestForm form;
 
     @Spec
     private CommandSpec spec = CommandSpec.create();
-
-    @Mixin
-    private PlanOptions.ForRing options = new PlanOptions.ForRing();
 
     @Option(
             names = "--node",
@@ -44,15 +39,15 @@ public final class PlanFormCommand implements Callable<Integer> {
             description = "The node that the operation applies to.")
     private String name = "";
 
-    private PlanFormCommand(Shell shell, RequestForm form) {
-        this.shell = shell;
+    private PlanFormCommand(RequestForm form) {
         this.form = form;
     }
 
-    static CommandSpec of(RequestForm form, Shell shell) {
-        var spec = CommandSpec.forAnnotatedObject(new PlanFormCommand(shell, form));
-        var example =
-                new StringBuilder("  ringsim plan " + form.name() + " --ring examples/rings/" + exampleRing(form));
+    static CommandSpec spec(RequestForm form) {
+        var spec = CommandSpec.forAnnotatedObject(new PlanFormCommand(form));
+        var ring = form.isRunByAnotherNode() ? "node-down.txt" : "two-datacenters.txt";
+        var example = new StringBuilder(
+                "  ringsim plan " + form.name() + " --ring examples/rings/" + ring + " --node 10.0.1.12");
         for (var field : fields(form)) {
             spec.addOption(option(field).required(field.isRequired()).build());
             if (field.isRequired()) {
@@ -63,14 +58,6 @@ public final class PlanFormCommand implements Callable<Integer> {
         spec.usageMessage().description(form.description());
         spec.usageMessage().footer("", "Example:", example.toString());
         return spec;
-    }
-
-    /** Returns a ring file, and the options with which the operation applies to that ring. */
-    private static String exampleRing(RequestForm form) {
-        if (form.name().equals(OperationKind.UNSAFE_RECOVER.toString())) {
-            return "node-down.txt --profile ringsim --node 10.0.1.11 --force --down 10.0.2.11,10.0.2.12,10.0.3.11,10.0.3.12";
-        }
-        return (form.isRunByAnotherNode() ? "node-down.txt" : "two-datacenters.txt") + " --node 10.0.1.12";
     }
 
     /** Returns the form's fields except the keyspace, which {@link PlanOptions} provides for all plans. */
@@ -93,11 +80,7 @@ public final class PlanFormCommand implements Callable<Integer> {
     }
 
     @Override
-    public Integer call() {
-        return options.run(shell, this::change);
-    }
-
-    private Change change(LoadedRing ring, Scenario base) {
+    public Change of(LoadedRing ring, Scenario base) {
         NodeId node = Arguments.read("--node", name, NodeId::new);
         var own = base.step(form.name(), node)
                 .map(Step::action)

@@ -2,6 +2,8 @@ package io.ringsim.cli.plan;
 
 import io.ringsim.cli.terminal.Arguments;
 import io.ringsim.cli.terminal.Shell;
+import io.ringsim.forecast.Imports;
+import io.ringsim.forecast.LoadedRing;
 import io.ringsim.host.Profile;
 import io.ringsim.input.BadInput;
 import io.ringsim.input.Problem;
@@ -346,5 +348,14 @@ final class RingOptions {
                             ring.file() + " does not contain replication settings",
                             "add them, for example --keyspace shop --replication SimpleStrategy:3");
         }
+    }
+
+    /** Prints what was read and assumed to standard error, for commands whose output has no place for it. */
+    static void printNotes(LoadedRing ring, Shell shell) {
+        ring.taken().forEach(line -> shell.printErr("Read " + line + "."));
+        if (!ring.assumptions().isEmpty()) {
+            shell.printErr("Assumed: " + String.join("; ", ring.assumptions()) + ".");
+        }
+        ring.warnings().forEach(warning -> shell.printErr("Warning: " + warning));
     }
 }

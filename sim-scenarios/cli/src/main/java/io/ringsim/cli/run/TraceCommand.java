@@ -5,20 +5,18 @@ import static java.util.Objects.requireNonNull;
 import io.ringsim.cli.terminal.Arguments;
 import io.ringsim.cli.terminal.ExitCode;
 import io.ringsim.cli.terminal.Format;
-import io.ringsim.cli.terminal.Interrupt;
 import io.ringsim.cli.terminal.OutputOptions;
-import io.ringsim.cli.terminal.ProgressStyle;
+import io.ringsim.cli.terminal.Printout;
 import io.ringsim.cli.terminal.Shell;
 import io.ringsim.data.Amounts;
 import io.ringsim.gossip.cassandra.PacketFields;
 import io.ringsim.input.BadInput;
 import io.ringsim.input.Units;
-import io.ringsim.report.Csv;
+import io.ringsim.report.DataTable;
 import io.ringsim.report.Report;
-import io.ringsim.report.RunFolder;
 import io.ringsim.report.StoredRun;
 import io.ringsim.scenario.Scenario;
-import io.ringsim.scenario.log.RunResult;
+import io.ringsim.scenario.file.PluginJars;
 import io.ringsim.scenario.trace.MessageTrace;
 import io.ringsim.scenario.trace.TraceRow;
 import io.ringsim.scenario.trace.TracedMessage;
@@ -144,28 +142,20 @@ public final class TraceCommand implements Callable<Integer> {
         }
         var end = until.isEmpty() ? Duration.ofSeconds(Long.MAX_VALUE) : Arguments.read("--until", until, Units::time);
         if (startup) {
-            var given = requireNonNull(spec).commandLine().getParseResult();
-            return StartupTrace.show(shell, given, run, subjects, end, output.format());
+            requireOnly("--startup");
+            return StartupTrace.show(shell, run, subjects, end, output.format());
         }
         if (storage) {
-            var given = requireNonNull(spec).commandLine().getParseResult();
-            return new StorageTraceView(shell, output.format(), run).show(given, subjects, end, last);
+            requireOnly("--storage", "--last");
+            return new StorageTraceView(shell, output.format(), run).show(subjects, end, last);
         }
-        StoredRun stored = RunFolder.read(Arguments.read("RUN", run, Path::of));
+        StoredRun stored = Replays.read(run);
         Scenario scenario = ScenarioFiles.read(stored);
         boolean isFull = full || output.format() != Format.TEXT;
         var trace = new MessageTrace(
                 scenario, stored.result(), new MessageTrace.Query(subjects, end, last, all, isFull, round, wire));
-        RunResult replayed;
-        try (var interrupt = Interrupt.watch();
-                var line = new ProgressLine(shell, ProgressStyle.of("auto", shell.terminal()), scenario, interrupt)) {
-            replayed = shell.runner()
-                    .get()
-                    .run(scenario, stored.result().seed(), new CompositeRunListener(List.of(trace, line)));
-            line.clear();
-            if (interrupt.isRequested()) {
-                return ExitCode.INTERRUPTED;
-            }
+        if (!Replays.observe(shell, run, stored, scenario, trace)) {
+            return ExitCode.INTERRUPTED;
         }
         var messages = trace.rows();
         if (file.isEmpty()) {
@@ -176,13 +166,21 @@ public final class TraceCommand implements Callable<Integer> {
             Report.writeTrace(title, messages, Arguments.read("--output", file, Path::of));
             shell.printErr("Wrote " + file + ".");
         }
-        shell.out().flush();
+
         printOmissions(trace, messages.size());
-        if (!stored.isPartial() && !replayed.traceHash().equals(stored.result().traceHash())) {
-            shell.printErr("These messages are from a replay that differs from the stored run. To see where, run:"
-                    + " ringsim replay " + run + StoredRun.pluginOptions());
-        }
+
         return ExitCode.OK;
+    }
+
+    /** Rejects the options that apply neither to all views nor to the given one. */
+    private void requireOnly(String view, String... ownOptions) {
+        var allowed = new ArrayList<>(List.of(view, "--until", "--format", PluginJars.OPTION));
+        allowed.addAll(List.of(ownOptions));
+        for (var option : requireNonNull(spec).commandLine().getParseResult().matchedOptions()) {
+            if (!allowed.contains(option.longestName())) {
+                throw BadInput.in(option.longestName(), "this option does not apply to " + view, "omit it");
+            }
+        }
     }
 
     /** Says what the output leaves out, and which option shows it. */
@@ -213,33 +211,26 @@ public final class TraceCommand implements Callable<Integer> {
     private void print(List<TraceRow> rows) {
         var messages = only(TracedMessage.class, rows);
         var steps = only(TraceRow.Step.class, rows);
-        if (!steps.isEmpty() && (output.format() == Format.CSV || output.format() == Format.NDJSON)) {
+        if (!steps.isEmpty() && output.format().hasOnlyRows()) {
             shell.printErr("Omitted " + Amounts.count(steps.size(), "state change")
                     + " and task results; use --format text or json to include them.");
         }
-        switch (output.format()) {
-            case TEXT -> shell.out().print(TraceText.of(rows, full));
-            case CSV -> {
-                var csv =
-                        new Csv("sent", "arrived", "from", "to", "kind", "trouble", "text", "verb", "phase", "packet");
-                messages.forEach(message -> csv.row(
-                        message.sent(),
-                        message.arrived(),
-                        message.from(),
-                        message.to(),
-                        message.kind(),
-                        message.trouble(),
-                        message.text(),
-                        message.verb(),
-                        message.phase(),
-                        message.packet().map(PacketFields::hex)));
-                shell.out().print(csv);
-            }
-            case JSON, NDJSON -> {
-                record Document(String schema, List<TracedMessage> messages, List<TraceRow.Step> steps) {}
-                shell.out().print(output.format().json(new Document("ringsim/trace/1", messages, steps), messages));
-            }
-        }
+        record Document(String schema, List<TracedMessage> messages, List<TraceRow.Step> steps) {}
+        var table = DataTable.of(messages)
+                .csv("sent", TracedMessage::sent)
+                .csv("arrived", TracedMessage::arrived)
+                .csv("from", TracedMessage::from)
+                .csv("to", TracedMessage::to)
+                .csv("kind", TracedMessage::kind)
+                .csv("trouble", TracedMessage::trouble)
+                .csv("text", TracedMessage::text)
+                .csv("verb", TracedMessage::verb)
+                .csv("phase", TracedMessage::phase)
+                .csv("packet", message -> message.packet().map(PacketFields::hex));
+        Printout.of(table)
+                .withText(() -> TraceText.of(rows, full))
+                .withDocument(() -> new Document("ringsim/trace/1", messages, steps))
+                .print(shell, output.format());
     }
 
     private static <T> List<T> only(Class<T> type, List<TraceRow> rows) {

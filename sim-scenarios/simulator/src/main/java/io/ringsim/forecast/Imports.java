@@ -1,4 +1,4 @@
-package io.ringsim.cli.plan;
+package io.ringsim.forecast;
 
 import io.ringsim.host.HostSettings.Tuning;
 import io.ringsim.host.Profile;
@@ -35,7 +35,7 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /** Builds scenarios from imported rings and node configurations. */
-final class Imports {
+public final class Imports {
     private static final String DATACENTER = "dc1";
     private static final String TABLE = "data";
     private static final long DEFAULT_KEYSPACE_BYTES = 1L << 30;
@@ -46,7 +46,7 @@ final class Imports {
     private Imports() {}
 
     /** Returns the settings that a cassandra.yaml can have, each with the check of its value. */
-    static Map<String, Consumer<String>> settings() {
+    public static Map<String, Consumer<String>> settings() {
         var checks = new LinkedHashMap<String, Consumer<String>>();
         SettingTable.ofRealNodes()
                 .forEach(setting ->
@@ -57,7 +57,7 @@ final class Imports {
     /**
      * Returns a scenario that reproduces the imported ring. The reported loads become the data sizes of the keyspaces.
      */
-    static Scenario scenario(String name, LoadedRing loaded) {
+    public static Scenario scenario(String name, LoadedRing loaded) {
         ImportedRing imported = loaded.imported().orElseThrow();
         Profile profile = loaded.profile();
         List<ClusterTable> tables = loaded.tables();
@@ -70,25 +70,8 @@ final class Imports {
                                 .map(Imports::table)
                                 .toList()))
                 .toList();
-        return new Scenario(
-                name,
-                "",
-                List.of(),
-                profile,
-                RingSettings.of(profile).membership(),
-                Scenario.DEFAULT_SEED,
-                ImportReader.ring(imported),
-                specs,
-                loaded.model(),
-                List.of(),
-                ImportReader.initialSteps(imported),
-                Optional.empty(),
-                Optional.empty(),
-                List.of(),
-                Limits.DEFAULTS,
-                List.of(),
-                List.of(),
-                List.of());
+        return scenario(name, "", profile, ImportReader.ring(imported), specs, loaded.model())
+                .withTimeline(ImportReader.initialSteps(imported));
     }
 
     private static KeyspaceSpec.Table table(ClusterTable table) {
@@ -164,7 +147,7 @@ final class Imports {
     }
 
     /** Returns a scenario with {@code count} identically configured nodes. The first has the initial tokens, if there are any. */
-    static Scenario scenario(
+    public static Scenario scenario(
             String name, Profile profile, NodeConfig config, Partitioner partitioner, List<Token> initial, int count) {
         int numTokens = config.numTokens()
                 .orElse(
@@ -186,16 +169,27 @@ final class Imports {
         for (NodeConfig.KeyspaceConfig keyspace : config.keyspaces()) {
             keyspaces.add(keyspace(keyspace, count));
         }
+        var description = config.clusterName().isEmpty() ? "" : "Cluster " + config.clusterName() + ".";
+        return scenario(name, description, profile, ring, keyspaces, model(config, profile, List.of()));
+    }
+
+    private static Scenario scenario(
+            String name,
+            String description,
+            Profile profile,
+            RingSpec ring,
+            List<KeyspaceSpec> keyspaces,
+            Model model) {
         return new Scenario(
                 name,
-                config.clusterName().isEmpty() ? "" : "Cluster " + config.clusterName() + ".",
+                description,
                 List.of(),
                 profile,
                 RingSettings.of(profile).membership(),
                 Scenario.DEFAULT_SEED,
                 ring,
                 keyspaces,
-                model(config, profile, List.of()),
+                model,
                 List.of(),
                 List.of(),
                 Optional.empty(),
@@ -263,7 +257,7 @@ final class Imports {
     }
 
     /** Returns a warning for each setting of the file that the profile cannot use. */
-    static List<String> withoutEffect(NodeConfig config, Profile profile) {
+    public static List<String> withoutEffect(NodeConfig config, Profile profile) {
         var warnings = new ArrayList<String>();
         tuning(config, profile, warnings::add);
         return warnings;
