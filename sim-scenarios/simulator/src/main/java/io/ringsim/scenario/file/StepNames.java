@@ -38,6 +38,4 @@ final class StepNames {
                         "use fault: " + fault + (fault.equals("kill") ? ", or fault: crash for a power loss" : ""))
                 .orElseGet(() -> Suggestion.remedy(name, TimelineReader.OPERATIONS));
     }
-
-
 }
