@@ -1,5 +1,6 @@
 package io.ringsim.storage.dump;
 
+import com.fasterxml.jackson.core.JsonGenerator;
 import io.ringsim.data.Bytes;
 import io.ringsim.data.Cell;
 import io.ringsim.data.Deletion;
@@ -15,6 +16,7 @@ import io.ringsim.storage.sstable.IndexEntry;
 import io.ringsim.storage.sstable.PartitionHeader;
 import io.ringsim.storage.sstable.SSTableReader;
 import java.io.IOException;
+import java.io.Writer;
 import java.util.List;
 import java.util.Optional;
 
@@ -62,21 +64,22 @@ public final class SSTableDump {
     }
 
     private final Options options;
-    private final Appendable out;
+    private final Writer out;
     private final boolean named;
-    private JsonEmitter json;
+    private final DumpLayout jsonLayout = new DumpLayout();
+    private final JsonGenerator json;
     private SSTableReader source;
     private DumpTypes types;
     /** The offset, in the uncompressed data, of the next item to print. */
     private long position;
 
-    private SSTableDump(Source first, boolean named, Options options, Appendable out) {
+    private SSTableDump(Source first, boolean named, Options options, Writer out) throws IOException {
         this.source = first.sstable();
         this.types = first.types();
         this.named = named;
         this.options = options;
         this.out = out;
-        this.json = new JsonEmitter(out, options.layout() == Layout.LINES);
+        this.json = jsonLayout.generator(out);
     }
 
     /**
@@ -85,18 +88,23 @@ public final class SSTableDump {
      * @param sources the SSTables; must not be empty
      * @throws IllegalArgumentException if a key in the options is not valid for the table's partitioner
      */
-    public static void print(List<Source> sources, Options options, Appendable out) throws IOException {
+    public static void print(List<Source> sources, Options options, Writer out) throws IOException {
         var dump = new SSTableDump(sources.get(0), sources.size() > 1, options, out);
         boolean isArray = options.layout() == Layout.ARRAY || options.layout() == Layout.KEYS;
-        if (isArray) {
-            dump.json.array();
-        }
-        for (var source : sources) {
-            dump.printSource(source);
-        }
-        if (isArray) {
-            dump.json.end();
-            out.append('\n');
+        try {
+            if (isArray) {
+                dump.json.writeStartArray();
+            }
+            for (var source : sources) {
+                dump.printSource(source);
+            }
+            if (isArray) {
+                dump.json.writeEndArray();
+                dump.json.writeRaw('\n');
+            }
+        } finally {
+            // Also prints what precedes a corrupt chunk.
+            dump.json.flush();
         }
     }
 
@@ -128,9 +136,8 @@ public final class SSTableDump {
         switch (options.layout()) {
             case ARRAY -> json(partition);
             case LINES -> {
-                json = new JsonEmitter(out, true);
                 json(partition);
-                out.append('\n');
+                json.writeRaw('\n');
             }
             case KEYS -> key(partition.key());
             case ROWS -> new RowLines(types, options.rawTimes(), out).print(partition, position);
@@ -138,25 +145,49 @@ public final class SSTableDump {
     }
 
     private void key(Key key) throws IOException {
-        json.flatArray();
-        for (var component : types.key(key.bytes())) {
-            json.value(component);
+        flatArray(types.key(key.bytes()).stream().map(DumpTypes.Printed::string).toList());
+    }
+
+    private void flatArray(List<DumpTypes.Printed> values) throws IOException {
+        json.writeStartArray();
+        jsonLayout.flatten();
+        for (var value : values) {
+            value(value);
         }
-        json.end();
+        json.writeEndArray();
+    }
+
+    private void startFlatObject(String name) throws IOException {
+        json.writeObjectFieldStart(name);
+        jsonLayout.flatten();
+    }
+
+    private void value(DumpTypes.Printed value) throws IOException {
+        if (value.isJson()) {
+            json.writeRawValue(value.text());
+        } else {
+            json.writeString(value.text());
+        }
     }
 
     private void json(UnfilteredRows partition) throws IOException {
-        json.object().name("table kind").value("REGULAR");
-        if (named) {
-            json.name("sstable").value(source.id().fileName(Component.DATA));
+        json.writeStartObject();
+        if (options.layout() == Layout.LINES) {
+            jsonLayout.flatten();
         }
-        json.name("partition").object().name("key");
+        json.writeStringField("table kind", "REGULAR");
+        if (named) {
+            json.writeStringField("sstable", source.id().fileName(Component.DATA));
+        }
+        json.writeObjectFieldStart("partition");
+        json.writeFieldName("key");
         key(partition.key());
-        json.name("position").value(position);
+        json.writeNumberField("position", position);
         if (!partition.deletion().isLive()) {
             deletion(partition.deletion());
         }
-        json.end().name("rows").array();
+        json.writeEndObject();
+        json.writeArrayFieldStart("rows");
         position += PartitionHeader.lengthBeforeStatic(partition.key().bytes(), partition.deletion());
         if (!partition.staticRow().isEmpty()) {
             row(partition.staticRow(), true);
@@ -164,7 +195,8 @@ public final class SSTableDump {
         while (partition.hasNext()) {
             item(partition.next());
         }
-        json.end().end();
+        json.writeEndArray();
+        json.writeEndObject();
     }
 
     private void item(Unfiltered item) throws IOException {
@@ -176,82 +208,84 @@ public final class SSTableDump {
     }
 
     private void row(Row row, boolean isStatic) throws IOException {
-        json.object()
-                .name("type")
-                .value(isStatic ? "static_block" : "row")
-                .name("position")
-                .value(position);
+        json.writeStartObject();
+        json.writeStringField("type", isStatic ? "static_block" : "row");
+        json.writeNumberField("position", position);
         position += PartitionHeader.itemLength(row);
         if (!isStatic) {
             clustering(row.clustering());
         }
         var liveness = row.liveness();
         if (!liveness.isEmpty()) {
-            json.name("liveness_info").flatObject().name("tstamp").value(micros(liveness.timestamp()));
+            startFlatObject("liveness_info");
+            json.writeStringField("tstamp", micros(liveness.timestamp()));
             if (liveness.isExpiring()) {
                 expiry(liveness.ttl(), liveness.localExpirationTime());
             }
-            json.end();
+            json.writeEndObject();
         }
         if (!row.deletion().isLive()) {
             deletion(row.deletion());
         }
-        json.name("cells").array();
+        json.writeArrayFieldStart("cells");
         for (var cell : row.cells()) {
             cell(cell, isStatic, row);
         }
-        json.end().end();
+        json.writeEndArray();
+        json.writeEndObject();
     }
 
     private void clustering(Bytes clustering) throws IOException {
         var values = types.clustering(clustering);
         if (!values.isEmpty()) {
-            json.name("clustering").flatArray();
-            for (var value : values) {
-                json.value(value);
-            }
-            json.end();
+            json.writeFieldName("clustering");
+            flatArray(values);
         }
     }
 
     private void cell(Cell cell, boolean isStatic, Row row) throws IOException {
-        json.flatObject().name("name").value(types.column(cell, isStatic));
+        json.writeStartObject();
+        jsonLayout.flatten();
+        json.writeStringField("name", types.column(cell, isStatic));
         if (types.isComplexDeletion(cell)) {
             deletion(new Deletion(cell.timestamp(), cell.localDeletionTime()));
-            json.end();
+            json.writeEndObject();
             return;
         }
         if (cell.isElement()) {
-            json.name("path").flatArray().value(types.path(cell)).end();
+            json.writeFieldName("path");
+            flatArray(List.of(DumpTypes.Printed.string(types.path(cell))));
         }
         if (cell.isTombstone()) {
-            json.name("deletion_info").flatObject();
-            json.name("local_delete_time")
-                    .value(seconds(cell.localDeletionTime()))
-                    .end();
+            startFlatObject("deletion_info");
+            json.writeStringField("local_delete_time", seconds(cell.localDeletionTime()));
+            json.writeEndObject();
         } else {
-            json.name("value").value(types.value(cell));
+            json.writeFieldName("value");
+            value(types.value(cell));
         }
         if (row.liveness().isEmpty() || cell.timestamp() != row.liveness().timestamp()) {
-            json.name("tstamp").value(micros(cell.timestamp()));
+            json.writeStringField("tstamp", micros(cell.timestamp()));
         }
         if (cell.isExpiring()
                 && (cell.ttl() != row.liveness().ttl()
                         || cell.localDeletionTime() != row.liveness().localExpirationTime())) {
             expiry(cell.ttl(), cell.localDeletionTime());
         }
-        json.end();
+        json.writeEndObject();
     }
 
     private void expiry(int ttl, long at) throws IOException {
-        json.name("ttl").value(ttl).name("expires_at").value(seconds(at));
-        json.name("expired").value(at <= options.nowSeconds());
+        json.writeNumberField("ttl", ttl);
+        json.writeStringField("expires_at", seconds(at));
+        json.writeBooleanField("expired", at <= options.nowSeconds());
     }
 
     private void marker(RangeTombstoneMarker marker) throws IOException {
         position += PartitionHeader.itemLength(marker);
         boolean isBoundary = marker.opens() && marker.closes();
-        json.object().name("type").value(isBoundary ? "range_tombstone_boundary" : "range_tombstone_bound");
+        json.writeStartObject();
+        json.writeStringField("type", isBoundary ? "range_tombstone_boundary" : "range_tombstone_bound");
         if (isBoundary) {
             end("start", marker.position(), marker.after(), marker.position().side() < 0);
             end("end", marker.position(), marker.before(), marker.position().side() > 0);
@@ -260,24 +294,24 @@ public final class SSTableDump {
         } else {
             end("end", marker.position(), marker.before(), marker.position().side() > 0);
         }
-        json.end();
+        json.writeEndObject();
     }
 
     private void end(String name, Position position, Deletion deletion, boolean inclusive) throws IOException {
-        json.name(name).object().name("type").value(inclusive ? "inclusive" : "exclusive");
+        json.writeObjectFieldStart(name);
+        json.writeStringField("type", inclusive ? "inclusive" : "exclusive");
         if (!position.isEdge()) {
             clustering(position.clustering());
         }
         deletion(deletion);
-        json.end();
+        json.writeEndObject();
     }
 
     private void deletion(Deletion deletion) throws IOException {
-        json.name("deletion_info").flatObject();
-        json.name("marked_deleted").value(micros(deletion.markedForDeleteAt()));
-        json.name("local_delete_time")
-                .value(seconds(deletion.localDeletionTime()))
-                .end();
+        startFlatObject("deletion_info");
+        json.writeStringField("marked_deleted", micros(deletion.markedForDeleteAt()));
+        json.writeStringField("local_delete_time", seconds(deletion.localDeletionTime()));
+        json.writeEndObject();
     }
 
     private String micros(long timestamp) {

@@ -22,6 +22,7 @@ import io.ringsim.storage.sstable.SSTableOrigin;
 import io.ringsim.storage.sstable.SSTableReader;
 import io.ringsim.storage.sstable.SSTableWriter;
 import java.io.IOException;
+import java.io.StringWriter;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -65,7 +66,7 @@ class SSTableDumpTest {
     }
 
     private static String dump(SSTableDump.Layout layout, boolean rawTimes, String... keys) throws IOException {
-        var out = new StringBuilder();
+        var out = new StringWriter();
         var options = new SSTableDump.Options(layout, rawTimes, SECONDS + 30, List.of(keys));
         SSTableDump.print(List.of(new SSTableDump.Source(table(), DumpTypes.ofComparators(TABLE))), options, out);
         return out.toString();
@@ -171,5 +172,15 @@ class SSTableDumpTest {
     void printsNothingForAnAbsentKey() throws IOException {
         assertThat(dump(SSTableDump.Layout.LINES, false, "carol")).isEmpty();
         assertThat(dump(SSTableDump.Layout.KEYS, false, "carol")).isEqualTo("[]\n");
+    }
+
+    @Test
+    void escapesControlCharactersAndSurrogatesButNoOtherText() throws IOException {
+        var out = new StringWriter();
+        try (var json = new DumpLayout().generator(out)) {
+            json.writeString("\b\f\037\177\t\n\r\"\\/é😀");
+        }
+
+        assertThat(out).hasToString("\"\\u0008\\u000c\\u001f\\u007f\\t\\n\\r\\\"\\\\/é\\ud83d\\ude00\"");
     }
 }

@@ -18,7 +18,9 @@ import io.ringsim.storage.sstable.SSTableReader;
 import io.ringsim.storage.sstable.SSTableVerifier;
 import io.ringsim.storage.table.IndexDirectories;
 import java.io.IOException;
+import java.io.OutputStreamWriter;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -225,7 +227,7 @@ public final class DumpCommand implements Callable<Integer> {
             SSTableDump.print(
                     sources,
                     new SSTableDump.Options(layoutOptions.layout(), rawTimes, nowSeconds(), keys),
-                    shell.out());
+                    new OutputStreamWriter(shell.out(), StandardCharsets.UTF_8));
             return ExitCode.OK;
         } finally {
             readers.forEach(SSTableReader::release);
