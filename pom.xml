@@ -700,6 +700,7 @@
             <exclude>io/ringsim/data/MerkleTree.java</exclude>
             <exclude>io/ringsim/data/Purge.java</exclude>
             <exclude>io/ringsim/data/RangeTombstoneMarker.java</exclude>
+            <exclude>io/ringsim/data/TypeClassName.java</exclude>
             <exclude>io/ringsim/data/Unfiltered.java</exclude>
             <exclude>io/ringsim/data/UnfilteredRows.java</exclude>
             <exclude>io/ringsim/host/CqlHooks.java</exclude>

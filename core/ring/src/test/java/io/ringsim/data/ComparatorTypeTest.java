@@ -67,6 +67,15 @@ class ComparatorTypeTest {
         assertThatThrownBy(() -> ComparatorType.named("CompositeType(Int32Type"))
                 .hasMessageContaining("unclosed parenthesis");
         assertThatThrownBy(() -> ComparatorType.named("BagType(Int32Type)")).hasMessageContaining("BagType");
+        assertThatThrownBy(() -> ComparatorType.named("ListType(Int32Type))")).hasMessageContaining("is unexpected");
+        assertThatThrownBy(() -> ComparatorType.named("ListType(".repeat(10_000)))
+                .hasMessageContaining("nested too deeply");
+    }
+
+    @Test
+    void aHostNameOfHexadecimalDigitsIsNoAddress() {
+        assertThatThrownBy(() -> ComparatorType.INET.parse("cafe.de"))
+                .hasRootCauseMessage("cafe.de is not a numeric IP address");
     }
 
     @Test

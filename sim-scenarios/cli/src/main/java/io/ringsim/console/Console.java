@@ -1,5 +1,6 @@
 package io.ringsim.console;
 
+import io.ringsim.client.ConsistencyLevel;
 import io.ringsim.console.Target.CommandException;
 import io.ringsim.console.Target.Reply;
 import io.ringsim.console.Target.Settings;
@@ -16,6 +17,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * The interpreter of the CQL shell. It processes input line by line. A CQL statement ends with a semicolon, and a shell
@@ -23,18 +25,8 @@ import java.util.regex.Pattern;
  * next line.
  */
 public final class Console {
-    static final List<String> LEVELS = List.of(
-            "ANY",
-            "ONE",
-            "TWO",
-            "THREE",
-            "QUORUM",
-            "ALL",
-            "LOCAL_QUORUM",
-            "EACH_QUORUM",
-            "LOCAL_ONE",
-            "SERIAL",
-            "LOCAL_SERIAL");
+    static final List<String> LEVELS =
+            Stream.of(ConsistencyLevel.values()).map(Enum::name).toList();
 
     static final List<String> COMMANDS = List.of(
             "CONSISTENCY", "SERIAL CONSISTENCY", "EXPAND", "TRACING", "SOURCE", "SHOW", "CLEAR", "HELP", "EXIT");

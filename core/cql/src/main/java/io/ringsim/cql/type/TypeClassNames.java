@@ -1,23 +1,17 @@
 package io.ringsim.cql.type;
 
+import static io.ringsim.data.TypeClassName.PACKAGE;
+
 import io.ringsim.cql.response.CqlError;
 import io.ringsim.data.Bytes;
 import io.ringsim.data.ComparatorType;
-import java.util.ArrayList;
+import io.ringsim.data.TypeClassName;
 import java.util.List;
-import java.util.Objects;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Converts between CQL types and the class names of Cassandra's {@code TypeParser}. */
 public final class TypeClassNames {
-    private static final String PACKAGE = "org.apache.cassandra.db.marshal.";
-    private static final Pattern NAME =
-            Pattern.compile("(?s)\\s*(?:" + Pattern.quote(PACKAGE) + ")?(\\w+)\\s*(?:\\((.*)\\))?\\s*");
-
-    /** The maximum nesting of parameters, which are parsed recursively. */
-    private static final int MAX_DEPTH = 30;
 
     private TypeClassNames() {}
 
@@ -27,12 +21,9 @@ public final class TypeClassNames {
      * @throws CqlError if the class is unknown or has the wrong parameters
      */
     public static CqlType parse(String text) {
-        var matcher = NAME.matcher(text);
-        if (!matcher.matches()) {
-            throw unknown(text);
-        }
-        var name = matcher.group(1);
-        var parameters = split(Objects.requireNonNullElse(matcher.group(2), ""));
+        var parsed = split(text);
+        var name = parsed.name();
+        var parameters = parsed.parameters();
         if (parameters.isEmpty()) {
             return name.equals("LexicalUUIDType")
                     ? new CustomType(PACKAGE + name, SimpleType.UUID, ComparatorType.LEXICAL_UUID)
@@ -71,9 +62,9 @@ public final class TypeClassNames {
     }
 
     private static String component(String text) {
-        var matcher = NAME.matcher(text);
-        return matcher.matches() && matcher.group(1).equals("ReversedType") && matcher.group(2) != null
-                ? applied("ReversedType", Stream.of(of(parse(matcher.group(2)))))
+        var parsed = split(text);
+        return parsed.name().equals("ReversedType") && parsed.parameters().size() == 1
+                ? applied("ReversedType", Stream.of(of(parse(parsed.parameters().get(0)))))
                 : of(parse(text));
     }
 
@@ -85,25 +76,13 @@ public final class TypeClassNames {
         return parts[0] + "=>" + component(parts[1]);
     }
 
-    /** Splits parameters at the commas that are outside of all parentheses. */
-    private static List<String> split(String text) {
-        var parts = new ArrayList<String>();
-        int depth = 0;
-        int start = 0;
-        for (int i = 0; i < text.length(); i++) {
-            char next = text.charAt(i);
-            depth += next == '(' ? 1 : next == ')' ? -1 : 0;
-            if (depth > MAX_DEPTH) {
-                throw error(text, "the type is nested too deeply");
-            } else if (next == ',' && depth == 0) {
-                parts.add(text.substring(start, i).strip());
-                start = i + 1;
-            }
+    /** Splits a name into its class and parameters, and reports a failure as Cassandra's syntax error. */
+    private static TypeClassName split(String text) {
+        try {
+            return TypeClassName.parse(text);
+        } catch (IllegalArgumentException malformed) {
+            throw error(text, String.valueOf(malformed.getMessage()));
         }
-        if (!text.isBlank()) {
-            parts.add(text.substring(start).strip());
-        }
-        return parts;
     }
 
     private static CqlError unknown(String text) {

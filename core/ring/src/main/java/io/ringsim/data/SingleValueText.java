@@ -14,13 +14,15 @@ import java.time.LocalTime;
 import java.util.UUID;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 
 /** Converts non-empty serialized values to and from text. */
-final class ValueTexts {
+final class SingleValueText {
     private static final long EPOCH_DAY = 1L << 31;
-    private static final Pattern ADDRESS = Pattern.compile("[0-9a-fA-F:.]+");
+    private static final Pattern IPV4 = Pattern.compile("(?=.{1,15}$)\\d+(\\.\\d+){0,3}");
+    private static final Pattern IPV6 = Pattern.compile("[0-9a-fA-F]*+:[0-9a-fA-F]*+:[0-9a-fA-F:.]*+");
 
-    private ValueTexts() {}
+    private SingleValueText() {}
 
     static boolean isAscii(Bytes value) {
         for (int i = 0; i < value.size(); i++) {
@@ -158,7 +160,7 @@ final class ValueTexts {
 
     /** Parses a numeric IP address. Host names are rejected, to avoid a DNS lookup. */
     static Bytes address(String text) {
-        if (!ADDRESS.matcher(text).matches()) {
+        if (!IPV6.matcher(text).matches() && !isIpv4(text)) {
             throw new IllegalArgumentException(text + " is not a numeric IP address");
         }
         try {
@@ -166,5 +168,19 @@ final class ValueTexts {
         } catch (UnknownHostException e) {
             throw new IllegalArgumentException(e);
         }
+    }
+
+    /**
+     * Returns true if the JDK parses the text as an IPv4 literal; it would look up any other digits as a host name.
+     * With fewer than four parts, the last part fills the remaining bytes.
+     */
+    private static boolean isIpv4(String text) {
+        if (!IPV4.matcher(text).matches()) {
+            return false;
+        }
+        var parts = text.split("\\.", -1);
+        return IntStream.range(0, parts.length)
+                .allMatch(i ->
+                        Long.parseLong(parts[i]) < 1L << (i == parts.length - 1 ? Byte.SIZE * (4 - i) : Byte.SIZE));
     }
 }
