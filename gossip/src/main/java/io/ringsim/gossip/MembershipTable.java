@@ -119,8 +119,8 @@ public final class MembershipTable {
     }
 
     /** Returns the states in the chosen buckets that are newer than the peer's. */
-    public List<AnnouncedState> newerThan(List<AnnouncedState> theirs, List<Integer> chosen) {
-        var known = EMPTY.with(theirs);
+    public List<AnnouncedState> newerThan(List<AnnouncedState> remote, List<Integer> chosen) {
+        var known = EMPTY.with(remote);
         return statesIn(chosen).stream()
                 .filter(state -> state.isNewerThan(known.state(state.number())))
                 .toList();
@@ -149,8 +149,8 @@ public final class MembershipTable {
     public List<Integer> differences(MembershipDigest digest) {
         var different = new ArrayList<Integer>();
         for (int bucket = 0; bucket < Math.max(digest.buckets(), fingerprints.length); bucket++) {
-            long mine = bucket < fingerprints.length ? fingerprints[bucket] : 0;
-            if (mine != digest.fingerprint(bucket)) {
+            long local = bucket < fingerprints.length ? fingerprints[bucket] : 0;
+            if (local != digest.fingerprint(bucket)) {
                 different.add(bucket);
             }
         }

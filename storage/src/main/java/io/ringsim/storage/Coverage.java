@@ -37,15 +37,15 @@ public final class Coverage {
         int i = firstCandidateIndex(other);
         int j = other.firstCandidateIndex(this);
         while (i < ranges.size() && j < other.ranges.size()) {
-            var mine = ranges.get(i);
-            var theirs = other.ranges.get(j);
-            boolean mineEndsFirst = RIGHT_ENDS.compare(mine.right(), theirs.right()) <= 0;
-            var left = mine.left().compareTo(theirs.left()) >= 0 ? mine.left() : theirs.left();
-            var right = mineEndsFirst ? mine.right() : theirs.right();
+            var leftRange = ranges.get(i);
+            var rightRange = other.ranges.get(j);
+            boolean leftEndsFirst = RIGHT_ENDS.compare(leftRange.right(), rightRange.right()) <= 0;
+            var left = leftRange.left().compareTo(rightRange.left()) >= 0 ? leftRange.left() : rightRange.left();
+            var right = leftEndsFirst ? leftRange.right() : rightRange.right();
             if (right.isMinimum() || left.compareTo(right) < 0) {
                 common.add(new TokenRange(left, right));
             }
-            if (mineEndsFirst) {
+            if (leftEndsFirst) {
                 i++;
             } else {
                 j++;

@@ -74,8 +74,8 @@ public final class NodeRecordFile {
         NodeRecord record;
         try {
             record = CODEC.read(NodeRecord.class, bytes);
-        } catch (UnreadableException garbled) {
-            throw new CorruptFile(NAME, HEAD_BYTES, "malformed content: " + garbled.getMessage(), REMEDY);
+        } catch (UnreadableException unreadable) {
+            throw new CorruptFile(NAME, HEAD_BYTES, "malformed content: " + unreadable.getMessage(), REMEDY);
         }
         if (!record.tokens().stream().allMatch(partitioner::owns)) {
             throw new CorruptFile(NAME, HEAD_BYTES, "the tokens are not those of " + partitioner.name(), REMEDY);

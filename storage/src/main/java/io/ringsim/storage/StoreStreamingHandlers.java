@@ -202,8 +202,8 @@ final class StoreStreamingHandlers implements Closeable {
                     Io.Outcome.of(
                             bytes -> read.replyTo().tell(new StreamStore.ChunkRead(false, bytes)),
                             failed -> read.replyTo().tell(StreamStore.IoFailed.reading(failed))));
-        } catch (IOException gone) {
-            read.replyTo().tell(StreamStore.IoFailed.reading(gone));
+        } catch (IOException e) {
+            read.replyTo().tell(StreamStore.IoFailed.reading(e));
         }
         return Behaviors.same();
     }

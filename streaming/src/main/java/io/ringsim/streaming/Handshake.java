@@ -14,7 +14,7 @@ sealed interface Handshake permits InitiateHandshake, PrepareHandshake, SynAckHa
         void select(List<KeyspaceRanges> ranges);
 
         /** Starts streaming, given the files that this end sends and the summaries of those that the peer sends. */
-        Behavior<StreamSession.Command> stream(List<StreamableFile> files, List<Summary> theirs);
+        Behavior<StreamSession.Command> stream(List<StreamableFile> files, List<Summary> incoming);
     }
 
     /** Starts the handshake on the initiator, once it has selected its files and has something to send or request. */

@@ -37,10 +37,10 @@ record InitiateHandshake(StreamSession.Setup setup, SessionLifecycle lifecycle, 
     }
 
     /** Announces this end's files and waits until the peer is ready to receive them. */
-    private Behavior<Command> announce(List<StreamableFile> files, List<Summary> theirs) {
+    private Behavior<Command> announce(List<StreamableFile> files, List<Summary> incoming) {
         setup.wire().send(new StreamInitiate(setup.id(), setup.operation(), OpenTasks.summaries(files)));
         lifecycle.enter(SessionStep.Type.PREPARING);
-        return state().onMessage(StreamInitiateDone.class, lifecycle.fromPeer(ready -> session.stream(files, theirs)))
+        return state().onMessage(StreamInitiateDone.class, lifecycle.fromPeer(ready -> session.stream(files, incoming)))
                 .onAnyMessage(message -> lifecycle.unexpected(message, "announcing files", SessionCounters.ZERO))
                 .build();
     }
@@ -65,8 +65,8 @@ record InitiateHandshake(StreamSession.Setup setup, SessionLifecycle lifecycle, 
     }
 
     /** Waits for the store to select the requested files, then announces them. */
-    private Behavior<Command> selecting(List<Summary> theirs) {
-        return state().onMessage(FilesSelected.class, chosen -> announce(chosen.files(), theirs))
+    private Behavior<Command> selecting(List<Summary> incoming) {
+        return state().onMessage(FilesSelected.class, chosen -> announce(chosen.files(), incoming))
                 .onAnyMessage(message -> lifecycle.unexpected(message, "selecting files", SessionCounters.ZERO))
                 .build();
     }

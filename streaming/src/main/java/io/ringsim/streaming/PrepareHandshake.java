@@ -29,7 +29,8 @@ record PrepareHandshake(StreamSession.Setup setup, SessionLifecycle lifecycle, S
 
     /** Waits for the follower's Prepare, which lists the files that the follower will send. */
     private Behavior<Command> awaitingPrepare(List<StreamableFile> files) {
-        return state().onMessage(Prepare.class, lifecycle.fromPeer(theirs -> session.stream(files, theirs.summaries())))
+        return state().onMessage(
+                        Prepare.class, lifecycle.fromPeer(incoming -> session.stream(files, incoming.summaries())))
                 .onAnyMessage(message -> lifecycle.unexpected(message, "preparing", SessionCounters.ZERO))
                 .build();
     }
@@ -64,10 +65,10 @@ record PrepareHandshake(StreamSession.Setup setup, SessionLifecycle lifecycle, S
     }
 
     /** Waits for the store to select the requested files, then replies with Prepare. */
-    private Behavior<Command> preparing(List<Summary> theirs) {
+    private Behavior<Command> preparing(List<Summary> incoming) {
         return state().onMessage(FilesSelected.class, chosen -> {
                     setup.wire().send(new Prepare(setup.id(), List.of(), OpenTasks.summaries(chosen.files())));
-                    return session.stream(chosen.files(), theirs);
+                    return session.stream(chosen.files(), incoming);
                 })
                 .onAnyMessage(message -> lifecycle.unexpected(message, "preparing", SessionCounters.ZERO))
                 .build();

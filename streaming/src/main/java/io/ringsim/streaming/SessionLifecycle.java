@@ -158,8 +158,8 @@ final class SessionLifecycle {
     }
 
     /** Fails the session because the peer requested or sent ranges that this node does not own. */
-    Behavior<Command> rejectUnowned(String what, List<KeyspaceRanges> unowned, SessionCounters tally) {
-        var reason = setup.wire().self() + " received " + what + " from " + setup.peer()
+    Behavior<Command> rejectUnowned(String subject, List<KeyspaceRanges> unowned, SessionCounters tally) {
+        var reason = setup.wire().self() + " received " + subject + " from " + setup.peer()
                 + " for ranges outside its owned ranges: " + unowned;
         return failed(FailureCause.NOT_A_REPLICA, reason, tally, true);
     }
@@ -182,14 +182,14 @@ final class SessionLifecycle {
     }
 
     /** Reports that the handshake is complete, with the file and byte totals of both directions. */
-    void prepared(List<StreamableFile> files, List<Summary> theirs) {
+    void prepared(List<StreamableFile> files, List<Summary> incoming) {
         publish(new Prepared(
                 setup.id().plan(),
                 setup.peer(),
                 files.stream().mapToInt(StreamableFile::components).sum(),
                 files.stream().mapToLong(StreamableFile::bytes).sum(),
-                theirs.stream().mapToInt(Summary::files).sum(),
-                theirs.stream().mapToLong(Summary::bytes).sum()));
+                incoming.stream().mapToInt(Summary::files).sum(),
+                incoming.stream().mapToLong(Summary::bytes).sum()));
     }
 
     void sending(TableId table, String sstable, long bytes, long total) {

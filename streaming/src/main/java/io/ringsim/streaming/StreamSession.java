@@ -225,18 +225,18 @@ final class StreamSession implements Handshake.Session {
     }
 
     @Override
-    public Behavior<Command> stream(List<StreamableFile> files, List<Summary> theirs) {
+    public Behavior<Command> stream(List<StreamableFile> files, List<Summary> incoming) {
         lifecycle.enter(SessionStep.Type.STREAMING);
-        var work = spawnTasks(files, theirs);
-        lifecycle.prepared(files, theirs);
+        var work = spawnTasks(files, incoming);
+        lifecycle.prepared(files, incoming);
         return advance(work, false);
     }
 
     /** Spawns one task per table and direction. The store is prepared before the peer gets any credit. */
-    private OpenTasks spawnTasks(List<StreamableFile> files, List<Summary> theirs) {
+    private OpenTasks spawnTasks(List<StreamableFile> files, List<Summary> incoming) {
         boolean oneByOne = protocol().sendsOneByOne();
         var work = OpenTasks.NONE;
-        for (var summary : theirs) {
+        for (var summary : incoming) {
             if (summary.files() > 0) {
                 work = work.receiving(
                         summary.table(), spawnReceiver(summary, work.receiving().size()));

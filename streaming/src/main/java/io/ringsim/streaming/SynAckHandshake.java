@@ -30,11 +30,11 @@ record SynAckHandshake(StreamSession.Setup setup, SessionLifecycle lifecycle, Se
 
     /** Waits for PrepareSynAck, which lists the files that the follower will send. */
     private Behavior<Command> awaitingSynAck(List<StreamableFile> files) {
-        return state().onMessage(PrepareSynAck.class, lifecycle.fromPeer(theirs -> {
-                    if (!theirs.summaries().isEmpty()) {
+        return state().onMessage(PrepareSynAck.class, lifecycle.fromPeer(incoming -> {
+                    if (!incoming.summaries().isEmpty()) {
                         setup.wire().send(new PrepareAck(setup.id()));
                     }
-                    return session.stream(files, theirs.summaries());
+                    return session.stream(files, incoming.summaries());
                 }))
                 .onAnyMessage(message -> lifecycle.unexpected(message, "preparing", SessionCounters.ZERO))
                 .build();
@@ -62,20 +62,20 @@ record SynAckHandshake(StreamSession.Setup setup, SessionLifecycle lifecycle, Se
     }
 
     /** Waits for the store to select the requested files, then replies with PrepareSynAck. */
-    private Behavior<Command> preparing(List<Summary> theirs) {
-        return state().onMessage(FilesSelected.class, chosen -> sendSynAck(chosen.files(), theirs))
+    private Behavior<Command> preparing(List<Summary> incoming) {
+        return state().onMessage(FilesSelected.class, chosen -> sendSynAck(chosen.files(), incoming))
                 .onAnyMessage(message -> lifecycle.unexpected(message, "preparing", SessionCounters.ZERO))
                 .build();
     }
 
-    private Behavior<Command> sendSynAck(List<StreamableFile> files, List<Summary> theirs) {
+    private Behavior<Command> sendSynAck(List<StreamableFile> files, List<Summary> incoming) {
         setup.wire().send(new PrepareSynAck(setup.id(), OpenTasks.summaries(files)));
-        return files.isEmpty() ? session.stream(files, theirs) : prepared(files, theirs);
+        return files.isEmpty() ? session.stream(files, incoming) : prepared(files, incoming);
     }
 
     /** Waits for PrepareAck, which allows the follower to send its files. */
-    private Behavior<Command> prepared(List<StreamableFile> files, List<Summary> theirs) {
-        return state().onMessage(PrepareAck.class, lifecycle.fromPeer(ack -> session.stream(files, theirs)))
+    private Behavior<Command> prepared(List<StreamableFile> files, List<Summary> incoming) {
+        return state().onMessage(PrepareAck.class, lifecycle.fromPeer(ack -> session.stream(files, incoming)))
                 .onAnyMessage(message -> lifecycle.unexpected(message, "preparing", SessionCounters.ZERO))
                 .build();
     }

@@ -75,13 +75,13 @@ final class ClientWrites {
             client.tell(unavailable.get());
             return;
         }
-        var here = ring.view().location(setup.self());
+        var localLocation = ring.view().location(setup.self());
         var plans = requests.plans();
         var replanner = new Replanner<>(
                 setup,
                 ring,
                 later -> Optional.of(
-                        plans.write(mutation.keyspace(), mutation.key().token(), level, here, later)));
+                        plans.write(mutation.keyspace(), mutation.key().token(), level, localLocation, later)));
         write(mutation, plan, replanner, type, client);
     }
 

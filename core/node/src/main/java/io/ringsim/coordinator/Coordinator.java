@@ -482,13 +482,13 @@ public final class Coordinator extends AbstractBehavior<Coordinator.Command> {
         waits.resumeReady();
         peers.enableBatchlog(change.ring().view().ring().partitioner());
         if (hints.isEmpty() && setup.settings().hints().isEnabled()) {
-            var hintsActor = Hints.create(
+            var behavior = Hints.create(
                     setup,
                     change.ring(),
                     requests.plans().schema(),
                     requests.discards(),
                     getContext().getSelf());
-            hints = Optional.of(getContext().spawn(hintsActor, HINTS_NAME));
+            hints = Optional.of(getContext().spawn(behavior, HINTS_NAME));
             hints.ifPresent(writes::enableHints);
         }
         hints.ifPresent(hintsActor -> hintsActor.tell(new Hints.RingChanged(change.ring())));

@@ -200,10 +200,11 @@ final class PaxosCoordinator {
         }
         if (unfinished.isPresent()) {
             Probe.PAXOS_ADOPTED.reach();
-            var again = new Proposal<>(ballot, unfinished.get().value());
+            var nextProposal = new Proposal<>(ballot, unfinished.get().value());
             return propose(
-                    again,
-                    () -> commit(again, plans.paxos().alive(), plans.paxos().quorum()::isMetBy, this::prepare));
+                    nextProposal,
+                    () -> commit(
+                            nextProposal, plans.paxos().alive(), plans.paxos().quorum()::isMetBy, this::prepare));
         }
         var behind = promised.entrySet().stream()
                 .filter(each -> last.filter(
@@ -219,9 +220,9 @@ final class PaxosCoordinator {
 
     /** Completes the client's update if it is the latest proposal. Otherwise its outcome is unknown. */
     private Behavior<Replicas.Event> resolve(Update update, Optional<Proposal<Mutation>> latest) {
-        var again = new Proposal<>(ballot, Optional.of(update.write()));
-        return latest.flatMap(Proposal::value).equals(again.value())
-                ? propose(again, () -> committing(again, update.before()))
+        var nextProposal = new Proposal<>(ballot, Optional.of(update.write()));
+        return latest.flatMap(Proposal::value).equals(nextProposal.value())
+                ? propose(nextProposal, () -> committing(nextProposal, update.before()))
                 : end(timedOut(0));
     }
 

@@ -32,9 +32,9 @@ record PaxosPlan(ConsistencyLevel level, List<NodeId> alive, ConsistencyRequirem
             Keyspace keyspace,
             Token token,
             ConsistencyLevel level,
-            Location here,
+            Location coordinatorLocation,
             Predicate<NodeId> isAlive) {
-        var counts = participants(view, level, here);
+        var counts = participants(view, level, coordinatorLocation);
         var natural = keyspace.replication().replicas(view.ring(), token).stream()
                 .filter(counts)
                 .toList();
@@ -53,10 +53,10 @@ record PaxosPlan(ConsistencyLevel level, List<NodeId> alive, ConsistencyRequirem
             Keyspace keyspace,
             Token token,
             ConsistencyLevel level,
-            Location here,
+            Location coordinatorLocation,
             Predicate<NodeId> isAlive) {
         Function<TokenRing, List<NodeId>> replicasIn = ring -> keyspace.replication().replicas(ring, token).stream()
-                .filter(participants(view, level, here))
+                .filter(participants(view, level, coordinatorLocation))
                 .toList();
         var natural = replicasIn.apply(view.ring());
         var quorum = majorityOf(natural)
@@ -65,9 +65,9 @@ record PaxosPlan(ConsistencyLevel level, List<NodeId> alive, ConsistencyRequirem
         return new PaxosPlan(level, all.filter(isAlive).toList(), quorum);
     }
 
-    private static Predicate<NodeId> participants(RingView view, ConsistencyLevel level, Location here) {
+    private static Predicate<NodeId> participants(RingView view, ConsistencyLevel level, Location coordinatorLocation) {
         return node -> level == ConsistencyLevel.SERIAL
-                || view.location(node).datacenter().equals(here.datacenter());
+                || view.location(node).datacenter().equals(coordinatorLocation.datacenter());
     }
 
     private static ConsistencyRequirement majorityOf(List<NodeId> replicas) {

@@ -162,7 +162,7 @@ final class PaxosTask {
                 List.of(LocalStore.PAXOS),
                 context.messageAdapter(LocalStore.ApplyOutcome.class, WriteFinished::new)));
         return Behaviors.receive(Event.class)
-                .onMessage(WriteFinished.class, created -> loadingState(false))
+                .onMessage(WriteFinished.class, written -> loadingState(false))
                 .build();
     }
 

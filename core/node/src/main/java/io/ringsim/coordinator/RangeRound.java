@@ -49,8 +49,8 @@ record RangeRound(
 
     @Override
     public StorageMessage.Request request(long id) {
-        var asked = recheck.map(second -> query.among(second.keys())).orElse(query);
-        return new ReadRange(id, asked.wholePartitions());
+        var roundQuery = recheck.map(second -> query.among(second.keys())).orElse(query);
+        return new ReadRange(id, roundQuery.wholePartitions());
     }
 
     @Override
@@ -88,7 +88,7 @@ record RangeRound(
                 .toList();
         var keys = new TreeSet<Key>();
         returned.forEach(keys::addAll);
-        if (returned.stream().allMatch(theirs -> theirs.size() == keys.size())) {
+        if (returned.stream().allMatch(fromReplica -> fromReplica.size() == keys.size())) {
             return Optional.empty();
         }
         Probe.INDEX_READ_RECHECKED.reach();
@@ -111,8 +111,8 @@ record RangeRound(
                 merged.add(reconciled.read(table));
             }
             responses.forEach((replica, partitions) -> {
-                var theirs = partitions.getOrDefault(key, Partition.empty(key));
-                var missing = ReadRepairDiff.of(reconciled, theirs, table);
+                var fromReplica = partitions.getOrDefault(key, Partition.empty(key));
+                var missing = ReadRepairDiff.of(reconciled, fromReplica, table);
                 if (!missing.isEmpty()) {
                     repairs.computeIfAbsent(replica, any -> new ArrayList<>()).add(Mutation.of(query.table(), missing));
                 }
@@ -151,10 +151,10 @@ record RangeRound(
         }
         int before = query.rowsBefore(place.key());
         var partitions = page.partitions();
-        boolean isThere = !partitions.isEmpty()
+        boolean isReturned = !partitions.isEmpty()
                 && partitions.get(partitions.size() - 1).key().equals(place.key());
         return new RangeQuery.PagingPosition(
-                place.key(), place.clustering(), before + (isThere ? page.rowsOfLast() : 0));
+                place.key(), place.clustering(), before + (isReturned ? page.rowsOfLast() : 0));
     }
 
     /** Returns the earliest position at which a replica stopped. */

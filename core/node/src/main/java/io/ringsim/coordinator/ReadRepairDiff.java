@@ -18,48 +18,48 @@ final class ReadRepairDiff {
      * Returns the data that must be written to a replica to bring it up to date.
      *
      * @param merged the merged responses, without data that is shadowed by a tombstone
-     * @param theirs the replica's response
+     * @param replica the replica's response
      */
-    static Partition of(Partition merged, Partition theirs, TableMetadata table) {
+    static Partition of(Partition merged, Partition replica, TableMetadata table) {
         var rows = new ArrayList<Row>();
         for (int i = 0; i < merged.rowCount(); i++) {
             var row = merged.row(i);
-            var same = theirs.row(row.clustering(), table.comparator());
+            var same = replica.row(row.clustering(), table.comparator());
             var missing = same.isPresent() ? of(row, same.get()) : row;
             if (!missing.isEmpty()) {
                 rows.add(missing);
             }
         }
-        var ranges = merged.rangeTombstones().equals(theirs.rangeTombstones())
+        var ranges = merged.rangeTombstones().equals(replica.rangeTombstones())
                 ? List.<RangeTombstone>of()
                 : merged.rangeTombstones();
         return Partition.of(
                 merged.key(),
-                of(merged.deletion(), theirs.deletion()),
-                of(merged.staticRow(), theirs.staticRow()),
+                of(merged.deletion(), replica.deletion()),
+                of(merged.staticRow(), replica.staticRow()),
                 rows,
                 ranges);
     }
 
-    private static Deletion of(Deletion merged, Deletion theirs) {
-        return merged.equals(theirs) ? Deletion.LIVE : merged;
+    private static Deletion of(Deletion merged, Deletion replica) {
+        return merged.equals(replica) ? Deletion.LIVE : merged;
     }
 
-    private static Row of(Row merged, Row theirs) {
+    private static Row of(Row merged, Row replica) {
         var cells = new ArrayList<Cell>();
-        int theirNext = 0;
+        int replicaNext = 0;
         for (var cell : merged.cells()) {
-            while (theirNext < theirs.size() && theirs.cell(theirNext).compareNames(cell) < 0) {
-                theirNext++;
+            while (replicaNext < replica.size() && replica.cell(replicaNext).compareNames(cell) < 0) {
+                replicaNext++;
             }
-            if (theirNext == theirs.size() || !theirs.cell(theirNext).equals(cell)) {
+            if (replicaNext == replica.size() || !replica.cell(replicaNext).equals(cell)) {
                 cells.add(cell);
             }
         }
         return Row.of(
                 merged.clustering(),
-                merged.liveness().equals(theirs.liveness()) ? Liveness.NONE : merged.liveness(),
-                of(merged.deletion(), theirs.deletion()),
+                merged.liveness().equals(replica.liveness()) ? Liveness.NONE : merged.liveness(),
+                of(merged.deletion(), replica.deletion()),
                 cells);
     }
 }

@@ -115,13 +115,18 @@ record ReplicaPlanner(NodeId self, Schema schema, AcknowledgementRule acknowledg
     /**
      * Plans a write.
      *
-     * @param here the coordinator's location, which the ring lacks if the coordinator has left during the write
+     * @param coordinatorLocation the coordinator's location, which the ring lacks if the coordinator has left during the write
      */
     WritePlan write(
-            String keyspace, Token token, ConsistencyLevel level, Location here, Coordinator.RingSnapshot ring) {
+            String keyspace,
+            Token token,
+            ConsistencyLevel level,
+            Location coordinatorLocation,
+            Coordinator.RingSnapshot ring) {
         return ring.topology().isPresent()
-                ? WritePlan.inAllRings(ring.view(), keyspace(keyspace, ring), token, level, here, alive(ring))
-                : WritePlan.of(ring.view(), keyspace(keyspace, ring), token, level, here, alive(ring))
+                ? WritePlan.inAllRings(
+                        ring.view(), keyspace(keyspace, ring), token, level, coordinatorLocation, alive(ring))
+                : WritePlan.of(ring.view(), keyspace(keyspace, ring), token, level, coordinatorLocation, alive(ring))
                         .withRule(acknowledgements);
     }
 
@@ -165,11 +170,16 @@ record ReplicaPlanner(NodeId self, Schema schema, AcknowledgementRule acknowledg
         return RangeCoordinator.subranges(query, rings, replication);
     }
 
-    PaxosPlan paxos(PartitionQuery query, ConsistencyLevel serial, Location here, Coordinator.RingSnapshot ring) {
+    PaxosPlan paxos(
+            PartitionQuery query,
+            ConsistencyLevel serial,
+            Location coordinatorLocation,
+            Coordinator.RingSnapshot ring) {
         var keyspace = keyspace(query.table().keyspace(), ring);
         return ring.topology().isPresent()
-                ? PaxosPlan.inAllRings(ring.view(), keyspace, query.key().token(), serial, here, alive(ring))
-                : PaxosPlan.of(ring.view(), keyspace, query.key().token(), serial, here, alive(ring));
+                ? PaxosPlan.inAllRings(
+                        ring.view(), keyspace, query.key().token(), serial, coordinatorLocation, alive(ring))
+                : PaxosPlan.of(ring.view(), keyspace, query.key().token(), serial, coordinatorLocation, alive(ring));
     }
 
     /** Returns the leader for a counter update: this node if it is a replica, otherwise the closest live replica. */

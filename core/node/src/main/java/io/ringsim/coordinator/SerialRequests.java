@@ -55,11 +55,11 @@ final class SerialRequests {
             return;
         }
         var planner = requests.plans();
-        var here = ring.view().location(setup.self());
+        var coordinatorLocation = ring.view().location(setup.self());
         Function<Coordinator.RingSnapshot, PaxosCoordinator.Plans> plansFor = snapshot -> new PaxosCoordinator.Plans(
                 snapshot,
-                planner.paxos(query, serial, here, snapshot),
-                planner.write(query.table().keyspace(), query.key().token(), commit, here, snapshot));
+                planner.paxos(query, serial, coordinatorLocation, snapshot),
+                planner.write(query.table().keyspace(), query.key().token(), commit, coordinatorLocation, snapshot));
         var plans = plansFor.apply(ring);
         var unavailable = plans.paxos().unavailable().or(plans.commit()::unavailable);
         if (unavailable.isPresent()) {

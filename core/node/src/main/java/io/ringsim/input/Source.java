@@ -203,9 +203,9 @@ public record Source(String name, String text, List<String> lines) {
     }
 
     /** Returns the remedy for a file that cannot be read: the usual one, unless the file is a missing example. */
-    public static String remedy(Path file, String usual) {
+    public static String remedy(Path file, String fallback) {
         return file.normalize().startsWith("examples") && !Files.exists(file)
                 ? "check the path: the examples are in RingSim's directory, so run the command there or give the full path"
-                : usual;
+                : fallback;
     }
 }

@@ -52,14 +52,14 @@ public final class DirectNetwork implements Network {
             deliver(from, to, channel, message);
             return;
         }
-        var here = new End(to, from, channel.name());
-        var there = new End(from, to, channel.name());
-        ends.add(here);
-        ends.add(there);
+        var localEnd = new End(to, from, channel.name());
+        var remoteEnd = new End(from, to, channel.name());
+        ends.add(localEnd);
+        ends.add(remoteEnd);
         if (!deliver(from, to, channel, message)) {
-            ends.remove(there);
-            if (ends.remove(here)) {
-                notifyConnectionLost(here);
+            ends.remove(remoteEnd);
+            if (ends.remove(localEnd)) {
+                notifyConnectionLost(localEnd);
             }
         }
     }

@@ -132,14 +132,14 @@ final class ForkDetector {
             markForeign(peer, request.base());
             return false;
         }
-        var theirs = message.carriedEntry().orElse(null);
+        var remote = message.carriedEntry().orElse(null);
         // The entry of a promise is not chosen yet, so it may differ from the entry that was.
-        if (theirs == null || message instanceof FromVoter || !theirs.history().divergesFrom(own.history())) {
+        if (remote == null || message instanceof FromVoter || !remote.history().divergesFrom(own.history())) {
             return true;
         }
-        markForeign(peer, theirs.history().newest());
-        if (message instanceof Diverged diverged && diverged.isConfirmed() && yields(own, theirs)) {
-            stepBack(peer, own, theirs);
+        markForeign(peer, remote.history().newest());
+        if (message instanceof Diverged diverged && diverged.isConfirmed() && yields(own, remote)) {
+            stepBack(peer, own, remote);
         }
         return false;
     }
@@ -155,19 +155,19 @@ final class ForkDetector {
         return lead != 0 ? lead > 0 : later.compare(one.history(), other.history()) > 0;
     }
 
-    private static long votersKept(ClusterMetadata entry, ClusterMetadata rival) {
+    private static long votersKept(ClusterMetadata entry, ClusterMetadata competing) {
         return entry.voterNames().stream()
-                .filter(voter -> rival.topology().departureOf(voter, -1).isEmpty())
+                .filter(voter -> competing.topology().departureOf(voter, -1).isEmpty())
                 .count();
     }
 
-    private void markForeign(NodeId peer, Link theirs) {
+    private void markForeign(NodeId peer, Link remote) {
         if (peer.equals(self) || !foreign.add(peer)) {
             return;
         }
         setup.context()
                 .getLog()
-                .error("{} treats {} as down: its metadata entry {} belongs to another history", self, peer, theirs);
+                .error("{} treats {} as down: its metadata entry {} belongs to another history", self, peer, remote);
         if (local.knowledge().up().contains(peer)) {
             liveness.accept(new Membership.PeersDown(List.of(peer)));
             hidden.add(peer);
@@ -200,13 +200,13 @@ final class ForkDetector {
         });
     }
 
-    private void stepBack(NodeId peer, ClusterMetadata own, ClusterMetadata theirs) {
+    private void stepBack(NodeId peer, ClusterMetadata own, ClusterMetadata remote) {
         hasSteppedBack = true;
         liveness.accept(new Membership.PeersDown(List.copyOf(local.knowledge().up())));
         setup.owner()
                 .onDiverged(
                         "its cluster metadata (entry " + own.history().newest() + ") has another history than that of "
-                                + peer + " (entry " + theirs.history().newest()
+                                + peer + " (entry " + remote.history().newest()
                                 + "), after a restore or an unsafe recovery. It serves"
                                 + " nothing, and has deleted nothing. Move its directory aside, and replace the node. 'ringsim dump'"
                                 + " reads the rows in the old directory");

@@ -103,18 +103,18 @@ final class LocalNodeState {
         return true;
     }
 
-    void save(Operation.PersistState progress) {
+    void save(Operation.PersistState request) {
         // Once the metadata log has made the node a member, only the log changes its stage and its tokens.
         if (knowledge.topology().isEmpty()
                 || record.stage() == NodeRecord.Stage.NEEDS_BOOTSTRAP
                 || record.stage() == NodeRecord.Stage.IN_PROGRESS) {
-            record = record.with(progress.stage()).withTokens(progress.tokens());
+            record = record.with(request.stage()).withTokens(request.tokens());
         }
-        record = record.withDone(progress.done());
+        record = record.withDone(request.done());
         store.tell(
-                progress.replyTo().isPresent()
+                request.replyTo().isPresent()
                         ? new Maintenance.SaveRecordAndReply(
-                                record, progress.replyTo().get())
+                                record, request.replyTo().get())
                         : new LocalStore.SaveRecord(record));
     }
 

@@ -37,7 +37,7 @@ final class TopologyFollower {
     private final NodeId self;
     private final LocalNodeState local;
     /** The latest gossip state of each node that is not in the view, or that gossip shows to have left. */
-    private final SortedMap<NodeId, Endpoint> outsiders = new TreeMap<>();
+    private final SortedMap<NodeId, Endpoint> nonMembers = new TreeMap<>();
 
     /** The nodes that count as up although gossip has not said so, and whether each has yet to respond to a probe. */
     private final SortedMap<NodeId, Boolean> presumedUp = new TreeMap<>();
@@ -78,9 +78,9 @@ final class TopologyFollower {
         } else if (before.ringDiscovered()) {
             now = now.withUp(presumeUp(topology, before));
         }
-        local.setKnowledge(now.withView(now.view().withGenerations(List.copyOf(outsiders.values()))));
+        local.setKnowledge(now.withView(now.view().withGenerations(List.copyOf(nonMembers.values()))));
         var view = now.view();
-        outsiders
+        nonMembers
                 .values()
                 .removeIf(state -> view.knows(state.node()) && !state.status().hasLeft());
 
@@ -109,7 +109,7 @@ final class TopologyFollower {
         var admitted = new ArrayList<NodeId>();
         for (var placement : topology.placements()) {
             var node = placement.node();
-            var gossiped = outsiders.get(node);
+            var gossiped = nonMembers.get(node);
             boolean isUnheard = gossiped == null
                     || gossiped.generation() < placement.state().generation();
             if (isUnheard
@@ -138,7 +138,7 @@ final class TopologyFollower {
         }
         if (departure.reason() == Departure.Reason.REPLACED) {
             setup.owner().tellMembership(new Membership.Evict(node));
-        } else if (outsiders.get(node) == null) {
+        } else if (nonMembers.get(node) == null) {
             var state = new Endpoint(
                     node,
                     before.location(node),
@@ -149,7 +149,7 @@ final class TopologyFollower {
                     List.of(),
                     "",
                     0);
-            outsiders.put(node, state);
+            nonMembers.put(node, state);
             if (isLingering(state)) {
                 expectGossipAbout(node);
             }
@@ -185,7 +185,7 @@ final class TopologyFollower {
             return;
         }
         var departure = entry.topology().departureOf(self, record.metadata().epoch());
-        boolean isOusted = entry.topology()
+        boolean isRemoved = entry.topology()
                 .placementOf(self)
                 .filter(own -> own.status() == Status.REMOVING
                         || (record.isMember()
@@ -195,7 +195,7 @@ final class TopologyFollower {
                 .filter(own -> own.reason() == Departure.Reason.DECOMMISSIONED)
                 .isPresent()) {
             setup.owner().onDecommissioned();
-        } else if (departure.isPresent() || isOusted) {
+        } else if (departure.isPresent() || isRemoved) {
             setup.owner().onRemoved();
         }
     }
@@ -220,16 +220,16 @@ final class TopologyFollower {
         if (event instanceof Membership.EndpointsChanged changed) {
             for (var state : changed.endpoints()) {
                 if (!knowledge.view().knows(state.node()) || state.status().hasLeft()) {
-                    outsiders.put(state.node(), state);
+                    nonMembers.put(state.node(), state);
                     if (isLingering(state)) {
                         expectGossipAbout(state.node());
                     }
                 } else {
-                    outsiders.remove(state.node());
+                    nonMembers.remove(state.node());
                 }
             }
         } else if (event instanceof Membership.EndpointRemoved evicted) {
-            outsiders.remove(evicted.node());
+            nonMembers.remove(evicted.node());
         } else if (event instanceof Membership.PeersUp up) {
             presumedUp.keySet().removeIf(up.peers()::contains);
         }
@@ -262,7 +262,7 @@ final class TopologyFollower {
         } else if (presumedUp.remove(node, true)) {
             setup.owner().onMembership(new Membership.PeersDown(List.of(node)));
         }
-        var state = outsiders.get(node);
+        var state = nonMembers.get(node);
         if (state != null && isLingering(state) && !local.mode().hasLeft()) {
             setup.owner().tellMembership(new Membership.AnnounceRemoval(node, state.generation() + 1, Status.REMOVED));
         }

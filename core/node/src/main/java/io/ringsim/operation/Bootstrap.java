@@ -44,8 +44,8 @@ public record Bootstrap(NodeId node, Location location, List<Token> tokens, Opti
 
     @Override
     @API(status = API.Status.INTERNAL)
-    public Optional<String> rejectionReason(OperationPreconditions asked) {
-        return asked.rejectIfCannotJoin(
+    public Optional<String> rejectionReason(OperationPreconditions preconditions) {
+        return preconditions.rejectIfCannotJoin(
                 location, "This node is already a member of the token ring; bootstrap aborted.");
     }
 

@@ -30,7 +30,7 @@ public final class BootstrapTokenService extends AbstractBehavior<BootstrapToken
 
     private record FromPeer(NodeId peer, TokenMessage message) implements Command {}
 
-    private record Found(NodeId asker, Maintenance.SplitToken half) implements Command {}
+    private record Found(NodeId requester, Maintenance.SplitToken half) implements Command {}
 
     private record ConnectionLost(NodeId peer) implements Command {}
 
@@ -63,7 +63,7 @@ public final class BootstrapTokenService extends AbstractBehavior<BootstrapToken
                 .onMessage(FromPeer.class, from -> onMessage(from.peer(), from.message()))
                 .onMessage(Found.class, found -> {
                     send(
-                            found.asker(),
+                            found.requester(),
                             new TokenMessage.TokenResponse(found.half().token()));
                     return this;
                 })

@@ -37,8 +37,8 @@ public record Decommission(NodeId node, boolean force) implements Request {
 
     @Override
     @API(status = API.Status.INTERNAL)
-    public Optional<String> rejectionReason(OperationPreconditions asked) {
-        return asked.rejectIfBusy().or(asked::rejectIfNotMember).or(asked::rejectIfMoving);
+    public Optional<String> rejectionReason(OperationPreconditions preconditions) {
+        return preconditions.rejectIfBusy().or(preconditions::rejectIfNotMember).or(preconditions::rejectIfMoving);
     }
 
     @Override

@@ -46,10 +46,11 @@ public record Join(NodeId node, Location location, List<Token> tokens, Optional<
 
     @Override
     @API(status = API.Status.INTERNAL)
-    public Optional<String> rejectionReason(OperationPreconditions asked) {
-        return asked.part() == OperationPreconditions.Role.JOINING
+    public Optional<String> rejectionReason(OperationPreconditions preconditions) {
+        return preconditions.part() == OperationPreconditions.Role.JOINING
                 ? Optional.of(node + " is already joining")
-                : asked.rejectIfCannotJoin(location, "This node is already a member of the token ring; join aborted.");
+                : preconditions.rejectIfCannotJoin(
+                        location, "This node is already a member of the token ring; join aborted.");
     }
 
     @Override

@@ -36,8 +36,11 @@ public record Move(NodeId node, Token token) implements Request {
 
     @Override
     @API(status = API.Status.INTERNAL)
-    public Optional<String> rejectionReason(OperationPreconditions asked) {
-        return asked.rejectIfBusy().or(asked::rejectIfNotMember).or(asked::rejectIfLeavingOrMoving);
+    public Optional<String> rejectionReason(OperationPreconditions preconditions) {
+        return preconditions
+                .rejectIfBusy()
+                .or(preconditions::rejectIfNotMember)
+                .or(preconditions::rejectIfLeavingOrMoving);
     }
 
     @Override

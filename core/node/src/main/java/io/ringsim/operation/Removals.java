@@ -178,8 +178,8 @@ public final class Removals extends AbstractBehavior<Removals.Command> {
         var report = new RemovalMessage.ReplicationFailed(removal.dead(), removal.generation(), failed.reason());
         setup.network().send(setup.node(), removal.coordinator(), RemovalMessage.CHANNEL, report);
         if (failed.attempt() < FAILURE_REPORTS) {
-            var again = new RestoreFailed(removal, failed.reason(), failed.attempt() + 1);
-            getContext().scheduleOnce(FAILURE_REPORT_INTERVAL, getContext().getSelf(), again);
+            var nextAttempt = new RestoreFailed(removal, failed.reason(), failed.attempt() + 1);
+            getContext().scheduleOnce(FAILURE_REPORT_INTERVAL, getContext().getSelf(), nextAttempt);
         }
         return this;
     }

@@ -41,13 +41,13 @@ public record RemoveNode(NodeId node) implements Request {
 
     @Override
     @API(status = API.Status.INTERNAL)
-    public Optional<String> rejectionReason(OperationPreconditions asked) {
-        if (asked.busyWith().filter(RemoveNode.class::isInstance).isPresent()) {
+    public Optional<String> rejectionReason(OperationPreconditions preconditions) {
+        if (preconditions.busyWith().filter(RemoveNode.class::isInstance).isPresent()) {
             return Optional.of(
                     "This node is already processing a removal. Wait for it to complete, or force the removal"
                             + " if this has failed.");
         }
-        return asked.rejectIfBusy().or(asked::rejectIfNotMember).or(asked::rejectIfLeaving);
+        return preconditions.rejectIfBusy().or(preconditions::rejectIfNotMember).or(preconditions::rejectIfLeaving);
     }
 
     @Override

@@ -233,11 +233,11 @@ final class RepairSteps {
     /** Returns the ranges in which the two replicas differ in any table. */
     private static List<TokenRange> differing(SortedMap<NodeId, Trees> treesByReplica, NodeId one, NodeId other) {
         var differing = new ArrayList<TokenRange>();
-        SortedMap<TableId, List<MerkleTree>> theirs = trees(treesByReplica, other);
-        trees(treesByReplica, one).forEach((table, ours) -> {
-            var others = theirs.getOrDefault(table, List.of());
-            for (int i = 0; i < Math.min(ours.size(), others.size()); i++) {
-                differing.addAll(ours.get(i).difference(others.get(i)));
+        SortedMap<TableId, List<MerkleTree>> otherTrees = trees(treesByReplica, other);
+        trees(treesByReplica, one).forEach((table, ownTrees) -> {
+            var others = otherTrees.getOrDefault(table, List.of());
+            for (int i = 0; i < Math.min(ownTrees.size(), others.size()); i++) {
+                differing.addAll(ownTrees.get(i).difference(others.get(i)));
             }
         });
         return TokenRange.normalise(differing);

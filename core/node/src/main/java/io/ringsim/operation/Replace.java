@@ -44,8 +44,9 @@ public record Replace(NodeId node, NodeId replaced, Location location) implement
 
     @Override
     @API(status = API.Status.INTERNAL)
-    public Optional<String> rejectionReason(OperationPreconditions asked) {
-        return asked.rejectIfCannotJoin(location, "Cannot replace address with a node that is already bootstrapped");
+    public Optional<String> rejectionReason(OperationPreconditions preconditions) {
+        return preconditions.rejectIfCannotJoin(
+                location, "Cannot replace address with a node that is already bootstrapped");
     }
 
     @Override

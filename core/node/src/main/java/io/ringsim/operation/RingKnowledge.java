@@ -160,16 +160,16 @@ public record RingKnowledge(
                 view, NodeSet.of(up).without(peers), otherSchema, ringDiscovered, keyspaces, loads, topology);
     }
 
-    private RingKnowledge withSchema(NodeId peer, String theirs, String own) {
-        boolean same = theirs.equals(own);
-        if (same ? !otherSchema.containsKey(peer) : theirs.equals(otherSchema.get(peer))) {
+    private RingKnowledge withSchema(NodeId peer, String peerSchema, String own) {
+        boolean same = peerSchema.equals(own);
+        if (same ? !otherSchema.containsKey(peer) : peerSchema.equals(otherSchema.get(peer))) {
             return this;
         }
         var others = new TreeMap<>(otherSchema);
         if (same) {
             others.remove(peer);
         } else {
-            others.put(peer, theirs);
+            others.put(peer, peerSchema);
         }
         return withOthers(others);
     }
@@ -202,9 +202,9 @@ public record RingKnowledge(
         known.addAll(otherSchema.keySet());
         known.remove(self);
         for (var peer : known) {
-            var theirs = otherSchema.getOrDefault(peer, before);
-            if (!theirs.equals(now)) {
-                others.put(peer, theirs);
+            var peerSchema = otherSchema.getOrDefault(peer, before);
+            if (!peerSchema.equals(now)) {
+                others.put(peer, peerSchema);
             }
         }
         return withOthers(others);

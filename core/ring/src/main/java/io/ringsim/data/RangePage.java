@@ -49,10 +49,10 @@ public record RangePage(List<Partition> partitions, int rows, int rowsOfLast, Op
             if (wanted <= 0) {
                 continue;
             }
-            int allowed = Math.min(wanted, query.limit() - rows);
+            int rowLimit = Math.min(wanted, query.limit() - rows);
             var slices = query.slicesOf(next.key(), table);
             var taken = LimitedPartition.of(
-                    rowsIn(slices, next, table), query.columns(), allowed, MAX_BYTES - bytes, nowSeconds);
+                    rowsIn(slices, next, table), query.columns(), rowLimit, MAX_BYTES - bytes, nowSeconds);
             var partition = within(slices, taken.partition(), table);
             if (!partition.isEmpty()) {
                 bytes += taken.bytes();
@@ -62,7 +62,7 @@ public record RangePage(List<Partition> partitions, int rows, int rowsOfLast, Op
                 rows += ofLast;
             }
             if (rows == query.limit() || bytes >= MAX_BYTES) {
-                boolean isTruncated = taken.isCut() || (taken.liveRows() == allowed && allowed < wanted);
+                boolean isTruncated = taken.isCut() || (taken.liveRows() == rowLimit && rowLimit < wanted);
                 var end = isTruncated
                         ? new RangeQuery.PagingPosition(
                                 next.key(), Optional.of(last(partition)), before + taken.liveRows())

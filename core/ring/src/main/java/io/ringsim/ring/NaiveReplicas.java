@@ -113,15 +113,15 @@ public final class NaiveReplicas {
         if (walk.isEmpty()) {
             return List.of();
         }
-        var home = ring.location(walk.get(0));
+        var primaryLocation = ring.location(walk.get(0));
         var preferred = new LinkedHashSet<NodeId>();
         preferred.add(walk.get(0));
         var elsewhere = walk.stream()
-                .filter(node -> !ring.location(node).datacenter().equals(home.datacenter()))
+                .filter(node -> !ring.location(node).datacenter().equals(primaryLocation.datacenter()))
                 .findFirst();
         var otherRack = walk.stream()
-                .filter(node -> ring.location(node).datacenter().equals(home.datacenter()))
-                .filter(node -> !ring.location(node).rack().equals(home.rack()))
+                .filter(node -> ring.location(node).datacenter().equals(primaryLocation.datacenter()))
+                .filter(node -> !ring.location(node).rack().equals(primaryLocation.rack()))
                 .findFirst();
         for (var node : walk) {
             if (elsewhere.filter(node::equals).isPresent()

@@ -137,17 +137,17 @@ public final class PendingRanges {
         int all = (1 << Math.min(movers.size(), MAX_INDEPENDENT_MOVES)) - 1;
         for (int arrived = 1; arrived <= all && movers.size() > 1; arrived++) {
             var after = remaining;
-            var there = new ArrayList<NodeId>();
+            var arrivedNodes = new ArrayList<NodeId>();
             for (int i = 0; i < movers.size(); i++) {
                 var node = movers.get(i);
                 var token = view.moving().get(node);
-                boolean isThere = (arrived & (1 << Math.min(i, MAX_INDEPENDENT_MOVES - 1))) != 0;
-                if (isThere && token != null && after.holder(token) == null) {
+                boolean hasArrived = (arrived & (1 << Math.min(i, MAX_INDEPENDENT_MOVES - 1))) != 0;
+                if (hasArrived && token != null && after.holder(token) == null) {
                     after = after.with(node, view.location(node), List.of(token));
-                    there.add(node);
+                    arrivedNodes.add(node);
                 }
             }
-            addGains(view, strategy, remaining, after, there, gained);
+            addGains(view, strategy, remaining, after, arrivedNodes, gained);
         }
     }
 

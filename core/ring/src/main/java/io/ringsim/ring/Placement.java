@@ -64,20 +64,20 @@ interface Placement {
             int wanted = Math.max(1, Math.min(replicationFactor, ring.nodes().size()));
             var chosen = new NodeIndexSet(wanted);
             chosen.add(ring.ownerAt(position));
-            var home = ring.locationAt(ring.ownerAt(position));
+            var primaryLocation = ring.locationAt(ring.ownerAt(position));
             boolean hasOtherDatacenter = false;
             boolean hasOtherRack = false;
             for (int step = 1;
                     step < ring.size() && chosen.count() < wanted && !(hasOtherDatacenter && hasOtherRack);
                     step++) {
                 int owner = ring.ownerAt((position + step) % ring.size());
-                var there = ring.locationAt(owner);
-                if (!there.datacenter().equals(home.datacenter())) {
+                var ownerLocation = ring.locationAt(owner);
+                if (!ownerLocation.datacenter().equals(primaryLocation.datacenter())) {
                     if (!hasOtherDatacenter) {
                         hasOtherDatacenter = true;
                         chosen.add(owner);
                     }
-                } else if (!hasOtherRack && !there.rack().equals(home.rack())) {
+                } else if (!hasOtherRack && !ownerLocation.rack().equals(primaryLocation.rack())) {
                     hasOtherRack = true;
                     chosen.add(owner);
                 }

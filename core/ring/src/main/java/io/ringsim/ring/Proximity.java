@@ -21,12 +21,12 @@ public interface Proximity {
      * node's rack name. As in Cassandra, a matching rack name counts even in another datacenter.
      */
     Proximity BY_LOCATION = (from, peers, locations) -> {
-        var here = locations.apply(from);
+        var origin = locations.apply(from);
         var sorted = new ArrayList<>(peers);
         sorted.sort(Comparator.comparingInt(peer -> {
-            var there = locations.apply(peer);
-            int datacenter = there.datacenter().equals(here.datacenter()) ? 0 : 2;
-            int rack = there.rack().equals(here.rack()) ? 0 : 1;
+            var peerLocation = locations.apply(peer);
+            int datacenter = peerLocation.datacenter().equals(origin.datacenter()) ? 0 : 2;
+            int rack = peerLocation.rack().equals(origin.rack()) ? 0 : 1;
             return peer.equals(from) ? -1 : datacenter + rack;
         }));
         return List.copyOf(sorted);

@@ -18,15 +18,15 @@ record ShardPlacement(TokenRing ring, SortedMap<String, Integer> datacenters) im
         for (boolean ownRack = true; ; ownRack = false) {
             for (int step = 0; step < ring.size(); step++) {
                 int owner = ring.ownerAt((position + step) % ring.size());
-                var there = ring.locationAt(owner);
-                if (left.getOrDefault(there.datacenter(), 0) == 0 || chosen.contains(owner)) {
+                var ownerLocation = ring.locationAt(owner);
+                if (left.getOrDefault(ownerLocation.datacenter(), 0) == 0 || chosen.contains(owner)) {
                     continue;
                 }
                 if (!ownRack
-                        || racks.computeIfAbsent(there.datacenter(), any -> new TreeSet<>())
-                                .add(there.rack())) {
+                        || racks.computeIfAbsent(ownerLocation.datacenter(), any -> new TreeSet<>())
+                                .add(ownerLocation.rack())) {
                     chosen.add(owner);
-                    left.merge(there.datacenter(), -1, Integer::sum);
+                    left.merge(ownerLocation.datacenter(), -1, Integer::sum);
                 }
             }
             if (!ownRack) {

@@ -34,7 +34,7 @@ final class BusyPeriod {
     private static final long NANOS_PER_UNIT = 250;
     private static final long LINEAR_NANOS = 1_000_000_000;
     private static final long UNITS_PER_E_FOLD = 500_000;
-    private static final long PATIENT_COST = 11_000_000;
+    private static final long CHEAP_COST = 11_000_000;
     private static final long LIVELOCK_COST = 12_000_000;
     private static final long MAX_NANOS_WITHOUT_TIMER = Duration.ofMinutes(10).toNanos();
     private static final String STREAMS = AkkaNames.PACKAGE + "stream.impl.fusing.";
@@ -171,9 +171,9 @@ final class BusyPeriod {
 
     /** Returns the time up to which the work may advance the clock: the last timer that could end it, or halfway. */
     private long ceiling() {
-        boolean isPatient = cost < PATIENT_COST;
-        long barrier = isPatient ? Math.min(world.until(), world.events.nextTimeout() - 1) : world.until();
-        long span = Math.min(MAX_NANOS_WITHOUT_TIMER, (barrier - start) / (isPatient ? 2 : 1));
+        boolean isCheap = cost < CHEAP_COST;
+        long barrier = isCheap ? Math.min(world.until(), world.events.nextTimeout() - 1) : world.until();
+        long span = Math.min(MAX_NANOS_WITHOUT_TIMER, (barrier - start) / (isCheap ? 2 : 1));
         return Math.max(start + span, world.events.lastOneShotBy(barrier));
     }
 

@@ -182,22 +182,22 @@ final class CallbackCheck {
 
     private void judge(ActorState state, Object target, Object part, Variable variable) {
         if (variable.hasRace && variable.isRead) {
-            var what = state.describe(target, part);
+            var description = state.describe(target, part);
             disable();
             if (world.recorder != null) {
                 world.recorder.event(
                         StableNames.of(state.actor()),
-                        "a callback at " + variable.place + " modified " + what,
+                        "a callback at " + variable.place + " modified " + description,
                         Recorder.Mark.FAILURE);
             }
             var violation =
                     world.pendingErrors.violation("a callback at " + variable.place + " modifies the state of actor "
-                            + state.actor().self().path() + ": " + what
+                            + state.actor().self().path() + ": " + description
                             + ". Callbacks of futures, streams and scheduled tasks run on other threads, concurrently with the actor and"
                             + " with each other. Send the result to the actor with pipeToSelf (classic actors: pipe), and modify"
                             + " the state when the message arrives. If the access is safe, call"
                             + " simulation.allowStateChangesInCallbacks().");
-            violation.kind = "a race on " + what;
+            violation.kind = "a race on " + description;
         }
     }
 

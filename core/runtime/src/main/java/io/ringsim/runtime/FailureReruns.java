@@ -56,9 +56,9 @@ final class FailureReruns {
     }
 
     /** Returns a run of the seed with all its delays and faults, except for long pauses. */
-    SeedRun withoutPauses(@Nullable Recorder recorder, Function<SeedRun, Verdict> judge) {
+    SeedRun withoutPauses(@Nullable Recorder recorder, Function<SeedRun, Verdict> evaluator) {
         var others = settings.injections(injection -> injection.kind() != Injection.Kind.PAUSE);
-        return new SeedRun("seed " + seed() + " (rerun without long pauses)", others, recorder, judge);
+        return new SeedRun("seed " + seed() + " (rerun without long pauses)", others, recorder, evaluator);
     }
 
     /** Notes that the seed has passed {@link #withoutPauses}. */
@@ -102,9 +102,11 @@ final class FailureReruns {
         return rerun(title, seed(), shrinker.kept(), run -> report(title, hint, run));
     }
 
-    private Optional<SeedRun> rerun(String name, long seed, Collection<String> ids, Function<SeedRun, Verdict> judge) {
+    private Optional<SeedRun> rerun(
+            String name, long seed, Collection<String> ids, Function<SeedRun, Verdict> evaluator) {
         var restricted = settings.seed(seed).injections(injection -> ids.contains(injection.id()));
-        var run = new SeedRun(name, restricted, new Recorder(hasEnded ? FollowedValues.in(ofTest) : List.of()), judge);
+        var run = new SeedRun(
+                name, restricted, new Recorder(hasEnded ? FollowedValues.in(ofTest) : List.of()), evaluator);
         run.repeat(pauses);
         return Optional.of(run);
     }

@@ -183,12 +183,12 @@ final class Jitter {
         long now = world.clock.nanos();
         long most = Math.min(room, maxPause);
         long off = logUniform(random, MIN_MAGNITUDE, magnitude);
-        long unaimed = logUniform(random, SHORTEST_PAUSE, Long.SIZE - Long.numberOfLeadingZeros(maxPause));
+        long untargeted = logUniform(random, SHORTEST_PAUSE, Long.SIZE - Long.numberOfLeadingZeros(maxPause));
         var reachable = timers.all().stream()
                 .filter(timer -> timer.due > now && timer.due - now <= most)
                 .toList();
         if (reachable.isEmpty() || random.nextInt(8) == 0) {
-            return Math.min(unaimed, Math.min(maxPause, room / 4));
+            return Math.min(untargeted, Math.min(maxPause, room / 4));
         }
         boolean endsAfter = random.nextInt(6) > 0;
         int rounds = random.nextInt(5);

@@ -211,7 +211,7 @@ final class PendingErrors {
         if (thrown instanceof Error error) {
             throw error;
         }
-        throw thrown instanceof RuntimeException itself ? itself : new IllegalStateException(thrown);
+        throw thrown instanceof RuntimeException unchecked ? unchecked : new IllegalStateException(thrown);
     }
 
     /** Throws the watchdog's violation, if there is one, with the turn's own exception as a suppressed one. */

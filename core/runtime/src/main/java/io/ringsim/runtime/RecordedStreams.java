@@ -18,7 +18,7 @@ final class RecordedStreams {
     private final MessageObserver recording;
     private final Recorder recorder;
     private final RecentMap<GraphStageLogic, String> names = new RecentMap<>();
-    private final Map<String, Integer> namesakes = new LinkedHashMap<>();
+    private final Map<String, Integer> countsByName = new LinkedHashMap<>();
     private @Nullable Message last;
 
     RecordedStreams(MessageObserver recording, Recorder recorder) {
@@ -113,7 +113,7 @@ final class RecordedStreams {
 
     private String numbered(GraphStageLogic stage) {
         var name = recording.actor() + "/" + ownName(stage);
-        int number = namesakes.merge(name, 1, Integer::sum);
+        int number = countsByName.merge(name, 1, Integer::sum);
         return number == 1 ? name : name + "#" + number;
     }
 

@@ -189,9 +189,9 @@ public final class Recorder implements Consumer<Trace.Event> {
     }
 
     /** Detaches from a closed simulation. The recorded messages are kept. */
-    void end(World which) {
+    void end(World endedWorld) {
         RecorderHooks.ACTIVE.decrementAndGet();
-        if (which == world) {
+        if (endedWorld == world) {
             at = now();
             world = null;
         }

@@ -50,7 +50,7 @@ public final class SeedRun implements AutoCloseable {
     private final String name;
     private final SimulationSettings settings;
     private final @Nullable Recorder recorder;
-    private final Function<SeedRun, Verdict> judge;
+    private final Function<SeedRun, Verdict> evaluator;
     private final List<World> worlds = new ArrayList<>();
     private List<Map<Long, Long>> originalPauses = List.of();
     private @Nullable SeedRun outer;
@@ -61,11 +61,15 @@ public final class SeedRun implements AutoCloseable {
     private @Nullable Verdict verdict;
     private boolean hasTimedOut;
 
-    SeedRun(String name, SimulationSettings settings, @Nullable Recorder recorder, Function<SeedRun, Verdict> judge) {
+    SeedRun(
+            String name,
+            SimulationSettings settings,
+            @Nullable Recorder recorder,
+            Function<SeedRun, Verdict> evaluator) {
         this.name = name;
         this.settings = recorder == null ? settings : settings.recorder(recorder);
         this.recorder = recorder;
-        this.judge = judge;
+        this.evaluator = evaluator;
     }
 
     /** Returns the run that the calling thread drives, or empty outside a seeded test. */
@@ -172,7 +176,7 @@ public final class SeedRun implements AutoCloseable {
                         .or(() -> actorFailure().filter(cause -> thrown != null && explains(cause, thrown)))
                         .orElse(thrown);
         consequence = thrown == failure ? null : thrown;
-        verdict = judge.apply(this);
+        verdict = evaluator.apply(this);
         return verdict;
     }
 

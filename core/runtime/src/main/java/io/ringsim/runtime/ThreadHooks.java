@@ -310,7 +310,9 @@ public final class ThreadHooks {
             var method = parameter == null ? type.getMethod(name) : type.getMethod(name, parameter);
             return parameter == null ? method.invoke(receiver) : method.invoke(receiver, argument);
         } catch (InvocationTargetException thrown) {
-            throw thrown.getCause() instanceof RuntimeException itself ? itself : new IllegalStateException(thrown);
+            throw thrown.getCause() instanceof RuntimeException unchecked
+                    ? unchecked
+                    : new IllegalStateException(thrown);
         } catch (ReflectiveOperationException missing) {
             throw new IllegalStateException("this JDK has no " + type.getName() + "." + name, missing);
         }

@@ -138,10 +138,10 @@ final class VirtualSocketChannel extends SocketChannel implements VirtualChannel
         other.local = at;
         other.remote = local;
         other.connected = true;
-        var there = new Pipe(network, this, other);
+        var outgoing = new Pipe(network, this, other);
         var back = new Pipe(network, other, this);
-        pipes = new Pipes(back, there);
-        other.pipes = new Pipes(there, back);
+        pipes = new Pipes(back, outgoing);
+        other.pipes = new Pipes(outgoing, back);
         network.send(by.host(), host(), () -> {
             connected = true;
             signal();

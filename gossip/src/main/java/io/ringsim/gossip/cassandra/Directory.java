@@ -106,7 +106,7 @@ final class Directory {
      * @param copy the version code of the peer's copy of the dead node's state
      */
     Optional<Generation> addRemovalGeneration(
-            int number, int copy, Endpoint dead, SortedMap<ApplicationState, String> stateChanged) {
+            int number, int copy, Endpoint dead, SortedMap<ApplicationState, String> removalStates) {
         var all = generations.get(number);
         int index = all.size();
         while (all.get(index - 1).start > dead.generation()) {
@@ -120,7 +120,7 @@ final class Directory {
         var known = incarnation(number, copy);
         int base = last.end() + (isLast ? SYNTHETIC_MARGIN : 0);
         var incarnation = create(number, dead.generation(), last.generation + 1, base);
-        incarnation.initRemoval(known.at(copy), known.versionOf(copy), dead, stateChanged);
+        incarnation.initRemoval(known.at(copy), known.versionOf(copy), dead, removalStates);
         all.add(index, incarnation);
         stateChanged(incarnation);
         return Optional.of(incarnation);

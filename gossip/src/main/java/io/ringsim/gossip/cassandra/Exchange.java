@@ -23,10 +23,10 @@ final class Exchange {
      * states that are newer here. Nodes that the Syn does not list are omitted.
      */
     Delta answer(PeerVersions view, Digests syn) {
-        int[] theirs = syn.codes;
-        int[] mine = view.codes;
+        int[] remote = syn.codes;
+        int[] local = view.codes;
         int[] heartbeatOnlyFrom = directory.heartbeatOnlyFrom();
-        int[] out = new int[Math.min(mine.length, theirs.length)];
+        int[] out = new int[Math.min(local.length, remote.length)];
         int states = 0;
         int requests = 0;
         long bytes = 0;
@@ -34,18 +34,18 @@ final class Exchange {
             int to = endOfBlock(from);
             int hasStates = 0;
             for (int i = from; i < to; i++) {
-                int isOlder = ((theirs[i] - mine[i]) >> 31) & (-theirs[i] >> 31);
-                int isNewer = (mine[i] - theirs[i]) >> 31;
-                out[i] = (mine[i] & isOlder) | (~mine[i] & isNewer);
+                int isOlder = ((remote[i] - local[i]) >> 31) & (-remote[i] >> 31);
+                int isNewer = (local[i] - remote[i]) >> 31;
+                out[i] = (local[i] & isOlder) | (~local[i] & isNewer);
                 states -= isOlder;
                 requests -= isNewer;
-                hasStates |= (theirs[i] - heartbeatOnlyFrom[i]) & isOlder;
+                hasStates |= (remote[i] - heartbeatOnlyFrom[i]) & isOlder;
             }
             if (hasStates < 0) {
-                bytes += applicationStates(theirs, out, from, to);
+                bytes += applicationStates(remote, out, from, to);
             }
         }
-        return delta(out, theirs, states, requests, bytes);
+        return delta(out, remote, states, requests, bytes);
     }
 
     /** Builds the Ack for an empty (shadow round) Syn, which contains all known states. */
@@ -61,17 +61,17 @@ final class Exchange {
     /** Builds the Ack2 for an Ack, with each requested state that is newer here. */
     Delta requested(PeerVersions view, Delta ack) {
         int[] requests = ack.entries().codes;
-        int[] mine = view.codes;
+        int[] local = view.codes;
         int[] heartbeatOnlyFrom = directory.heartbeatOnlyFrom();
-        int[] out = new int[Math.min(mine.length, requests.length)];
+        int[] out = new int[Math.min(local.length, requests.length)];
         int states = 0;
         long bytes = 0;
         for (int from = 0; from < out.length; from += PeerVersions.BLOCK) {
             int to = endOfBlock(from);
             int hasStates = 0;
             for (int i = from; i < to; i++) {
-                int isAnswer = (requests[i] >> 31) & ((~requests[i] - mine[i]) >> 31);
-                out[i] = mine[i] & isAnswer;
+                int isAnswer = (requests[i] >> 31) & ((~requests[i] - local[i]) >> 31);
+                out[i] = local[i] & isAnswer;
                 states -= isAnswer;
                 hasStates |= (~requests[i] - heartbeatOnlyFrom[i]) & isAnswer;
             }
@@ -132,11 +132,11 @@ final class Exchange {
         }
     }
 
-    private boolean hasMoreThanHeartbeats(int[] mine, int[] entries, int from, int to) {
+    private boolean hasMoreThanHeartbeats(int[] local, int[] entries, int from, int to) {
         int[] heartbeatOnlyFrom = directory.heartbeatOnlyFrom();
         int more = 0;
         for (int i = from; i < to; i++) {
-            more |= (mine[i] - heartbeatOnlyFrom[i]) & (mine[i] - entries[i]);
+            more |= (local[i] - heartbeatOnlyFrom[i]) & (local[i] - entries[i]);
         }
         return more < 0;
     }

@@ -190,12 +190,12 @@ public final class Gossip implements SimulatedMembershipLayer {
      */
     long echo(NodeId from, NodeId to) {
         int bytes = settings.rules().wire().envelope();
-        long there = network.probe(from, to, GossipMessage.CHANNEL, new GossipMessage.Echo(bytes));
-        if (there == Route.LOST || !running.containsKey(to)) {
+        long outboundNanos = network.probe(from, to, GossipMessage.CHANNEL, new GossipMessage.Echo(bytes));
+        if (outboundNanos == Route.LOST || !running.containsKey(to)) {
             return Route.LOST;
         }
-        long back = network.probe(to, from, GossipMessage.CHANNEL, new GossipMessage.EchoReply(bytes));
-        return back == Route.LOST ? Route.LOST : there + back;
+        long inboundNanos = network.probe(to, from, GossipMessage.CHANNEL, new GossipMessage.EchoReply(bytes));
+        return inboundNanos == Route.LOST ? Route.LOST : outboundNanos + inboundNanos;
     }
 
     void schedule(long nanos, Runnable task) {

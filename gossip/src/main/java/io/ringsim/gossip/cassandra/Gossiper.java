@@ -222,8 +222,8 @@ final class Gossiper extends AbstractBehavior<Gossiper.Message>
         int copy = dead < view.codes.length ? view.codes[dead] : 0;
         var known = copy == 0 ? null : directory.at(dead, copy).endpoint();
         removal.after(Optional.ofNullable(known), node)
-                .flatMap(stateChanged -> directory.addRemovalGeneration(
-                        dead, copy, stateChanged, self.removalStates(stateChanged, gossip.epochMillis())))
+                .flatMap(deadState -> directory.addRemovalGeneration(
+                        dead, copy, deadState, self.removalStates(deadState, gossip.epochMillis())))
                 .ifPresent(peers::applyRemoval);
         return this;
     }
@@ -403,14 +403,14 @@ final class Gossiper extends AbstractBehavior<Gossiper.Message>
      * Ends the shadow round. Reports the node's state from a previous generation to the listener, unless the node has
      * already announced a status.
      */
-    private void onShadowReply(ShadowRound reply, Delta delta) {
+    private void onShadowReply(ShadowRound round, Delta delta) {
         int code = self.isAnnounced() ? 0 : delta.of(view.self);
         var earlier =
                 code > 0 && code < incarnation.base ? gossip.directory().at(view.self, code) : EndpointState.EMPTY;
         if (listener != null && earlier.endpoint() != null) {
             listener.publishLocal(view.self, earlier.endpoint());
         }
-        if (!reply.holdsBack(earlier)) {
+        if (!round.holdsBack(earlier)) {
             startGossiping(settings.interval());
             return;
         }

@@ -141,18 +141,18 @@ final class PeerStates {
     }
 
     private StateOrder order(int node, int known, int code) {
-        var theirs = directory.incarnation(node, code);
-        var mine = directory.incarnation(node, known);
-        if (known != 0 && !theirs.equals(mine) && theirs.generation == mine.generation) {
+        var remote = directory.incarnation(node, code);
+        var local = directory.incarnation(node, known);
+        if (known != 0 && !remote.equals(local) && remote.generation == local.generation) {
             return code > known
                     ? StateOrder.RESTARTED
                     : StateOrder.OLD; // one of the two generations is synthetic (a removal)
         }
         return StateOrder.of(
-                known == 0 ? 0 : mine.generation,
-                mine.versionOf(known),
-                theirs.generation,
-                theirs.versionOf(code),
+                known == 0 ? 0 : local.generation,
+                local.versionOf(known),
+                remote.generation,
+                remote.versionOf(code),
                 gossip.epochSeconds(),
                 settings.timeouts().generationAhead().toSeconds());
     }

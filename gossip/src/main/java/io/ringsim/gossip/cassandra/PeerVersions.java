@@ -103,18 +103,18 @@ final class PeerVersions {
         return nth(live, random.nextInt(liveCount));
     }
 
-    private static int nth(long[] bits, int wanted) {
-        int left = wanted;
+    private static int nth(long[] bits, int rank) {
+        int left = rank;
         for (int block = 0; ; block++) {
-            int here = Long.bitCount(bits[block]);
-            if (left < here) {
+            int inBlock = Long.bitCount(bits[block]);
+            if (left < inBlock) {
                 long rest = bits[block];
                 for (; left > 0; left--) {
                     rest &= rest - 1;
                 }
                 return block * BLOCK + Long.numberOfTrailingZeros(rest);
             }
-            left -= here;
+            left -= inBlock;
         }
     }
 

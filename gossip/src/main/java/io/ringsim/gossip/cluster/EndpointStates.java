@@ -70,7 +70,7 @@ final class EndpointStates extends AbstractDeltaReplicatedData<EndpointStates, E
     private EndpointStates mergedWith(Collection<? extends Entry> others, @Nullable EndpointStates changes) {
         var merged = new TreeMap<>(entries);
         for (var entry : others) {
-            merged.merge(entry.node(), entry, (mine, theirs) -> theirs.isNewerThan(mine) ? theirs : mine);
+            merged.merge(entry.node(), entry, (local, remote) -> remote.isNewerThan(local) ? remote : local);
         }
         return new EndpointStates(merged, changes);
     }

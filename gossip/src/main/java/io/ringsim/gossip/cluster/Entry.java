@@ -89,9 +89,9 @@ sealed interface Entry {
         } else if (rank() != other.rank()) {
             return rank() > other.rank();
         }
-        return this instanceof Present mine
-                && other instanceof Present theirs
-                && mine.host().compareTo(theirs.host())
+        return this instanceof Present local
+                && other instanceof Present remote
+                && local.host().compareTo(remote.host())
                         > 0; // two hosts claim one node: an error, but all hosts pick the same winner
     }
 

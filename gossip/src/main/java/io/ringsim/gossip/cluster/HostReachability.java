@@ -12,12 +12,12 @@ import scala.jdk.javaapi.CollectionConverters;
 
 /** The hosts that are members and reachable, as Akka Cluster reports them to this host. */
 final class HostReachability {
-    private final Incarnation here;
+    private final Incarnation localHost;
     private final SortedSet<Incarnation> members = new TreeSet<>();
     private SortedSet<Incarnation> unreachable = new TreeSet<>();
 
-    HostReachability(Incarnation here) {
-        this.here = here;
+    HostReachability(Incarnation localHost) {
+        this.localHost = localHost;
     }
 
     /** Applies a cluster event. A leaving or exiting host still counts as a member; a downed host does not. */
@@ -31,16 +31,16 @@ final class HostReachability {
                 members.add(host);
             }
         } else if (event instanceof ReachabilityChanged change) {
-            unreachable = unreachableFrom(here, change);
+            unreachable = unreachableFrom(localHost, change);
         }
     }
 
     /**
      * Returns the hosts that are reported as unreachable. A report is ignored if its observer is itself unreachable, either
-     * from {@code here} or according to more observers than report the subject. Akka would keep the reports of a dead host
+     * from {@code localHost} or according to more observers than report the subject. Akka would keep the reports of a dead host
      * until that host is removed.
      */
-    static SortedSet<Incarnation> unreachableFrom(Incarnation here, ReachabilityChanged change) {
+    static SortedSet<Incarnation> unreachableFrom(Incarnation localHost, ReachabilityChanged change) {
         var reports = CollectionConverters.asJava(change.reachability().records()).stream()
                 .filter(report -> !report.status().equals(Reachability.Reachable$.MODULE$))
                 .toList();
@@ -48,7 +48,7 @@ final class HostReachability {
         var counts = new TreeMap<Incarnation, Integer>();
         for (var report : reports) {
             counts.merge(Incarnation.of(report.subject()), 1, Integer::sum);
-            if (Incarnation.of(report.observer()).equals(here)) {
+            if (Incarnation.of(report.observer()).equals(localHost)) {
                 unreachable.add(Incarnation.of(report.subject()));
             }
         }
@@ -65,6 +65,6 @@ final class HostReachability {
 
     /** Returns whether a host is a reachable member. The local host is always up. */
     boolean isUp(Incarnation host) {
-        return host.equals(here) || (members.contains(host) && !unreachable.contains(host));
+        return host.equals(localHost) || (members.contains(host) && !unreachable.contains(host));
     }
 }

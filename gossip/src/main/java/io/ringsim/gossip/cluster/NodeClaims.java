@@ -37,14 +37,14 @@ public final class NodeClaims {
      * @param isUp whether the node is running on a reachable host
      */
     public record Claim(TokenRing.Member member, Address host, boolean isLocal, boolean isRunning, boolean isUp) {
-        static Claim of(Present entry, Incarnation here, HostReachability hosts) {
+        static Claim of(Present entry, Incarnation localHost, HostReachability hosts) {
             return new Claim(
                     new TokenRing.Member(
                             entry.node(),
                             entry.endpoint().location(),
                             entry.endpoint().tokens()),
                     entry.host().toAddress(),
-                    entry.host().equals(here),
+                    entry.host().equals(localHost),
                     entry.isActive(),
                     entry.isActive() && hosts.isUp(entry.host()));
         }
@@ -63,17 +63,17 @@ public final class NodeClaims {
 
     /** Reads a node without changing it. */
     public void refresh(NodeId node) {
-        registry.tell(new HostRegistry.Exchange(node, (known, here) -> Optional.empty()));
+        registry.tell(new HostRegistry.Exchange(node, (known, localHost) -> Optional.empty()));
     }
 
     /** Claims a name for this host. The generation is a time, so that the later claim wins after a partition. */
     public void claim(TokenRing.Member member) {
         int now = (int) clock.instant().getEpochSecond();
-        registry.tell(new HostRegistry.Exchange(member.node(), (known, here) -> {
+        registry.tell(new HostRegistry.Exchange(member.node(), (known, localHost) -> {
             int generation = Math.max(now, known.map(Entry::generation).orElse(0) + 1);
             var endpoint = new Endpoint(
                     member.node(), member.location(), generation, 1, Status.NORMAL, member.tokens(), List.of(), "", 0);
-            return Optional.of(new Present(endpoint, here, true, Entry.NEVER));
+            return Optional.of(new Present(endpoint, localHost, true, Entry.NEVER));
         }));
     }
 
@@ -81,15 +81,15 @@ public final class NodeClaims {
     public void stop(NodeId node) {
         registry.tell(new HostRegistry.Exchange(
                 node,
-                (known, here) -> present(known)
-                        .filter(entry -> entry.host().equals(here))
+                (known, localHost) -> present(known)
+                        .filter(entry -> entry.host().equals(localHost))
                         .map(Present::stopped)));
     }
 
     /** Evicts a node. */
     public void evict(NodeId node) {
-        registry.tell(
-                new HostRegistry.Exchange(node, (known, here) -> present(known).map(Present::tombstone)));
+        registry.tell(new HostRegistry.Exchange(
+                node, (known, localHost) -> present(known).map(Present::tombstone)));
     }
 
     private static Optional<Present> present(Optional<Entry> entry) {

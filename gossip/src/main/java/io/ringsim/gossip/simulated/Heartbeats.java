@@ -113,29 +113,30 @@ final class Heartbeats {
 
     /** Sends one heartbeat, and returns whether the peer is steady. A custom detector needs every heartbeat. */
     private boolean beat(HeartbeatWatch watch, long now) {
-        long there = layer.isRunning(watch.peer, watch.generation)
+        long outboundNanos = layer.isRunning(watch.peer, watch.generation)
                 ? watch.outbound.steadyLatency(maxLatency, maxJitter)
                 : Route.LOST;
-        long back = there == Route.LOST ? Route.LOST : watch.inbound.steadyLatency(maxLatency, maxJitter);
-        boolean isCertain = there != Route.VARIABLE && back != Route.VARIABLE;
+        long inboundNanos =
+                outboundNanos == Route.LOST ? Route.LOST : watch.inbound.steadyLatency(maxLatency, maxJitter);
+        boolean isCertain = outboundNanos != Route.VARIABLE && inboundNanos != Route.VARIABLE;
         if (isCertain) {
-            watch.isDelivered = there != Route.LOST;
+            watch.isDelivered = outboundNanos != Route.LOST;
             count(watch, 1);
         } else {
-            there = watch.outbound.probe(BEAT);
-            back = there == Route.LOST ? Route.LOST : watch.inbound.probe(REPLY);
+            outboundNanos = watch.outbound.probe(BEAT);
+            inboundNanos = outboundNanos == Route.LOST ? Route.LOST : watch.inbound.probe(REPLY);
         }
-        if (back == Route.LOST) {
+        if (inboundNanos == Route.LOST) {
             expectFirst(watch, now);
         } else {
-            watch.heartbeat(now + there + back);
+            watch.heartbeat(now + outboundNanos + inboundNanos);
         }
         watch.started = true;
         return isCertain
                 && watch.detector instanceof PhiAccrual detector
-                && (back == Route.LOST
+                && (inboundNanos == Route.LOST
                         ? watch.unreachable
-                        : !watch.unreachable && detector.isLatest(now + there + back));
+                        : !watch.unreachable && detector.isLatest(now + outboundNanos + inboundNanos));
     }
 
     private static void count(HeartbeatWatch watch, long heartbeats) {

@@ -103,10 +103,10 @@ final class ObservedRingHistory {
                 : new Replication("", keyspaces.get(0).replication().options());
     }
 
-    private void recordDeparture(NodeRun gone) {
-        write(new RunEvent.StateChanged(elapsed(), gone.node(), Mode.DECOMMISSIONED));
-        if (!gone.up()) {
-            writeLiveness(gone.node(), true);
+    private void recordDeparture(NodeRun departed) {
+        write(new RunEvent.StateChanged(elapsed(), departed.node(), Mode.DECOMMISSIONED));
+        if (!departed.up()) {
+            writeLiveness(departed.node(), true);
         }
     }
 

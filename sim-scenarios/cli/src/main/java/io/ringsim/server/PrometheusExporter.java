@@ -48,15 +48,15 @@ final class PrometheusExporter {
     }
 
     static String of(LiveRing ring, RequestMetrics requests) {
-        var metrics = new PrometheusExporter(ring.host().metrics());
-        metrics.addRing(ring);
-        metrics.addStores();
-        metrics.addStreams();
-        metrics.addConnections();
-        MetadataSummary.of(ring).ifPresent(metrics::addMetadata);
-        JVM.scrape().forEach(metrics.all::metricSnapshot);
-        requests.collect().forEach(metrics.all::metricSnapshot);
-        return metrics.text();
+        var exporter = new PrometheusExporter(ring.host().metrics());
+        exporter.addRing(ring);
+        exporter.addStores();
+        exporter.addStreams();
+        exporter.addConnections();
+        MetadataSummary.of(ring).ifPresent(exporter::addMetadata);
+        JVM.scrape().forEach(exporter.all::metricSnapshot);
+        requests.collect().forEach(exporter.all::metricSnapshot);
+        return exporter.text();
     }
 
     private static PrometheusRegistry jvmMetrics() {

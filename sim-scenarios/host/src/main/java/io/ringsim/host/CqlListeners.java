@@ -63,8 +63,9 @@ final class CqlListeners {
                 node -> parts.cql()
                         .addressOf(node)
                         .or(() -> hosts.hostOf(node)
-                                .filter(there -> portOf(node) != 0)
-                                .flatMap(there -> resolve(there.getHost().orElse(ports.bindAddress()), portOf(node)))));
+                                .filter(hostAddress -> portOf(node) != 0)
+                                .flatMap(hostAddress ->
+                                        resolve(hostAddress.getHost().orElse(ports.bindAddress()), portOf(node)))));
         this.parts = parts;
         this.owner = owner;
         var first = new InetSocketAddress(ports.bindAddress(), ports.first());

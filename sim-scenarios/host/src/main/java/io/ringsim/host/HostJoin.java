@@ -117,7 +117,7 @@ final class HostJoin {
                     return Behaviors.same();
                 })
                 .onMessage(Inspected.class, inspected -> onInspected(inspected.state(), candidate, rest, logged))
-                .onMessage(NodeTerminated.class, gone -> {
+                .onMessage(NodeTerminated.class, terminated -> {
                     timers.cancel(Retry.INSTANCE);
                     return next(rest);
                 })

@@ -172,8 +172,8 @@ final class HostLeave {
                 .build();
     }
 
-    private Behavior<Command> failed(String why, List<NodeId> left, List<SessionResult> sessions) {
-        return ended(new Operation.Failed(left.isEmpty() ? why : "after " + left + " left, " + why, sessions));
+    private Behavior<Command> failed(String reason, List<NodeId> left, List<SessionResult> sessions) {
+        return ended(new Operation.Failed(left.isEmpty() ? reason : "after " + left + " left, " + reason, sessions));
     }
 
     private Behavior<Command> ended(Operation.Outcome outcome) {

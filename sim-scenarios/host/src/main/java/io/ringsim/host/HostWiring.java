@@ -182,9 +182,9 @@ final class HostWiring implements Subsystems {
         return parts.nodes().streamer(node, links.channels().map(setup::with).orElse(setup));
     }
 
-    private boolean isRemote(NodeId peer, Location here) {
+    private boolean isRemote(NodeId peer, Location local) {
         return layer.locationOf(peer)
-                .filter(there -> !there.datacenter().equals(here.datacenter()))
+                .filter(peerLocation -> !peerLocation.datacenter().equals(local.datacenter()))
                 .isPresent();
     }
 

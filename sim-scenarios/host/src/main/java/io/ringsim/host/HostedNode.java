@@ -44,17 +44,17 @@ public record HostedNode(
         return new HostedNode(node, running, mode, generation, step, problem, closed);
     }
 
-    HostedNode with(Optional<String> text) {
-        return new HostedNode(node, running, mode, generation, activity, text, closed);
+    HostedNode with(Optional<String> changed) {
+        return new HostedNode(node, running, mode, generation, activity, changed, closed);
     }
 
-    HostedNode closed(Optional<String> why) {
-        return new HostedNode(node, running, mode, generation, activity, problem, why);
+    HostedNode closed(Optional<String> reason) {
+        return new HostedNode(node, running, mode, generation, activity, problem, reason);
     }
 
     /** {@return the node's name and its problem, or empty if it has no problem} */
     public Optional<String> problemDescription() {
-        return problem.map(why -> node + ": " + why);
+        return problem.map(reason -> node + ": " + reason);
     }
 
     /** Returns whether the node is running, and has neither left nor been drained. */
@@ -76,7 +76,7 @@ public record HostedNode(
 
     /** {@return why clients cannot reach the node, or empty if they can or if the node is not meant to serve them} */
     public Optional<String> cqlProblem() {
-        return closed.filter(why -> running && mode != Mode.DRAINING && !mode.hasLeft());
+        return closed.filter(reason -> running && mode != Mode.DRAINING && !mode.hasLeft());
     }
 
     /** {@return whether the node is running, and either serves requests or has left the ring} */

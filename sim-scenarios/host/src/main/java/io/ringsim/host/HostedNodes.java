@@ -258,8 +258,8 @@ final class HostedNodes {
                 : Optional.of(node + " is " + current.mode() + ", and is not joining");
     }
 
-    void problem(NodeId node, Optional<String> what) {
-        change(node, current -> current.with(what));
+    void problem(NodeId node, Optional<String> description) {
+        change(node, current -> current.with(description));
     }
 
     /** Records why clients cannot reach a node; empty means that they can. */
@@ -341,10 +341,10 @@ final class HostedNodes {
                 : new Operation.Completed(List.of());
     }
 
-    private List<ActorRef<Node.Command>> actorsOf(Predicate<HostedNode> which) {
+    private List<ActorRef<Node.Command>> actorsOf(Predicate<HostedNode> filter) {
         var chosen = new ArrayList<ActorRef<Node.Command>>();
         actors.forEach((node, actor) -> {
-            if (Optional.ofNullable(known.get(node)).filter(which).isPresent()) {
+            if (Optional.ofNullable(known.get(node)).filter(filter).isPresent()) {
                 chosen.add(actor);
             }
         });
@@ -369,7 +369,7 @@ final class HostedNodes {
                 .map(node -> unavailableReason(node.node()));
     }
 
-    private void change(NodeId node, UnaryOperator<HostedNode> how) {
-        known.computeIfPresent(node, (any, current) -> how.apply(current));
+    private void change(NodeId node, UnaryOperator<HostedNode> update) {
+        known.computeIfPresent(node, (any, current) -> update.apply(current));
     }
 }

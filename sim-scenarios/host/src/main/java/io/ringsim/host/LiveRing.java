@@ -145,7 +145,7 @@ public record LiveRing(
         return isUp(node)
                 && store.filter(StoreProblems::rejectsWrites).isEmpty()
                 && store.stream()
-                        .flatMap(metrics -> metrics.quarantined().keySet().stream())
+                        .flatMap(found -> found.quarantined().keySet().stream())
                         .noneMatch(table -> table.keyspace().equals(keyspace));
     }
 

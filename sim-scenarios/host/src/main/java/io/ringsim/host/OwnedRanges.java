@@ -39,7 +39,7 @@ final class OwnedRanges implements Predicate<KeyspaceRanges> {
                         .filter(keyspace -> keyspace.name().equals(requested.keyspace()))
                         .map(keyspace -> rangesOf(now.view(), keyspace.replication()))
                         .allMatch(own -> requested.ranges().stream()
-                                .allMatch(range -> own.stream().anyMatch(mine -> mine.contains(range))
+                                .allMatch(range -> own.stream().anyMatch(ownedRange -> ownedRange.contains(range))
                                         || range.subtract(own).isEmpty()));
     }
 

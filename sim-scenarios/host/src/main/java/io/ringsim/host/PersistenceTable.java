@@ -124,12 +124,12 @@ final class PersistenceTable {
     /** Returns the rows of a query at QUORUM. */
     Source<CqlRow, NotUsed> select(String cql, int pageSize, Object... values) {
         var call = GatewayMessage.Call.of(named(cql), true);
-        var usual = ring.statement(call, ConsistencyLevel.QUORUM, pageSize, values);
+        var paged = ring.statement(call, ConsistencyLevel.QUORUM, pageSize, values);
         var single = ring.statement(call, ConsistencyLevel.QUORUM, 1, values);
         // A page of large rows can exceed the size of a message, or the timeout.
         return Ring.pages(from -> ring.tables()
                         .ensure(id)
-                        .thenCompose(exists -> usual.read(from)
+                        .thenCompose(exists -> paged.read(from)
                                 .exceptionallyCompose(failure ->
                                         pageSize == 1 ? CompletableFuture.failedFuture(failure) : single.read(from))))
                 .mapConcat(CqlRow::of);

@@ -41,13 +41,13 @@ public final class Readiness {
                     .flatMap(node -> node.problem().stream())
                     .findFirst();
             return Optional.of("this host is " + host.phase()
-                    + reason.map(why -> ": " + why).orElse(""));
+                    + reason.map(text -> ": " + text).orElse(""));
         }
         var unsettled = host.nodes().stream().filter(node -> !node.isSettled()).findFirst();
         if (unsettled.isPresent()) {
             var node = unsettled.get();
             return Optional.of(node.node() + " is " + (node.running() ? node.mode() : "off")
-                    + node.problem().map(why -> ": " + why).orElse(""));
+                    + node.problem().map(text -> ": " + text).orElse(""));
         }
         var drained = host.nodes().stream()
                 .filter(node -> node.mode() == Mode.DRAINED
@@ -56,13 +56,13 @@ public final class Readiness {
                 .findFirst();
         if (drained.isPresent()) {
             return Optional.of(drained.get().node() + " is DRAINED"
-                    + drained.get().problem().map(why -> ": " + why).orElse(""));
+                    + drained.get().problem().map(text -> ": " + text).orElse(""));
         }
         if (ring.from().isEmpty()) {
             return Optional.of("all nodes of this host have left the ring or are drained");
         }
-        var closed =
-                host.nodes().stream().flatMap(node -> node.cqlProblem().map(why -> node.node() + ": " + why).stream());
+        var closed = host.nodes().stream()
+                .flatMap(node -> node.cqlProblem().map(text -> node.node() + ": " + text).stream());
         var lacking = ring.keyspaces().stream()
                 .flatMap(keyspace -> cutOffReason(ring, keyspace, Optional.empty()).stream())
                 .filter(any -> !servesLocalQuorum(ring));

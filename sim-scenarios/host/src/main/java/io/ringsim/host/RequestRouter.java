@@ -257,9 +257,9 @@ final class RequestRouter {
         dispatch();
     }
 
-    private static List<Pending> remove(Collection<Pending> from, Predicate<Pending> which) {
-        var removed = from.stream().filter(which).toList();
-        from.removeIf(which);
+    private static List<Pending> remove(Collection<Pending> from, Predicate<Pending> filter) {
+        var removed = from.stream().filter(filter).toList();
+        from.removeIf(filter);
         return removed;
     }
 

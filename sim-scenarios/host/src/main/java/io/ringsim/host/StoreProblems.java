@@ -52,8 +52,8 @@ record StoreProblems(SortedMap<Problem, String> found, SortedMap<NodeId, String>
 
     private void inspect(NodeId node, HostMetrics.Store store, String free, HostSettings.DiskWarnings warnings) {
         if (rejectsWrites(store)) {
-            var why = store.diskError().map(refusal -> ": " + refusal).orElse("");
-            add(node, "disk full or broken", "the disk rejects writes, " + free + why);
+            var reason = store.diskError().map(refusal -> ": " + refusal).orElse("");
+            add(node, "disk full or broken", "the disk rejects writes, " + free + reason);
         } else if (store.freeBytes() < warnings.freeBytes()) {
             add(node, "disk nearly full", "the disk is nearly full, " + free);
         }
@@ -71,8 +71,8 @@ record StoreProblems(SortedMap<Problem, String> found, SortedMap<NodeId, String>
                             + (store.lostAtReplay().size() > SKIPPED_SECTIONS_SHOWN ? "; and more" : ""));
         }
         store.quarantined()
-                .forEach((table, why) ->
-                        add(node, "table " + table + " quarantined", "table " + table + " is quarantined: " + why));
+                .forEach((table, reason) ->
+                        add(node, "table " + table + " quarantined", "table " + table + " is quarantined: " + reason));
     }
 
     /** Returns whether a node rejects writes because its disk is full or failing. */

@@ -113,8 +113,8 @@ final class TlsKeys {
         return file(key).isPresent();
     }
 
-    private Optional<SSLContext> invalid(String what, String remedy) {
-        keys.invalid(section, what, remedy);
+    private Optional<SSLContext> invalid(String description, String remedy) {
+        keys.invalid(section, description, remedy);
         return Optional.empty();
     }
 }

@@ -73,7 +73,7 @@ public final class UsersFile {
     }
 
     /** Records an error without quoting the line, which contains a password. */
-    public static void error(Path file, int line, String what, String remedy, Problems problems) {
-        problems.add(new Problem(file.toString(), line, 1, 0, false, what, remedy, ""));
+    public static void error(Path file, int line, String description, String remedy, Problems problems) {
+        problems.add(new Problem(file.toString(), line, 1, 0, false, description, remedy, ""));
     }
 }

@@ -122,8 +122,8 @@ final class ColumnFamilies {
         }
     }
 
-    private void error(String attribute, String what, String remedy) {
-        problems.error(element.placeOf(attribute), what, remedy);
+    private void error(String attribute, String description, String remedy) {
+        problems.error(element.placeOf(attribute), description, remedy);
     }
 
     private static int period(String text) {

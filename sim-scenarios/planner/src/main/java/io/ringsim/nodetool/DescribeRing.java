@@ -187,7 +187,7 @@ record DescribeRing(Source source, List<DescribedRange> ranges) {
             return text.strip();
         }
 
-        private void fail(String what) {
+        private void fail(String description) {
             if (!failed) {
                 failed = true;
                 int column = Math.min(at, line.length()) + 1;
@@ -196,7 +196,7 @@ record DescribeRing(Source source, List<DescribedRange> ranges) {
                         number,
                         column,
                         line.length() - column + 1,
-                        what,
+                        description,
                         "check whether the line was truncated");
             }
         }

@@ -51,9 +51,9 @@ public record DescribedReplicas(SortedMap<Token, List<NodeId>> byEnd) {
         int maxReplicas = 0;
         for (List<NodeId> replicas : byEnd.values()) {
             maxReplicas = Math.max(maxReplicas, replicas.size());
-            var here = new TreeMap<String, Integer>();
-            replicas.forEach(node -> here.merge(ring.location(node).datacenter(), 1, Integer::sum));
-            here.forEach((datacenter, count) -> perDatacenter.merge(datacenter, count, Math::max));
+            var actual = new TreeMap<String, Integer>();
+            replicas.forEach(node -> actual.merge(ring.location(node).datacenter(), 1, Integer::sum));
+            actual.forEach((datacenter, count) -> perDatacenter.merge(datacenter, count, Math::max));
         }
         factor.put("replication_factor", Integer.toString(maxReplicas));
         var factors = new TreeMap<String, String>();

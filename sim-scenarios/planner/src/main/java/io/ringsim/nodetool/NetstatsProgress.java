@@ -142,8 +142,8 @@ public record NetstatsProgress(String mode, List<Peer> peers, Optional<Duration>
         return new NetstatsProgress(last.mode(), peers, elapsed);
     }
 
-    private static BadInput error(Netstats output, String what, String remedy) {
-        return BadInput.at(output.source().name(), output.line(), what, remedy);
+    private static BadInput error(Netstats output, String description, String remedy) {
+        return BadInput.at(output.source().name(), output.line(), description, remedy);
     }
 
     public long bytes() {

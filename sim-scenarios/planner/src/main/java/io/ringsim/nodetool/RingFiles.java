@@ -131,9 +131,9 @@ public final class RingFiles {
             }
         }
 
-        private void reportConflict(NodeLine row, Problems problems, String what, String remedy) {
+        private void reportConflict(NodeLine row, Problems problems, String description, String remedy) {
             String where = " in line " + first.place().line();
-            problems.error(row.place(), row.address() + " " + what + where, remedy);
+            problems.error(row.place(), row.address() + " " + description + where, remedy);
         }
 
         ImportedNode node() {

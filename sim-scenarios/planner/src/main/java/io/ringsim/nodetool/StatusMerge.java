@@ -101,7 +101,7 @@ final class StatusMerge {
 
     private static final String SAME_TIME_REMEDY = "capture both outputs at the same time";
 
-    private void error(NodeLine row, String what, String remedy) {
-        problems.error(row.place(), what, remedy);
+    private void error(NodeLine row, String description, String remedy) {
+        problems.error(row.place(), description, remedy);
     }
 }

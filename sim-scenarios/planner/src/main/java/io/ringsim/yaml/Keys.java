@@ -171,7 +171,7 @@ public final class Keys {
 
     /** Reports a key that is not one of the valid keys. */
     public void reportUnknown(String key, Collection<String> valid) {
-        Suggestion.closest(key, valid).ifPresent(meant -> problems.retract(place(), missing(meant)));
+        Suggestion.closest(key, valid).ifPresent(suggestion -> problems.retract(place(), missing(suggestion)));
         error(problems, placeOf(key), key + ": unknown key" + inPath(), Suggestion.remedy(key, valid));
     }
 

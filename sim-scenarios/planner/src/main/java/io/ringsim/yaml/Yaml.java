@@ -218,8 +218,8 @@ public sealed interface Yaml {
             return new SourceSpan(source, start.getLine() + 1, start.getColumn() + 1, Math.max(1, length));
         }
 
-        private void error(SourceSpan place, String what, String remedy) {
-            problems.error(place, what, remedy);
+        private void error(SourceSpan place, String description, String remedy) {
+            problems.error(place, description, remedy);
         }
     }
 }

@@ -14,8 +14,8 @@ public final class CheckTally {
     private String inapplicable = "";
 
     /** Counts things that the check has judged, whatever it found. Things that are exempt do not count. */
-    public CheckTally examined(long things) {
-        examined += things;
+    public CheckTally examined(long count) {
+        examined += count;
         return this;
     }
 

@@ -46,14 +46,14 @@ record EventLine(String json) {
     }
 
     List<Divergence.Field> differences(EventLine other) {
-        var mine = fields();
-        var theirs = other.fields();
-        var names = new TreeSet<>(mine.keySet());
-        names.addAll(theirs.keySet());
+        var ownFields = fields();
+        var otherFields = other.fields();
+        var names = new TreeSet<>(ownFields.keySet());
+        names.addAll(otherFields.keySet());
         var differences = new ArrayList<Divergence.Field>();
         for (var name : names) {
-            var one = mine.getOrDefault(name, "");
-            var another = theirs.getOrDefault(name, "");
+            var one = ownFields.getOrDefault(name, "");
+            var another = otherFields.getOrDefault(name, "");
             if (!one.equals(another)) {
                 differences.add(new Divergence.Field(name, one, another));
             }

@@ -13,7 +13,7 @@ import java.time.Duration;
  */
 final class ImmediateIo implements Io {
     @Override
-    public <T> void run(TaskQueue lane, Task<? extends T> task, Outcome<? super T> then) {
+    public <T> void run(TaskQueue queue, Task<? extends T> task, Outcome<? super T> then) {
         T result;
         try {
             result = task.run();
@@ -28,9 +28,9 @@ final class ImmediateIo implements Io {
     }
 
     @Override
-    public <T> void runAfter(Duration delay, TaskQueue lane, Task<? extends T> task, Outcome<? super T> then) {
+    public <T> void runAfter(Duration delay, TaskQueue queue, Task<? extends T> task, Outcome<? super T> then) {
         if (delay.isZero()) {
-            run(lane, task, then);
+            run(queue, task, then);
         }
     }
 }

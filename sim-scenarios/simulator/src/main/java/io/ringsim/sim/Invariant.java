@@ -415,9 +415,10 @@ public interface Invariant extends Plugin {
         var tally = new CheckTally();
         tally.add(ofEveryReplica(ring, node -> !ring.node(node).hasLostDisk(), (table, node, owned) -> {
             var missing = table.missing(node, owned);
-            var excuse = missing.flatMap(any -> UnfinishedRefills.ofRanges(table, node));
-            excuse.ifPresent(reason -> tally.tolerate(missing.orElseThrow().message(), reason));
-            return missing.filter(any -> excuse.isEmpty());
+            var toleranceReason = missing.flatMap(any -> UnfinishedRefills.ofRanges(table, node));
+            toleranceReason.ifPresent(
+                    reason -> tally.tolerate(missing.orElseThrow().message(), reason));
+            return missing.filter(any -> toleranceReason.isEmpty());
         }));
         ring.nodes().stream()
                 .filter(node -> node.hasLostDisk() && node.isMember())

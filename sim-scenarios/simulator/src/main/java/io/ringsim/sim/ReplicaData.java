@@ -196,17 +196,18 @@ final class ReplicaData {
                     tally.skip("later deletions hide whether some batches were applied");
                     continue;
                 }
-                long there = parts.stream()
-                        .filter(part -> isSomewhere(members, part))
+                long presentParts = parts.stream()
+                        .filter(part -> isOnAnyNode(members, part))
                         .count();
                 var exemption = exemptions.fromAtomicity(attempt, parts);
                 exemption.ifPresentOrElse(tally::skip, () -> tally.examined(1));
-                if (there > 0 && there < parts.size()) {
+                if (presentParts > 0 && presentParts < parts.size()) {
                     var violation = Violation.at(
                             locateMissing(members, attempt, parts),
                             "the batch that client " + attempt.client() + " wrote through "
                                     + attempt.coordinator()
-                                    + " at " + Amounts.timestamp(attempt.began()) + " is incomplete: only " + there
+                                    + " at " + Amounts.timestamp(attempt.began()) + " is incomplete: only "
+                                    + presentParts
                                     + " of "
                                     + parts.size()
                                     + " writes were applied");
@@ -218,7 +219,7 @@ final class ReplicaData {
         return tally.result();
     }
 
-    private boolean isSomewhere(TokenRing members, Write write) {
+    private boolean isOnAnyNode(TokenRing members, Write write) {
         return replicas(members, write.key()).stream()
                 .flatMap(replica -> held(replica, write.key()).stream())
                 .anyMatch(held -> held.marks().contains(write.number()));
@@ -320,7 +321,7 @@ final class ReplicaData {
     /** Locates the first write of a batch that no replica has. */
     private DataLocation locateMissing(TokenRing members, Attempt batch, List<Write> parts) {
         var missing = parts.stream()
-                .filter(part -> !isSomewhere(members, part))
+                .filter(part -> !isOnAnyNode(members, part))
                 .findFirst()
                 .orElseThrow();
         var location = locate(members, missing.key());

@@ -147,8 +147,8 @@ public final class RunningOperation {
 
     private void requireSuccess() {
         if (!hasSucceeded()) {
-            var how = hasCompleted() ? " left data missing: " : isBegun() ? " failed: " : " was refused: ";
-            var error = ring.failure(this + how + outcome().orElseThrow().reason());
+            var summary = hasCompleted() ? " left data missing: " : isBegun() ? " failed: " : " was refused: ";
+            var error = ring.failure(this + summary + outcome().orElseThrow().reason());
             thrown = Optional.of(error);
             throw error;
         }
@@ -212,7 +212,7 @@ public final class RunningOperation {
     /** {@return whether the operation has a request whose kind has the given effect} */
     @API(status = API.Status.INTERNAL)
     public boolean has(Effect effect) {
-        return request.filter(asked -> asked.kind().has(effect)).isPresent();
+        return request.filter(requested -> requested.kind().has(effect)).isPresent();
     }
 
     /** {@return whether the operation can change replica placement, which is true of all but repair, cleanup and flush} */

@@ -251,13 +251,13 @@ final class SharedSystem implements Deployment, Subsystems {
             Self self,
             ActorRef<LocalStore.Command> store,
             ActorRef<? super RangeStreamer.Event> watcher) {
-        var here = self.location().datacenter();
+        var localDatacenter = self.location().datacenter();
         var setup = new Streamer.Setup(
                         self.node(),
                         settings.streaming(),
                         network,
                         store,
-                        peer -> !ring.node(peer).location().datacenter().equals(here),
+                        peer -> !ring.node(peer).location().datacenter().equals(localDatacenter),
                         watcher)
                 .with(ring.pacer());
         return ring.probes().spawnStreamer(node, setup);

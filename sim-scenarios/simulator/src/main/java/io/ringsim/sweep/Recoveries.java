@@ -61,8 +61,8 @@ final class Recoveries {
 
     private static boolean recovers(Step recovery, Step cause, Scenario scenario) {
         var action = recovery.action();
-        if (action instanceof OperatorAction.Requested asked
-                && asked.request().kind().has(Effect.REFILLS_REPLICAS)) {
+        if (action instanceof OperatorAction.Requested requested
+                && requested.request().kind().has(Effect.REFILLS_REPLICAS)) {
             return skipsStreaming(cause) || (cause.action() instanceof Fault && needsRepairs(scenario));
         }
         if (cause.action() instanceof Fault fault) {
@@ -90,8 +90,8 @@ final class Recoveries {
         var action = step.action();
         return action instanceof OperatorAction.ForceRemoval
                 || (action instanceof OperatorAction.Bootstrap joining && !joining.streams())
-                || (action instanceof OperatorAction.Requested asked
-                        && asked.request().kind().has(Effect.SKIPS_STREAMING));
+                || (action instanceof OperatorAction.Requested requested
+                        && requested.request().kind().has(Effect.SKIPS_STREAMING));
     }
 
     /**
@@ -113,8 +113,8 @@ final class Recoveries {
         if (step.action() instanceof OperatorAction.Replace replace) {
             return Optional.of(replace.dead());
         }
-        return step.action() instanceof OperatorAction.Requested asked
-                ? asked.request().dead()
+        return step.action() instanceof OperatorAction.Requested requested
+                ? requested.request().dead()
                 : Optional.empty();
     }
 }

@@ -90,9 +90,9 @@ final class Redundancy {
             boolean isFree = !tokens.isEmpty() && tokens.stream().allMatch(token -> ring.holder(token) == null);
             return isFree ? ring.with(joining.node(), joining.location(), tokens) : ring;
         }
-        return step.action() instanceof OperatorAction.Requested asked
-                        && asked.request().kind().has(Effect.LEAVES)
-                ? ring.without(asked.node())
+        return step.action() instanceof OperatorAction.Requested requested
+                        && requested.request().kind().has(Effect.LEAVES)
+                ? ring.without(requested.node())
                 : ring;
     }
 
@@ -135,8 +135,8 @@ final class Redundancy {
     private int alteredFactor(Keyspace keyspace) {
         int highest = 0;
         for (var step : scenario.timeline()) {
-            if (step.action() instanceof OperatorAction.Requested asked
-                    && asked.request() instanceof Alter alter
+            if (step.action() instanceof OperatorAction.Requested requested
+                    && requested.request() instanceof Alter alter
                     && alter.keyspace().orElse(keyspace.name()).equals(keyspace.name())) {
                 highest = Math.max(highest, alter.replicas());
             }

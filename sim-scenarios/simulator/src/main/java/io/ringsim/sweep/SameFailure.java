@@ -34,7 +34,7 @@ final class SameFailure {
      *
      * @param before the scenario that the candidate is a reduction of
      */
-    Optional<String> objection(Scenario candidate, Scenario before) {
+    Optional<String> rejectionReason(Scenario candidate, Scenario before) {
         if (before.expect().stream().anyMatch(one -> !candidate.expect().contains(one) && permits(one, candidate))) {
             return Optional.of("an expected failure is no longer expected");
         }

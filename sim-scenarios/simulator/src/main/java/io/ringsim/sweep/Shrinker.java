@@ -129,7 +129,7 @@ public final class Shrinker {
                 .filter(candidate -> !candidate.equals(scenario))
                 .flatMap(candidate -> completed(candidate).stream())
                 .filter(candidate -> !candidate.equals(scenario))
-                .filter(candidate -> isAllowed(sameFailure.objection(candidate, scenario)))
+                .filter(candidate -> isAllowed(sameFailure.rejectionReason(candidate, scenario)))
                 .toList();
         var redundancy = new Redundancy(scenario);
         var attempts = new ArrayList<Scenario>();
@@ -154,9 +154,9 @@ public final class Shrinker {
         });
     }
 
-    private boolean isAllowed(Optional<String> objection) {
-        objection.ifPresent(excluded::add);
-        return objection.isEmpty();
+    private boolean isAllowed(Optional<String> rejectionReason) {
+        rejectionReason.ifPresent(excluded::add);
+        return rejectionReason.isEmpty();
     }
 
     private void reportProgress(long end) {

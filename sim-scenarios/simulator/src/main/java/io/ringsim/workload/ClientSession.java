@@ -23,7 +23,7 @@ final class ClientSession {
 
     private final Clients.Setup setup;
     private final ClientPolicy policy;
-    private final Optional<String> home;
+    private final Optional<String> localDatacenter;
     private final Randomness firstNode;
     private final Randomness otherNodes;
     private final Map<NodeId, Integer> inFlight = new HashMap<>();
@@ -31,7 +31,7 @@ final class ClientSession {
     ClientSession(Clients.Setup setup, boolean isForFinalReads, Randomness random) {
         this.setup = setup;
         this.policy = isForFinalReads ? FINAL_READS : setup.workload().policy();
-        this.home = setup.workload().datacenter().filter(any -> !isForFinalReads);
+        this.localDatacenter = setup.workload().datacenter().filter(any -> !isForFinalReads);
         this.firstNode = random;
         this.otherNodes = random.fork("query plans");
     }
@@ -40,7 +40,7 @@ final class ClientSession {
         var connected = new LinkedHashMap<NodeId, Contact>();
         for (var contact : setup.contacts().get()) {
             if (contact.isConnected()
-                    && home.map(contact.datacenter()::equals).orElse(true)
+                    && localDatacenter.map(contact.datacenter()::equals).orElse(true)
                     && (policy.coordinators().isEmpty() || policy.coordinators().contains(contact.node()))) {
                 connected.put(contact.node(), contact);
             }

@@ -51,10 +51,10 @@ final class QueueWorkload implements SideWorkload {
     /**
      * A paged read in progress.
      *
-     * @param how a description of the query, for messages
+     * @param description a description of the query, for messages
      * @param rows the rows of the pages received so far
      */
-    private record Reading(Queue queue, NodeId through, String how, Duration began, List<Long> rows) {}
+    private record Reading(Queue queue, NodeId through, String description, Duration began, List<Long> rows) {}
 
     private final Workload workload;
     private final Partitioner partitioner;
@@ -191,7 +191,7 @@ final class QueueWorkload implements SideWorkload {
                                 Locale.ROOT,
                                 "a client read %s %s, at QUORUM through %s at %s, and %s",
                                 Clients.name(key),
-                                reading.how(),
+                                reading.description(),
                                 reading.through(),
                                 Amounts.timestamp(reading.began()),
                                 violation.message())))

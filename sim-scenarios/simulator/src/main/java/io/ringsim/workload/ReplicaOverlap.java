@@ -36,10 +36,10 @@ final class ReplicaOverlap {
     int of(Reach one, Reach other) {
         int most = count(one) + count(other) - factor;
         for (var datacenter : factors.entrySet()) {
-            int here = countIn(datacenter.getKey(), datacenter.getValue(), one)
+            int inDatacenter = countIn(datacenter.getKey(), datacenter.getValue(), one)
                     + countIn(datacenter.getKey(), datacenter.getValue(), other)
                     - datacenter.getValue();
-            most = Math.max(most, here);
+            most = Math.max(most, inDatacenter);
         }
         return most;
     }

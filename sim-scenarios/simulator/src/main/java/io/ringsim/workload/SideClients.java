@@ -245,8 +245,8 @@ final class SideClients extends AbstractBehavior<SideClients.Command> {
         var active = request.active();
         var retry = session.retry(request.route(), outcome, active.type());
         if (retry.isPresent()) {
-            var again = new Active(active.client(), active.type(), active.arrival(), now(), active.retries() + 1);
-            return attempt(again, request.key(), retry.get());
+            var retried = new Active(active.client(), active.type(), active.arrival(), now(), active.retries() + 1);
+            return attempt(retried, request.key(), retry.get());
         }
         complete(active, Optional.of(request.route().coordinator()), now(), MeasuredRequest.errorOf(outcome));
         return startDue(active.client());

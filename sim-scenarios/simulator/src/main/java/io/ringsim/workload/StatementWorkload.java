@@ -134,17 +134,17 @@ final class StatementWorkload implements SideWorkload {
 
     @Override
     public Ask next(RequestType type, Key key, int client, NodeId coordinator, Duration now) {
-        var how = ", at QUORUM through " + coordinator + " at " + Amounts.timestamp(now);
+        var context = ", at QUORUM through " + coordinator + " at " + Amounts.timestamp(now);
         return switch (type) {
             case SCHEMA -> changeSchema();
             case COUNTER -> count();
             case WRITE -> write(statements.write(key, now));
             case BATCH -> batch(List.of(statements.write(key, now), statements.write(nextKey(), now)));
-            case SCAN -> new Reading(statements.scan(keys), SCAN, how).page(Optional.empty());
+            case SCAN -> new Reading(statements.scan(keys), SCAN, context).page(Optional.empty());
             default ->
                 random.withProbability(COUNTER_READS)
-                        ? readCounter(how)
-                        : new Reading(statements.read(key), READ, how).page(Optional.empty());
+                        ? readCounter(context)
+                        : new Reading(statements.read(key), READ, context).page(Optional.empty());
         };
     }
 
@@ -204,13 +204,13 @@ final class StatementWorkload implements SideWorkload {
         return ask(request(cql, COUNTER, counters, List.of(counterKey)), counter::hasCounted);
     }
 
-    private Ask readCounter(String how) {
+    private Ask readCounter(String context) {
         var cql = "SELECT total FROM " + quoted(counters) + " WHERE key = " + literal(counterKey);
         return query(request(cql, READ, counters, List.of(counterKey)), page -> {
             long total = page.rows().isEmpty() ? 0 : page.rows().get(0).get(0).longAt(0);
             return counter.foundCount(total, counter.counted())
                     .<Step>map(found ->
-                            new Violation(Anomaly.Kind.LOST, counterKey, "a counter read" + how + ", " + found))
+                            new Violation(Anomaly.Kind.LOST, counterKey, "a counter read" + context + ", " + found))
                     .orElse(Consistent.INSTANCE);
         });
     }
@@ -219,15 +219,15 @@ final class StatementWorkload implements SideWorkload {
     private final class Reading {
         private final RandomStatements.Select select;
         private final RequestType type;
-        private final String how;
+        private final String context;
         private final int pageSize = random.nextBoolean() ? 2 : statements.limit();
         private final Duration began = clock.get();
         private final List<ResultRow> found = new ArrayList<>();
 
-        Reading(RandomStatements.Select select, RequestType type, String how) {
+        Reading(RandomStatements.Select select, RequestType type, String context) {
             this.select = select;
             this.type = type;
-            this.how = how;
+            this.context = context;
         }
 
         Ask page(Optional<Bytes> state) {
@@ -241,12 +241,12 @@ final class StatementWorkload implements SideWorkload {
 
         private Step check() {
             return model.check(select.query(), found, began, clock.get())
-                    .<Step>map(wrong -> new Violation(
-                            wrong.kind(),
-                            wrong.key(),
-                            "a query" + how + " returned a wrong result (" + select.cql()
+                    .<Step>map(problem -> new Violation(
+                            problem.kind(),
+                            problem.key(),
+                            "a query" + context + " returned a wrong result (" + select.cql()
                                     + (pageSize == Integer.MAX_VALUE ? "" : ", in pages of " + pageSize) + ": rows "
-                                    + found + "): " + wrong.sentence()))
+                                    + found + "): " + problem.sentence()))
                     .orElse(Consistent.INSTANCE);
         }
     }

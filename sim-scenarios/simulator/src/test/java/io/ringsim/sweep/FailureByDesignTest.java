@@ -79,10 +79,10 @@ class FailureByDesignTest {
 
         var tooSlow = new SameFailure(run(whole));
 
-        assertThat(tooSlow.objection(faultless, whole)).isEmpty();
-        assertThat(tooSlow.objection(whole.with(scenario(2, steps).ring()), whole))
+        assertThat(tooSlow.rejectionReason(faultless, whole)).isEmpty();
+        assertThat(tooSlow.rejectionReason(whole.with(scenario(2, steps).ring()), whole))
                 .isPresent();
-        assertThat(tooSlow.objection(lowerBound.withTimeline(faultless.timeline()), lowerBound))
+        assertThat(tooSlow.rejectionReason(lowerBound.withTimeline(faultless.timeline()), lowerBound))
                 .isPresent();
     }
 
@@ -100,7 +100,7 @@ class FailureByDesignTest {
         assertThat(FailurePattern.of(other)).isEqualTo(FailurePattern.of(original));
         assertThat(failure.isShownBy(removed, original)).isTrue();
         assertThat(failure.isShownBy(alive, other)).isFalse();
-        assertThat(failure.objection(alive.withExpect(removed.expect()), alive))
+        assertThat(failure.rejectionReason(alive.withExpect(removed.expect()), alive))
                 .hasValue("an expected failure is no longer expected");
     }
 

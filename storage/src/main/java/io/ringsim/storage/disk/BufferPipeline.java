@@ -68,8 +68,8 @@ public final class BufferPipeline {
     public ByteBuffer empty(int size) {
         lock.lock();
         try {
-            var again = empty.poll();
-            return again != null && again.capacity() >= size ? again.clear() : ByteBuffer.allocate(size);
+            var recycled = empty.poll();
+            return recycled != null && recycled.capacity() >= size ? recycled.clear() : ByteBuffer.allocate(size);
         } finally {
             lock.unlock();
         }

@@ -91,9 +91,9 @@ final class FileContents {
         while (done < bytes.length) {
             long at = position + done;
             int within = (int) (at % Pages.PAGE);
-            int some = Math.min(bytes.length - done, Pages.PAGE - within);
-            to.write((int) (at / Pages.PAGE), within, bytes, done, some, shared);
-            done += some;
+            int partLength = Math.min(bytes.length - done, Pages.PAGE - within);
+            to.write((int) (at / Pages.PAGE), within, bytes, done, partLength, shared);
+            done += partLength;
         }
     }
 

@@ -55,13 +55,13 @@ final class Pages {
         int left = length;
         while (left > 0) {
             int within = (int) (at % PAGE);
-            int some = Math.min(left, PAGE - within);
+            int partLength = Math.min(left, PAGE - within);
             var page = page((int) (at / PAGE));
             int from = Math.min(within, page.length);
-            int stored = Math.min(some, page.length - from);
-            into.put(page, from, stored).put(ZEROS, 0, some - stored);
-            at += some;
-            left -= some;
+            int stored = Math.min(partLength, page.length - from);
+            into.put(page, from, stored).put(ZEROS, 0, partLength - stored);
+            at += partLength;
+            left -= partLength;
         }
     }
 

@@ -208,7 +208,7 @@ final class LogSync {
      * disk, so the period then counts from its start, as in Cassandra's {@code AbstractCommitLogService}.
      */
     private synchronized Duration untilNext(Duration period) {
-        long took = clock.nanos() - lastSyncBegan;
-        return took < period.toNanos() / 2 ? period : Duration.ofNanos(Math.max(0, period.toNanos() - took));
+        long elapsed = clock.nanos() - lastSyncBegan;
+        return elapsed < period.toNanos() / 2 ? period : Duration.ofNanos(Math.max(0, period.toNanos() - elapsed));
     }
 }

@@ -150,15 +150,15 @@ public final class Tables {
             create(wanted);
             return dropped.stream().flatMap(id -> find(id).stream()).toList();
         };
-        context.io().run(Io.TaskQueue.FLUSH, create, Io.Outcome.of(gone -> remove(gone, then), then::failed));
+        context.io().run(Io.TaskQueue.FLUSH, create, Io.Outcome.of(removed -> remove(removed, then), then::failed));
     }
 
-    private void remove(List<TableStore> gone, Io.Outcome<? super Long> then) {
-        if (gone.isEmpty()) {
+    private void remove(List<TableStore> removed, Io.Outcome<? super Long> then) {
+        if (removed.isEmpty()) {
             then.succeeded(0L);
             return;
         }
-        for (var store : gone) {
+        for (var store : removed) {
             var id = store.table().id();
             if (latest(id)
                     .map(later -> later.table().id())
@@ -168,9 +168,9 @@ public final class Tables {
             }
             store.beginDropping();
         }
-        Consumer<Long> forget = bytes -> context.io().run(Io.TaskQueue.FLUSH, () -> forget(gone, bytes), then);
+        Consumer<Long> forget = bytes -> context.io().run(Io.TaskQueue.FLUSH, () -> forget(removed, bytes), then);
         SequentialTableRunner.run(
-                gone, (table, next) -> drop(table.table().id(), next), Io.Outcome.of(forget, then::failed));
+                removed, (table, next) -> drop(table.table().id(), next), Io.Outcome.of(forget, then::failed));
     }
 
     private long forget(List<TableStore> dropped, long freedBytes) {

@@ -80,8 +80,10 @@ final class PartitionTree {
             int high = size;
             while (low < high) {
                 int middle = (low + high) >>> 1;
-                long here = prefixes[middle];
-                int order = here != prefix ? Long.compare(here, prefix) : entries[middle].compareTo(prefix, key);
+                long middlePrefix = prefixes[middle];
+                int order = middlePrefix != prefix
+                        ? Long.compare(middlePrefix, prefix)
+                        : entries[middle].compareTo(prefix, key);
                 if (order < 0) {
                     low = middle + 1;
                 } else {

@@ -44,9 +44,9 @@ final class ByteRangeFilter {
 
     void pass(ByteBuffer piece) throws IOException {
         if (!skip(piece.remaining())) {
-            int some = (int) Math.min(piece.remaining() - before, left);
-            var part = piece.slice(piece.position() + (int) before, some);
-            advance(some);
+            int partLength = (int) Math.min(piece.remaining() - before, left);
+            var part = piece.slice(piece.position() + (int) before, partLength);
+            advance(partLength);
             to.write(part);
         }
     }
@@ -54,12 +54,12 @@ final class ByteRangeFilter {
     void pass(DiskFile file, long position, long length) throws IOException {
         if (!skip(length)) {
             long from = position + before;
-            long some = Math.min(length - before, left);
-            advance(some);
-            if (file.size() < from + some) {
-                throw Header.corrupt(file.path(), file.size(), "the file ends before offset " + (from + some));
+            long partLength = Math.min(length - before, left);
+            advance(partLength);
+            if (file.size() < from + partLength) {
+                throw Header.corrupt(file.path(), file.size(), "the file ends before offset " + (from + partLength));
             }
-            to.write(file, from, some);
+            to.write(file, from, partLength);
         }
     }
 

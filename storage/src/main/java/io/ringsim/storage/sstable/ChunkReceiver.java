@@ -67,9 +67,9 @@ final class ChunkReceiver {
         count(bytes);
     }
 
-    private void count(ByteBuffer valid) {
-        written += valid.remaining();
-        digest.update(valid);
+    private void count(ByteBuffer verified) {
+        written += verified.remaining();
+        digest.update(verified);
     }
 
     /**
@@ -120,13 +120,13 @@ final class ChunkReceiver {
 
     /** Appends bytes to the incomplete chunk. */
     private void join(ByteBuffer content, int length) {
-        int some = Math.min(length - partial.position(), content.remaining());
-        if (partial.remaining() < some) {
-            int room = Math.min(length, Math.max(partial.position() + some, 2 * partial.capacity()));
-            partial = ByteBuffer.allocate(room).put(partial.flip());
+        int partLength = Math.min(length - partial.position(), content.remaining());
+        if (partial.remaining() < partLength) {
+            int capacity = Math.min(length, Math.max(partial.position() + partLength, 2 * partial.capacity()));
+            partial = ByteBuffer.allocate(capacity).put(partial.flip());
         }
-        partial.put(content.slice(content.position(), some));
-        content.position(content.position() + some);
+        partial.put(content.slice(content.position(), partLength));
+        content.position(content.position() + partLength);
     }
 
     /** Returns the file offset of the next byte. */

@@ -97,9 +97,9 @@ final class DataCursor {
         var joined = buffers.joined(length);
         while (joined.hasRemaining()) {
             int at = enter();
-            int some = Math.min(joined.remaining(), chunk.capacity() - at);
-            joined.put(chunk.clear().position(at).limit(at + some));
-            position += some;
+            int partLength = Math.min(joined.remaining(), chunk.capacity() - at);
+            joined.put(chunk.clear().position(at).limit(at + partLength));
+            position += partLength;
         }
         return joined.flip();
     }

@@ -130,14 +130,14 @@ final class EntireSSTableReceiver implements SSTableStreamDecoder {
 
         @Override
         void take(ByteBuffer content) throws IOException, Malformed {
-            int some = (int) Math.min(part.size() - written, content.remaining());
-            var piece = content.slice(content.position(), some);
-            int checked = (int) Math.max(0, Math.min(checkedBytes - written, some));
+            int partLength = (int) Math.min(part.size() - written, content.remaining());
+            var piece = content.slice(content.position(), partLength);
+            int checked = (int) Math.max(0, Math.min(checkedBytes - written, partLength));
             check.update(piece.slice(0, checked));
-            tail.put(piece.slice(checked, some - checked));
+            tail.put(piece.slice(checked, partLength - checked));
             file.write(piece, written);
-            content.position(content.position() + some);
-            written += some;
+            content.position(content.position() + partLength);
+            written += partLength;
             if (isFullyReceived() && !checksumMatches()) {
                 throw new Malformed("the checksum of " + component.suffix() + " does not match");
             }
@@ -194,9 +194,9 @@ final class EntireSSTableReceiver implements SSTableStreamDecoder {
         }
 
         private void takeHeader(ByteBuffer content) throws IOException, Malformed {
-            int some = Math.min(header.remaining(), content.remaining());
-            header.put(content.slice(content.position(), some));
-            content.position(content.position() + some);
+            int partLength = Math.min(header.remaining(), content.remaining());
+            header.put(content.slice(content.position(), partLength));
+            content.position(content.position() + partLength);
             if (!header.hasRemaining()) {
                 var known = DataHeader.read(header.flip(), file.path());
                 table = context.components().chunks(known, statistics);

@@ -49,13 +49,13 @@ final class FrameReader {
     }
 
     private void fill(ByteBuffer content, int upTo) {
-        int some = Math.min(upTo - count, content.remaining());
-        if (some > 0) {
-            if (bytes.length < count + some) {
-                bytes = Arrays.copyOf(bytes, Math.min(upTo, Math.max(count + some, 2 * bytes.length)));
+        int partLength = Math.min(upTo - count, content.remaining());
+        if (partLength > 0) {
+            if (bytes.length < count + partLength) {
+                bytes = Arrays.copyOf(bytes, Math.min(upTo, Math.max(count + partLength, 2 * bytes.length)));
             }
-            content.get(bytes, count, some);
-            count += some;
+            content.get(bytes, count, partLength);
+            count += partLength;
         }
     }
 

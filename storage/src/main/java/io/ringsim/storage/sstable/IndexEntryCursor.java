@@ -83,8 +83,8 @@ final class IndexEntryCursor {
             var columns = index.columnsBody(Varint.get(body), buffers);
             visitor.entry(key, size, columns);
             position += size;
-        } catch (Malformed why) {
-            throw index.corrupt(block, why);
+        } catch (Malformed cause) {
+            throw index.corrupt(block, cause);
         }
         if (!body.hasRemaining()) {
             block++;

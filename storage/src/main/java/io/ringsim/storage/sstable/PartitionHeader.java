@@ -26,11 +26,11 @@ public record PartitionHeader(Bytes key, Deletion deletion, Row staticRow) {
     private static final int STATIC = 2;
 
     static void write(Bytes key, Deletion deletion, Row staticRow, ChunkWriter to) throws IOException {
-        var room = to.ensureRemaining(lengthBeforeStatic(key, deletion));
-        Varint.put(room, key);
-        room.put((byte) ((deletion.isLive() ? 0 : DELETED) | (staticRow.isEmpty() ? 0 : STATIC)));
+        var buffer = to.ensureRemaining(lengthBeforeStatic(key, deletion));
+        Varint.put(buffer, key);
+        buffer.put((byte) ((deletion.isLive() ? 0 : DELETED) | (staticRow.isEmpty() ? 0 : STATIC)));
         if (!deletion.isLive()) {
-            RowCodec.write(deletion, room);
+            RowCodec.write(deletion, buffer);
         }
         if (!staticRow.isEmpty()) {
             writeItem(staticRow, to);
@@ -39,9 +39,9 @@ public record PartitionHeader(Bytes key, Deletion deletion, Row staticRow) {
 
     static void writeItem(Unfiltered item, ChunkWriter to) throws IOException {
         int size = RowCodec.size(item);
-        var room = to.ensureRemaining(Varint.size(size) + size);
-        Varint.put(room, size);
-        RowCodec.write(item, room);
+        var buffer = to.ensureRemaining(Varint.size(size) + size);
+        Varint.put(buffer, size);
+        RowCodec.write(item, buffer);
     }
 
     /** Returns the serialized size of a partition header, excluding the static row. */

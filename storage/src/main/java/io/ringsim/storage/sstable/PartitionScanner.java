@@ -94,8 +94,8 @@ public final class PartitionScanner implements Iterator<UnfilteredRows> {
         }
         cursor.seek(next);
         while (cursor.position() < end) {
-            int some = cursor.upToChunkEnd(end - cursor.position());
-            to.ensureRemaining(some).put(cursor.take(some));
+            int partLength = cursor.upToChunkEnd(end - cursor.position());
+            to.ensureRemaining(partLength).put(cursor.take(partLength));
         }
         next = end;
         unfinished = null;

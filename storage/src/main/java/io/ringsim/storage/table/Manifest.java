@@ -79,7 +79,7 @@ record Manifest(List<SSTableId> sstables, CommitLogPosition flushed, long nextGe
                     ids,
                     new CommitLogPosition(Long.parseLong(flushed[1]), Integer.parseInt(flushed[2])),
                     Long.parseLong(next[1]));
-        } catch (IndexOutOfBoundsException | NumberFormatException garbled) {
+        } catch (IndexOutOfBoundsException | NumberFormatException malformed) {
             throw corrupt(path, "malformed content");
         }
     }

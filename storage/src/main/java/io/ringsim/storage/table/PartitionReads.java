@@ -78,8 +78,8 @@ final class PartitionReads {
         return rowCache;
     }
 
-    void invalidateKeyCache(SSTableId gone) {
-        keyCache.removeIf(cacheKey -> cacheKey.sstable().equals(gone));
+    void invalidateKeyCache(SSTableId removed) {
+        keyCache.removeIf(cacheKey -> cacheKey.sstable().equals(removed));
     }
 
     void clearCaches() {

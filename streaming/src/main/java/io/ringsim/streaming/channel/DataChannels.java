@@ -198,8 +198,8 @@ public final class DataChannels implements Closeable {
                 if (socket.isConnected()) {
                     socket.shutdownOutput();
                 }
-            } catch (IOException gone) {
-                LOG.debug("a data channel was already disconnected when it was aborted", gone);
+            } catch (IOException e) {
+                LOG.debug("a data channel was already disconnected when it was aborted", e);
             } finally {
                 socket.close();
             }
@@ -266,8 +266,8 @@ public final class DataChannels implements Closeable {
         }
         try {
             socket.close();
-        } catch (IOException gone) {
-            LOG.debug("a rejected data channel connection could not be closed", gone);
+        } catch (IOException e) {
+            LOG.debug("a rejected data channel connection could not be closed", e);
         }
     }
 

@@ -44,10 +44,10 @@ final class InProcessChannel implements OutboundChannel, InboundChannel {
         var next = buffers.take();
         var other = buffers.take();
         for (long done = 0; done < count; ) {
-            int some = (int) Math.min(next.capacity(), count - done);
-            file.readFully(next.clear().limit(some), position + done);
+            int partLength = (int) Math.min(next.capacity(), count - done);
+            file.readFully(next.clear().limit(partLength), position + done);
             offer(next.flip());
-            done += some;
+            done += partLength;
             var offeredBefore = other;
             other = next;
             next = offeredBefore;
@@ -95,9 +95,9 @@ final class InProcessChannel implements OutboundChannel, InboundChannel {
             if (!isOffering) {
                 return NOTHING;
             }
-            int some = Math.min(atMost, offered.remaining());
-            var part = offered.slice(offered.position(), some);
-            offered.position(offered.position() + some);
+            int partLength = Math.min(atMost, offered.remaining());
+            var part = offered.slice(offered.position(), partLength);
+            offered.position(offered.position() + partLength);
             return part;
         } finally {
             lock.unlock();

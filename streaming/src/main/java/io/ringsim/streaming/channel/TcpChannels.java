@@ -25,11 +25,11 @@ final class TcpChannels {
         @Override
         public void write(DiskFile file, long position, long count) throws IOException {
             for (long done = 0; done < count; ) {
-                long some = file.transferTo(position + done, count - done, socket);
-                if (some <= 0) {
+                long transferred = file.transferTo(position + done, count - done, socket);
+                if (transferred <= 0) {
                     throw new EOFException(file.path() + " ends at " + file.size() + ", before " + (position + count));
                 }
-                done += some;
+                done += transferred;
             }
         }
 

@@ -29,9 +29,9 @@ final class TlsChannels {
         @Override
         public void write(ByteBuffer from) throws IOException {
             while (from.hasRemaining()) {
-                int some = Math.min(from.remaining(), BYTES);
-                from.get(bytes, 0, some);
-                encrypted.write(bytes, 0, some);
+                int partLength = Math.min(from.remaining(), BYTES);
+                from.get(bytes, 0, partLength);
+                encrypted.write(bytes, 0, partLength);
             }
         }
 
@@ -39,12 +39,12 @@ final class TlsChannels {
         public void write(DiskFile file, long position, long count) throws IOException {
             for (long done = 0; done < count; ) {
                 int most = (int) Math.min(BYTES, count - done);
-                int some = file.read(ByteBuffer.wrap(bytes, 0, most), position + done);
-                if (some <= 0) {
+                int partLength = file.read(ByteBuffer.wrap(bytes, 0, most), position + done);
+                if (partLength <= 0) {
                     throw new EOFException(file.path() + " ends at " + file.size() + ", before " + (position + count));
                 }
-                encrypted.write(bytes, 0, some);
-                done += some;
+                encrypted.write(bytes, 0, partLength);
+                done += partLength;
             }
         }
 

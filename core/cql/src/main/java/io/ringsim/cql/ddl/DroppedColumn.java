@@ -19,7 +19,7 @@ public record DroppedColumn(String name, long micros, Column.Kind kind, String t
     /** Returns the dropped columns recorded in a table's properties, sorted by name. */
     public static List<DroppedColumn> of(SortedMap<String, String> properties) {
         return TableProperties.map(properties, MAP).entrySet().stream()
-                .map(stored -> read(stored.getKey(), stored.getValue().split(" ", 3)))
+                .map(entry -> read(entry.getKey(), entry.getValue().split(" ", 3)))
                 .toList();
     }
 

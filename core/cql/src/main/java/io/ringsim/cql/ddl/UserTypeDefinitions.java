@@ -42,7 +42,7 @@ final class UserTypeDefinitions {
     static UserType of(Schema schema, Described described) {
         var types = of(schema, described.keyspace());
         var fields = new ArrayList<UserType.Field>();
-        described.properties().forEach((index, field) -> {
+        described.properties().forEach((position, field) -> {
             var parts = FIELD.matcher(field);
             if (!parts.matches()) {
                 throw new IllegalStateException("malformed field of a user-defined type in the schema: " + field);

@@ -97,8 +97,8 @@ public record CqlTypeResolver(String keyspace, Function<String, Optional<UserTyp
                 "Non-frozen UDTs are not allowed inside collections: " + collection);
         var type = of(element);
         check(type != SimpleType.COUNTER, "Counters are not allowed inside collections: " + collection);
-        var what = type instanceof UserType ? "UDTs" : "collections";
-        check(!type.isMultiCell(), "Non-frozen " + what + " are not allowed inside collections: " + collection);
+        var kind = type instanceof UserType ? "UDTs" : "collections";
+        check(!type.isMultiCell(), "Non-frozen " + kind + " are not allowed inside collections: " + collection);
         return type;
     }
 

@@ -156,7 +156,7 @@ public final class CqlServer extends AbstractBehavior<CqlServer.Command> {
                                 "the server stopped listening"
                                         + terminated
                                                 .reason()
-                                                .map(why -> ": " + why.getMessage())
+                                                .map(cause -> ": " + cause.getMessage())
                                                 .orElse("")))
                 .onSignal(PostStop.class, stop -> {
                     binding.ifPresent(CqlServer::unbind);
@@ -265,8 +265,8 @@ public final class CqlServer extends AbstractBehavior<CqlServer.Command> {
         binding.thenCompose(Tcp.ServerBinding::unbind);
     }
 
-    private Behavior<Command> close(boolean isBindFailure, String why) {
-        statusSubscriber.tell(new Closed(isBindFailure, why));
+    private Behavior<Command> close(boolean isBindFailure, String cause) {
+        statusSubscriber.tell(new Closed(isBindFailure, cause));
         return Behaviors.stopped();
     }
 
@@ -328,7 +328,7 @@ public final class CqlServer extends AbstractBehavior<CqlServer.Command> {
                         limits,
                         inFlightBytes,
                         onReady,
-                        why -> rejectionLog.logDisconnect(from.getHostAddress(), why)))
+                        cause -> rejectionLog.logDisconnect(from.getHostAddress(), cause)))
                 .merge(events.second(), true)
                 .watchTermination((nothing, ended) -> Stages.direct(ended).whenComplete((done, failure) -> {
                     feeds.remove(feed);

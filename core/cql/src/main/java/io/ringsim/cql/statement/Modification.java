@@ -147,10 +147,10 @@ record Modification(
     }
 
     /** Rejects a TTL that would overflow the expiration time, which cells store as 31-bit seconds since the epoch. */
-    private void checkExpiration(String what, int seconds, long nowSeconds) {
+    private void checkExpiration(String subject, int seconds, long nowSeconds) {
         if (seconds > 0 && nowSeconds + seconds >= Integer.MAX_VALUE) {
             throw CqlError.invalid(
-                    "Request on table " + table.id() + " with " + what + " of " + seconds
+                    "Request on table " + table.id() + " with " + subject + " of " + seconds
                             + " seconds exceeds maximum supported expiration date of 2038-01-19T03:14:06+00:00."
                             + " In order to avoid this use a lower TTL, change the expiration date overflow policy or upgrade to a"
                             + " version where this limitation is fixed. See CASSANDRA-14092 and CASSANDRA-14227 for more details.");

@@ -158,12 +158,12 @@ final class WhereClause {
 
     /** Rejects a comparison with a whole non-frozen collection or user-defined type. */
     private static void checkNotMultiCell(Column column, String comparison) {
-        var what = " column '" + column.name() + "' (" + column.type() + ") cannot be restricted by ";
+        var subject = " column '" + column.name() + "' (" + column.type() + ") cannot be restricted by ";
         check(
                 !column.type().isMultiCell(),
                 column.type() instanceof UserType
-                        ? "Non-frozen UDT" + what + "any relation"
-                        : "Collection" + what + "a '" + comparison + "' relation");
+                        ? "Non-frozen UDT" + subject + "any relation"
+                        : "Collection" + subject + "a '" + comparison + "' relation");
     }
 
     private static void checkOrdered(Column column, Comparison comparison) {
@@ -239,9 +239,9 @@ final class WhereClause {
                 .isPresent());
     }
 
-    private static void checkGiven(Value value, String what, Column column) {
+    private static void checkGiven(Value value, String subject, Column column) {
         if (!value.isPresent()) {
-            throw invalid("Unsupported " + value + " " + what + " for column " + column.name());
+            throw invalid("Unsupported " + value + " " + subject + " for column " + column.name());
         }
     }
 

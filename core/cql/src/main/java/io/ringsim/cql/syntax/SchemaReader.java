@@ -224,16 +224,16 @@ final class SchemaReader extends CqlBaseVisitor<Statement> {
 
     @Override
     public Statement visitDescribe(CqlParser.DescribeContext describe) {
-        var what = describe.described();
+        var described = describe.described();
         boolean internals = describe.INTERNALS() != null;
-        if (what instanceof CqlParser.DescribesOneContext one) {
+        if (described instanceof CqlParser.DescribesOneContext one) {
             var kind = one.tableWord() != null ? "table" : NameReader.lower(one.getChild(0));
             return new Statement.Describe(kind, Optional.of(NameReader.of(one.qualifiedName())), false, internals);
-        } else if (what instanceof CqlParser.DescribesSchemaContext schema && schema.FULL() != null) {
+        } else if (described instanceof CqlParser.DescribesSchemaContext schema && schema.FULL() != null) {
             return new Statement.Describe("full schema", Optional.empty(), false, internals);
-        } else if (what instanceof CqlParser.DescribesAnyContext any) {
+        } else if (described instanceof CqlParser.DescribesAnyContext any) {
             return new Statement.Describe("any", Optional.of(NameReader.of(any.qualifiedName())), false, internals);
-        } else if (what instanceof CqlParser.DescribesKeyspaceContext keyspace) {
+        } else if (described instanceof CqlParser.DescribesKeyspaceContext keyspace) {
             return new Statement.Describe(
                     "keyspace",
                     Optional.ofNullable((CqlParser.@Nullable NameContext) keyspace.name())
@@ -242,7 +242,10 @@ final class SchemaReader extends CqlBaseVisitor<Statement> {
                     internals);
         }
         return new Statement.Describe(
-                NameReader.lower(what.getChild(what.getChildCount() - 1)), Optional.empty(), false, internals);
+                NameReader.lower(described.getChild(described.getChildCount() - 1)),
+                Optional.empty(),
+                false,
+                internals);
     }
 
     @Override

@@ -47,7 +47,7 @@ public final class JsonValues {
             return "Cannot construct instance of `java.util.LinkedHashMap` (although at least one Creator exists): no"
                     + " String-argument constructor/factory method to deserialize from String value ('" + text + "')";
         }
-        var what = read instanceof List<?>
+        var description = read instanceof List<?>
                 ? "Array value (token `JsonToken.START_ARRAY`)"
                 : read instanceof Boolean
                         ? "Boolean value (token `JsonToken.VALUE_"
@@ -56,7 +56,7 @@ public final class JsonValues {
                                 ? "Floating-point value (token `JsonToken.VALUE_NUMBER_FLOAT`)"
                                 : "Integer value (token `JsonToken.VALUE_NUMBER_INT`)";
         return "Cannot deserialize value of type `java.util.LinkedHashMap<java.lang.Object,java.lang.Object>` from "
-                + what;
+                + description;
     }
 
     private static String nameOf(String given) {

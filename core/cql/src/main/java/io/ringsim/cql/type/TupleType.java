@@ -21,11 +21,11 @@ public record TupleType(List<CqlType> fields) implements CqlType {
         validate(value, fields, "tuple");
     }
 
-    static void validate(Bytes value, List<CqlType> types, String what) {
+    static void validate(Bytes value, List<CqlType> types, String kind) {
         var parts = Elements.ofTuple(value);
         ValueChecks.check(
                 parts.size() <= types.size(),
-                "Expected " + types.size() + " fields for " + what + ", got " + parts.size());
+                "Expected " + types.size() + " fields for " + kind + ", got " + parts.size());
         for (int i = 0; i < parts.size(); i++) {
             parts.get(i).ifPresent(types.get(i)::validate);
         }

@@ -304,8 +304,8 @@ final class MessagingService extends AbstractBehavior<MessagingService.Command> 
         return this;
     }
 
-    private Behavior<Command> onRemoteTerminated(RemoteTerminated gone) {
-        var line = byNumber.get(gone.line());
+    private Behavior<Command> onRemoteTerminated(RemoteTerminated terminated) {
+        var line = byNumber.get(terminated.line());
         if (line != null) {
             end(line, line + " has terminated");
         }

@@ -75,12 +75,12 @@ final class LinkStates {
     }
 
     Link between(NetworkNode from, NetworkNode to) {
-        var usual = defaultLink(from.location, to.location);
+        var defaults = defaultLink(from.location, to.location);
         return overridden.isEmpty()
-                ? usual
+                ? defaults
                 : from.links
-                        .getOrDefault(to.location.datacenter(), usual)
-                        .worst(to.links.getOrDefault(from.location.datacenter(), usual));
+                        .getOrDefault(to.location.datacenter(), defaults)
+                        .worst(to.links.getOrDefault(from.location.datacenter(), defaults));
     }
 
     /** Returns whether no fault can lose, hold, change or select a message from one node to another. */

@@ -321,16 +321,16 @@ public final class SimulatedNetwork implements Network {
 
     /** Runs the keep-alive check, and returns whether any connection on these links is still open. */
     private boolean checkKeepAlive(LinkSet links) {
-        boolean some = false;
+        boolean isAnyOpen = false;
         for (var networkNode : nodes) {
             for (var end : List.copyOf(networkNode.ends)) {
                 if (end.isOpen() && crosses(links, end.flow())) {
                     end.checkKeepAlive();
-                    some |= end.isOpen();
+                    isAnyOpen |= end.isOpen();
                 }
             }
         }
-        return some;
+        return isAnyOpen;
     }
 
     private static boolean crosses(LinkSet links, Flow flow) {

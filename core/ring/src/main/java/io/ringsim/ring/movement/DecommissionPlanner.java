@@ -149,9 +149,9 @@ final class DecommissionPlanner {
         if (!(strategy instanceof NetworkTopologyStrategy) && !(strategy instanceof DatacenterShardStrategy)) {
             return remaining.nodes().size();
         }
-        var here = remaining.location(node).datacenter();
+        var localDatacenter = remaining.location(node).datacenter();
         return remaining.nodes().stream()
-                .filter(other -> remaining.location(other).datacenter().equals(here))
+                .filter(other -> remaining.location(other).datacenter().equals(localDatacenter))
                 .count();
     }
 }

@@ -51,16 +51,16 @@ final class TokenMovePlanner {
 
     private static MovementPlan plan(RingView view, Keyspace keyspace, NodeId node, Token token, SourceChoice choice) {
         var before = view.ring();
-        var here = before.location(node);
+        var location = before.location(node);
         long nearby = before.nodes().stream()
-                .filter(other -> before.location(other).datacenter().equals(here.datacenter()))
+                .filter(other -> before.location(other).datacenter().equals(location.datacenter()))
                 .count();
         if (nearby < 2) {
             return new RangeMovement(node, List.of(), List.of(), List.of());
         }
         var strategy = keyspace.replication();
         var held = strategy.rangesOf(before, node);
-        var wanted = strategy.rangesOf(before.with(node, here, List.of(token)), node);
+        var wanted = strategy.rangesOf(before.with(node, location, List.of(token)), node);
         var after = settled(view, node, token);
         var sent = sent(keyspace, before, after, node, without(held, wanted));
         var fetched = new FetchPlanner(keyspace, node, before, after, peer -> true, choice.strict(), choice)

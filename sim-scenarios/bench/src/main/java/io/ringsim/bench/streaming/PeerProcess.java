@@ -65,9 +65,9 @@ final class PeerProcess implements AutoCloseable {
     /**
      * Starts the process, initially without nodes.
      *
-     * @param home the address of the parent process's actor system
+     * @param parentAddress the address of the parent process's actor system
      */
-    static PeerProcess start(Address home, Settings settings) {
+    static PeerProcess start(Address parentAddress, Settings settings) {
         var command = new ArrayList<String>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.addAll(settings.java());
@@ -75,8 +75,8 @@ final class PeerProcess implements AutoCloseable {
                 "-cp",
                 System.getProperty("java.class.path"),
                 PeerProcess.class.getName(),
-                home.getHost().get(),
-                String.valueOf(home.getPort().get()),
+                parentAddress.getHost().get(),
+                String.valueOf(parentAddress.getPort().get()),
                 String.valueOf(settings.outbound()),
                 settings.hostTimeout().toString()));
         try {
@@ -89,8 +89,9 @@ final class PeerProcess implements AutoCloseable {
             if (port == null || !port.startsWith(READY)) {
                 throw new IllegalStateException("the peer process did not start");
             }
-            var there = new Address("akka", "ringsim", "127.0.0.1", Integer.parseInt(port.substring(READY.length())));
-            return new PeerProcess(process, replies, commands, there);
+            var peerAddress =
+                    new Address("akka", "ringsim", "127.0.0.1", Integer.parseInt(port.substring(READY.length())));
+            return new PeerProcess(process, replies, commands, peerAddress);
         } catch (IOException failed) {
             throw new UncheckedIOException(failed);
         }
@@ -196,9 +197,9 @@ final class PeerProcess implements AutoCloseable {
      * timeout.
      */
     public static void main(String[] args) throws IOException {
-        var home = new Address("akka", "ringsim", args[0], Integer.parseInt(args[1]));
+        var parentAddress = new Address("akka", "ringsim", args[0], Integer.parseInt(args[1]));
         var settings = StreamedData.settings().withHostTimeout(Duration.parse(args[3]));
-        try (var host = StreamingHost.start(node -> Optional.of(home), settings)) {
+        try (var host = StreamingHost.start(node -> Optional.of(parentAddress), settings)) {
             System.out.println(READY + host.address().getPort().get());
             new CommandLoop(host, Throughput.of(Long.parseLong(args[2]), 0)).run();
         }

@@ -256,7 +256,7 @@ public final class SlowReceiverBench implements Bench {
         }
     }
 
-    private static String at(int sample, String what) {
-        return CASE + what + "/" + sample * SECONDS_PER_SAMPLE + "s";
+    private static String at(int sample, String label) {
+        return CASE + label + "/" + sample * SECONDS_PER_SAMPLE + "s";
     }
 }

@@ -73,13 +73,13 @@ record StreamCase(StreamingHost host, String source, List<TokenRange> ranges, Lo
     }
 
     /** Runs the rounds, and returns the results for throughput and CPU time. */
-    List<BenchResult> measure(String what, Reference reference, TimeBudget budget, int warming, int rounds) {
+    List<BenchResult> measure(String label, Reference reference, TimeBudget budget, int warming, int rounds) {
         var ours = new Metered(PageCache.warm(MEMORY, this), cpuNanos);
-        var theirs = new Metered(PageCache.warm(MEMORY, reference.load()), cpuNanos);
-        var measured = Alternation.of(budget, warming, rounds, Alternation.Timer.WALL, ours, theirs);
+        var baseline = new Metered(PageCache.warm(MEMORY, reference.load()), cpuNanos);
+        var measured = Alternation.of(budget, warming, rounds, Alternation.Timer.WALL, ours, baseline);
         return List.of(
                 new BenchResult(
-                        what + "/" + reference.name(),
+                        label + "/" + reference.name(),
                         "MiB/s",
                         measured.ours().map(bytes -> bytes / MIB),
                         measured.reference().map(bytes -> bytes / MIB),
@@ -87,10 +87,10 @@ record StreamCase(StreamingHost host, String source, List<TokenRange> ranges, Lo
                         true,
                         BenchResult.By.BEST),
                 new BenchResult(
-                        what + "/cpu",
+                        label + "/cpu",
                         "CPU s/GiB",
                         ours.cpu(measured),
-                        theirs.cpu(measured),
+                        baseline.cpu(measured),
                         reference.description() + "; both ends together",
                         false,
                         BenchResult.By.BEST));

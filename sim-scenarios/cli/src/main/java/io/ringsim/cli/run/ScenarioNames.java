@@ -24,7 +24,7 @@ final class ScenarioNames {
 
     /** Returns the name of each file. Equal names are replaced by paths, and if those are equal too, a hash is appended. */
     Map<String, String> unique() {
-        for (var files : namesakes()) {
+        for (var files : duplicateNames()) {
             Path common = absolute(files.get(0));
             for (String file : files) {
                 while (!absolute(file).startsWith(common)) {
@@ -35,14 +35,14 @@ final class ScenarioNames {
                 byFile.put(file, dotted(common.relativize(absolute(file))));
             }
         }
-        namesakes()
+        duplicateNames()
                 .forEach(files -> files.forEach(file ->
                         byFile.merge(file, "-" + FolderFiles.digest(file).substring(0, 6), String::concat)));
         return byFile;
     }
 
     /** Returns the groups of files that would share a folder, on a file system that ignores case. */
-    private List<List<String>> namesakes() {
+    private List<List<String>> duplicateNames() {
         var groups = new TreeMap<String, List<String>>(String.CASE_INSENSITIVE_ORDER);
         byFile.forEach((file, name) -> groups.computeIfAbsent(FolderFiles.name(name), any -> new ArrayList<>())
                 .add(file));

@@ -82,8 +82,8 @@ final class SweepOptions {
 
     /** Returns the number of seeds of each variant that get a run folder even if they pass. */
     int keptSeeds(Scenario scenario, int variants) {
-        int usual = scenario.hasHosts() ? 1 : Math.max(1, Math.min(KEPT_SEEDS, KEPT_RUNS / variants));
-        return keep.orElse(stopsAtFirst ? 0 : usual);
+        int defaultCount = scenario.hasHosts() ? 1 : Math.max(1, Math.min(KEPT_SEEDS, KEPT_RUNS / variants));
+        return keep.orElse(stopsAtFirst ? 0 : defaultCount);
     }
 
     /** Returns whether a kept seed runs again if it has no folder. By default, the work of remote workers is not repeated. */

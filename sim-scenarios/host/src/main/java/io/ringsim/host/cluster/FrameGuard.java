@@ -275,9 +275,9 @@ final class FrameGuard extends GraphStage<FlowShape<ByteString, ByteString>> {
             return true;
         }
 
-        private void refuse(String why) {
-            refused.accept(why);
-            failStage(new FramingException(why));
+        private void refuse(String reason) {
+            refused.accept(reason);
+            failStage(new FramingException(reason));
         }
     }
 }

@@ -34,8 +34,8 @@ final class GreetingSerializer extends SerializerWithStringManifest {
     public Object fromBinary(byte[] bytes, String manifest) throws NotSerializableException {
         try {
             return codec.read(HostGreeting.class, bytes);
-        } catch (UnreadableException garbled) {
-            throw new NotSerializableException("malformed HostGreeting: " + garbled.getMessage());
+        } catch (UnreadableException unreadable) {
+            throw new NotSerializableException("malformed HostGreeting: " + unreadable.getMessage());
         }
     }
 }

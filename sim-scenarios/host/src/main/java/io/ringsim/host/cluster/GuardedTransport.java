@@ -61,8 +61,8 @@ final class GuardedTransport extends ArteryTcpTransport {
                 this, streams.map(flow -> Flow.fromGraph(guard).via(flow), ExecutionContexts$.MODULE$.parasitic()));
     }
 
-    private void onRefused(String why) {
-        rejections.warn("Rejected traffic on the Artery port: a connection " + why
+    private void onRefused(String reason) {
+        rejections.warn("Rejected traffic on the Artery port: a connection " + reason
                 + ". Only hosts of the ring should reach port "
                 + settings().Bind().Port());
     }

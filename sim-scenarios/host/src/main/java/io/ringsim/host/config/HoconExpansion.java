@@ -66,7 +66,8 @@ final class HoconExpansion {
         count(VALUE_SIZE, value);
         if (depth > HoconFile.MAX_DEPTH || steps > MAX_STEPS) {
             throw HoconFile.tooDeep(
-                    fileOf(culprit(value)), culprit(value).origin().lineNumber());
+                    fileOf(offendingValue(value)),
+                    offendingValue(value).origin().lineNumber());
         }
         switch (value.getClass().getSimpleName()) {
             case "ConfigReference" -> follow(value, path, depth, steps + 1);
@@ -139,16 +140,16 @@ final class HoconExpansion {
     private void count(int more, ConfigValue value) {
         size += more;
         if (size > MAX_SIZE) {
-            var culprit = culprit(value);
+            var offendingValue = offendingValue(value);
             throw BadInput.at(
-                    fileOf(culprit),
-                    culprit.origin().lineNumber(),
+                    fileOf(offendingValue),
+                    offendingValue.origin().lineNumber(),
                     "the configuration expands to more than " + MAX_SIZE + " characters",
                     "use fewer substitutions of substitutions");
         }
     }
 
-    private ConfigValue culprit(ConfigValue visited) {
+    private ConfigValue offendingValue(ConfigValue visited) {
         return following.isEmpty() ? visited : following.get(0);
     }
 

@@ -171,8 +171,8 @@ public record HostConfig(String name, HostSettings settings, Admin admin, Config
     /** The name of every host's actor system. */
     public static final String SYSTEM = "ringsim";
 
-    private static BadInput problem(Path file, int line, String what, String remedy) {
-        return BadInput.at(file.toString(), line, what, remedy);
+    private static BadInput problem(Path file, int line, String description, String remedy) {
+        return BadInput.at(file.toString(), line, description, remedy);
     }
 
     private static int line(ConfigException invalid) {

@@ -121,7 +121,7 @@ public record OperationEnds(String operation, NodeId node, Outcome outcome, Opti
         }
         boolean isOpen = attempts.size() < run.planned(operation, node)
                 || attempts.stream()
-                        .anyMatch(attempt -> !attempt.isDone() && !TimeLimits.isLate(took(attempt, run), within));
+                        .anyMatch(attempt -> !attempt.isDone() && !TimeLimits.isLate(duration(attempt, run), within));
         var detail =
                 attempts.isEmpty() ? "the operation never started" : describe(attempts.get(attempts.size() - 1), run);
         return new Finding(name, false, isOpen, detail).since(decisionTime(attempts));
@@ -130,7 +130,7 @@ public record OperationEnds(String operation, NodeId node, Outcome outcome, Opti
     @Override
     public boolean isOverdue(Observations run) {
         return run.startedOperations(operation, node).stream()
-                        .anyMatch(attempt -> TimeLimits.isLate(took(attempt, run), within))
+                        .anyMatch(attempt -> TimeLimits.isLate(duration(attempt, run), within))
                 && !run.isRetried(operation, node)
                 && evaluate(run).hasFailed();
     }
@@ -149,17 +149,17 @@ public record OperationEnds(String operation, NodeId node, Outcome outcome, Opti
             return run.hangs(attempt);
         }
         return attempt.outcome().filter(end -> Outcome.of(end) == outcome).isPresent()
-                && !TimeLimits.isLate(took(attempt, run), within);
+                && !TimeLimits.isLate(duration(attempt, run), within);
     }
 
     private static String describe(RunningOperation attempt, Observations run) {
         return attempt.outcome()
-                .map(end -> Outcome.of(end).word() + " after " + TimeLimits.format(took(attempt, run))
+                .map(end -> Outcome.of(end).word() + " after " + TimeLimits.format(duration(attempt, run))
                         + (end.reason().isEmpty() ? "" : ": " + end.reason()))
                 .orElseGet(() -> "the operation did not finish: " + attempt.step());
     }
 
-    private static Duration took(RunningOperation attempt, Observations run) {
+    private static Duration duration(RunningOperation attempt, Observations run) {
         return attempt.ended().orElse(run.ring().now()).minus(attempt.started());
     }
 }

@@ -43,10 +43,10 @@ public record SettlesWithin(Duration time) implements Expectation {
         if (faultFreeSince.isEmpty()) {
             return new Finding(name, false, true, "a fault is still active or a step is still pending");
         }
-        var took = run.ring().now().minus(faultFreeSince.get());
-        boolean isLate = TimeLimits.isLate(took, Optional.of(time));
+        var elapsed = run.ring().now().minus(faultFreeSince.get());
+        boolean isLate = TimeLimits.isLate(elapsed, Optional.of(time));
         var unsettled = run.unsettled();
-        var detail = unsettled.isEmpty() ? "took " + TimeLimits.format(took) : String.join("; ", unsettled);
+        var detail = unsettled.isEmpty() ? "took " + TimeLimits.format(elapsed) : String.join("; ", unsettled);
         return new Finding(name, unsettled.isEmpty() && !isLate, !isLate, detail);
     }
 }

@@ -75,12 +75,12 @@ final class Excerpt {
         chosen.put(last, Focus.CONTEXT);
         named.forEach(span -> chosen.put(span.from(), Focus.CONTEXT));
         named.forEach(span -> chosen.put(span.to(), Focus.NAMED));
-        var wrong = named.stream().findFirst().filter(span -> named.size() > 1 || has(span, Kind.ANSWERED));
+        var suspect = named.stream().findFirst().filter(span -> named.size() > 1 || has(span, Kind.ANSWERED));
         var contradicted = named.stream()
                 .reduce((first, second) -> second)
                 .filter(span -> has(span, Kind.ANSWERED) && (named.size() > 1 || !isRead(span)));
         var timestamp = contradicted.flatMap(this::timestamp);
-        int end = wrong.filter(span -> named.size() > 1 || isRead(span))
+        int end = suspect.filter(span -> named.size() > 1 || isRead(span))
                 .map(Span::to)
                 .orElse(last);
         int start = contradicted.map(Span::from).orElseGet(() -> lastReadBefore(end));
@@ -92,7 +92,7 @@ final class Excerpt {
                         event -> isLoss(event, timestamp) && event.value().contains(noun))
                 .filter(loss -> !isRestored(loss, end))
                 .max(Integer::compare)
-                .or(() -> wrong.map(Span::to));
+                .or(() -> suspect.map(Span::to));
         decisive.ifPresent(index -> chosen.put(index, Focus.DECISIVE));
 
         int center = decisive.orElse(last);
@@ -131,9 +131,9 @@ final class Excerpt {
 
     /** Finds the request that a node received or answered at a time, which messages round down to milliseconds. */
     private Optional<Span> request(NodeId node, Duration at) {
-        Predicate<Entry> isThere =
+        Predicate<Entry> isPresent =
                 event -> event.node().equals(Optional.of(node)) && event.at().compareTo(at) >= 0;
-        return where(0, last, isThere.and(event -> event.event() == Kind.REQUESTED || event.event() == Kind.ANSWERED))
+        return where(0, last, isPresent.and(event -> event.event() == Kind.REQUESTED || event.event() == Kind.ANSWERED))
                 .findFirst()
                 .map(this::span);
     }
@@ -172,10 +172,10 @@ final class Excerpt {
     }
 
     /** Returns the last successful quorum read before an event, or else the first event. */
-    private int lastReadBefore(int wrong) {
+    private int lastReadBefore(int suspect) {
         return where(
                         0,
-                        wrong,
+                        suspect,
                         event -> event.event() == Kind.ANSWERED
                                 && event.detail().matches("read at \\w*QUORUM succeeded.*"))
                 .max(Integer::compare)

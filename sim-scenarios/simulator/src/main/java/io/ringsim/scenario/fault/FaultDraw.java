@@ -130,8 +130,12 @@ public final class FaultDraw {
                 .anyMatch(action -> (action instanceof Crash crash
                                 && crash.restartAfter().isEmpty()
                                 && crash.nodes().contains(node))
-                        || (action instanceof OperatorAction.Requested asked
-                                && asked.request().dead().filter(node::equals).isPresent()));
+                        || (action instanceof OperatorAction.Requested requested
+                                && requested
+                                        .request()
+                                        .dead()
+                                        .filter(node::equals)
+                                        .isPresent()));
     }
 
     /** Picks the links between two random groups of nodes, sometimes in one direction only. */

@@ -71,8 +71,10 @@ final class BaseFiles {
     }
 
     private Yaml.Mapping read(Path file, Keys child) {
-        var here = Path.of("").toAbsolutePath();
-        var shown = file.startsWith(here) && !file.equals(here) ? here.relativize(file) : file;
+        var workingDirectory = Path.of("").toAbsolutePath();
+        var shown = file.startsWith(workingDirectory) && !file.equals(workingDirectory)
+                ? workingDirectory.relativize(file)
+                : file;
         int first = chain.indexOf(shown);
         chain.add(shown);
         if (first >= 0) {

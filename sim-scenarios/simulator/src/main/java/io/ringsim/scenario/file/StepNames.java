@@ -33,7 +33,7 @@ final class StepNames {
     /** Returns the remedy for an unknown value of {@code do}. */
     static String operationRemedy(String name) {
         return Suggestion.closest(name, all())
-                .filter(meant -> !TimelineReader.OPERATIONS.contains(meant))
+                .filter(suggestion -> !TimelineReader.OPERATIONS.contains(suggestion))
                 .map(fault ->
                         "use fault: " + fault + (fault.equals("kill") ? ", or fault: crash for a power loss" : ""))
                 .orElseGet(() -> Suggestion.remedy(name, TimelineReader.OPERATIONS));

@@ -512,11 +512,11 @@ final class TimelineReader {
     }
 
     private Optional<Condition> condition(String text, Keys step) {
-        String[] formValues = text.strip().split("\\s+", -1);
-        String rest = String.join(" ", List.of(formValues).subList(1, formValues.length));
+        String[] words = text.strip().split("\\s+", -1);
+        String rest = String.join(" ", List.of(words).subList(1, words.length));
 
-        Yaml subject = new Yaml.Scalar(step.placeOfValue("when"), formValues[0], false, false, false);
-        var condition = Conditions.read(formValues[0], rest, text);
+        Yaml subject = new Yaml.Scalar(step.placeOfValue("when"), words[0], false, false, false);
+        var condition = Conditions.read(words[0], rest, text);
         return known.targets(subject, "when").map(condition);
     }
 

@@ -144,9 +144,9 @@ final class OperationDriver implements RingListener {
                 operation
                         .outcome()
                         .map(Expectation.Outcome::of)
-                        .filter(how -> how != Expectation.Outcome.COMPLETED)
-                        .ifPresent(how -> expected.add(
-                                new OperationEnds(requested.word(), operation.node(), how, Optional.empty())));
+                        .filter(ending -> ending != Expectation.Outcome.COMPLETED)
+                        .ifPresent(ending -> expected.add(
+                                new OperationEnds(requested.word(), operation.node(), ending, Optional.empty())));
             }
             if (operation.isDone() && !log.openOperations().contains(requested)) {
                 check(
@@ -251,8 +251,9 @@ final class OperationDriver implements RingListener {
             new Crash(failed.node(), Optional.of(RESTART_DELAY)).inject(faults);
             return;
         }
-        boolean isItself = failed instanceof OperatorAction.Replace replace && replace.isSameNode() && !ring.hasHosts();
-        if (!isItself && (isForDead(failed) || !hasPendingDeadMember())) {
+        boolean replacesItself =
+                failed instanceof OperatorAction.Replace replace && replace.isSameNode() && !ring.hasHosts();
+        if (!replacesItself && (isForDead(failed) || !hasPendingDeadMember())) {
             return;
         }
         var mode = ring.nodes().stream()
@@ -261,7 +262,7 @@ final class OperationDriver implements RingListener {
                         node.operation().filter(other -> !other.isDone()).isEmpty())
                 .findFirst()
                 .map(SimulatedNode::mode);
-        if (isItself) {
+        if (replacesItself) {
             // rejected before peers saw the new generation, which would overwrite their state of the old one
             mode.filter(Mode.STARTING::equals)
                     .ifPresent(any -> new Crash(failed.node(), Optional.empty()).inject(faults));
@@ -344,10 +345,10 @@ final class OperationDriver implements RingListener {
     }
 
     private List<String> unexpected(RunLog.RequestedOperation requested, Outcome outcome) {
-        var how = Expectation.Outcome.of(outcome);
-        return isExpected(requested, how)
+        var ending = Expectation.Outcome.of(outcome);
+        return isExpected(requested, ending)
                 ? List.of()
-                : List.of(requested.word() + " " + requested.operation().node() + " " + how.word() + ": "
+                : List.of(requested.word() + " " + requested.operation().node() + " " + ending.word() + ": "
                         + outcome.reason());
     }
 }

@@ -15,7 +15,7 @@ import java.util.Optional;
 /** Tracks whether a ring has settled: since when it has been free of faults, and which activities are unfinished. */
 final class SettlingTracker {
     /** An operation that did not complete and is waiting for its retry. */
-    private record PendingRetry(Step step, String why) {}
+    private record PendingRetry(Step step, String reason) {}
 
     /** Longer than a host needs to reconnect after a partition, and to retry a failed join. */
     private static final Duration JOINING_MAX = Duration.ofMinutes(4);
@@ -45,8 +45,8 @@ final class SettlingTracker {
         lastStep = ring.now();
     }
 
-    void failed(Step step, String why) {
-        retries.add(new PendingRetry(step, why));
+    void failed(Step step, String reason) {
+        retries.add(new PendingRetry(step, reason));
     }
 
     void retried(Step step) {
@@ -105,7 +105,7 @@ final class SettlingTracker {
     List<String> unsettled() {
         var open = new ArrayList<String>();
         ring.unfinishedOperations().forEach(operation -> open.add(waiting(operation)));
-        retries.forEach(one -> open.add(one.step().action().name() + " has not completed: " + one.why()));
+        retries.forEach(one -> open.add(one.step().action().name() + " has not completed: " + one.reason()));
         ring.nodes().stream().filter(SimulatedNode::startsAgain).forEach(node -> open.add(node + " cannot start"));
         open.addAll(Invariant.viewsAgree().violations(ring));
         open.addAll(Invariant.livenessIsKnown().violations(ring));

@@ -50,15 +50,15 @@ final class OwedWrites {
             var call = write.call();
             var table = tables.apply(call.table().id());
             if (call.isAcknowledged() && !table.mayBeCleared(call)) {
-                table.replicaExcuse(call, ring.now())
-                        .or(() -> excuse(call))
+                table.replicaToleranceReason(call, ring.now())
+                        .or(() -> toleranceReason(call))
                         .ifPresentOrElse(tally::skip, () -> owe(write));
             }
         }
         tally.examined(missing.size());
     }
 
-    private Optional<String> excuse(Call call) {
+    private Optional<String> toleranceReason(Call call) {
         var coordinator = ring.node(call.via());
         var timeout = coordinator.tuningAt(call.start()).requests().writeRequestTimeout();
         var hinted = call.end().plus(timeout).plus(HINTING);

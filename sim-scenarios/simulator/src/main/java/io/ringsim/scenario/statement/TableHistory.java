@@ -155,9 +155,9 @@ final class TableHistory {
                         .anyMatch(call -> call.kind() == Kind.DELETE && call.number() >= required.number()));
         var anomaly = required + " was acknowledged, but the read returns "
                 + source.map(write -> "v = " + write.number()).orElse("no row");
-        var excuse = isCurrent ? Optional.<String>empty() : excuse(required, read.start());
-        if (excuse.isPresent()) {
-            findings.tally.tolerate(read + ": " + anomaly, excuse.get());
+        var toleranceReason = isCurrent ? Optional.<String>empty() : toleranceReason(required, read.start());
+        if (toleranceReason.isPresent()) {
+            findings.tally.tolerate(read + ": " + anomaly, toleranceReason.get());
             return;
         }
         findings.tally.examined(1);
@@ -176,7 +176,7 @@ final class TableHistory {
     }
 
     /** Returns why a quorum can lack an acknowledged write or delete at the given time. */
-    Optional<String> excuse(Call mutation, Duration time) {
+    Optional<String> toleranceReason(Call mutation, Duration time) {
         for (var loss : losses) {
             var host = loss.process().get(0);
             if (!isBefore(mutation.start(), loss.at())
@@ -196,8 +196,8 @@ final class TableHistory {
     }
 
     /** Returns why a single replica can lack an acknowledged write or delete at the end of the run. */
-    Optional<String> replicaExcuse(Call mutation, Duration end) {
-        return excuse(mutation, end)
+    Optional<String> replicaToleranceReason(Call mutation, Duration end) {
+        return toleranceReason(mutation, end)
                 .or(() -> losses.stream()
                         .filter(loss -> loss.repaired().isEmpty()
                                 && isBefore(mutation.start(), loss.streamed().orElse(end))
@@ -302,9 +302,10 @@ final class TableHistory {
             if (!isDue.test(call) || (isInvalid && (call.kind() == Kind.CREATE || !certainlyExists(call)))) {
                 continue;
             }
-            var rivals = call.kind().changesTable() ? allChanges : changes;
+            var conflicting = call.kind().changesTable() ? allChanges : changes;
             if (!call.isAcknowledged()
-                    && rivals.stream().anyMatch(other -> other.number() != call.number() && overlaps(other, call))) {
+                    && conflicting.stream()
+                            .anyMatch(other -> other.number() != call.number() && overlaps(other, call))) {
                 tally.tolerate(call + " failed: " + call.response().error(), "a schema change was in progress");
             } else {
                 required.add(call);

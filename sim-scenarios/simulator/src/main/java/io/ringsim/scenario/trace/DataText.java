@@ -75,15 +75,16 @@ final class DataText {
         if (!partition.staticRow().isEmpty()) {
             parts.add("static row " + content(partition.staticRow()));
         }
-        var alike = new LinkedHashMap<Row, List<Bytes>>();
+        var keysByRow = new LinkedHashMap<Row, List<Bytes>>();
         for (var row : partition.rows()) {
-            alike.computeIfAbsent(
+            keysByRow
+                    .computeIfAbsent(
                             Row.of(Bytes.EMPTY, row.liveness(), row.deletion(), row.cells()), any -> new ArrayList<>())
                     .add(row.clustering());
         }
-        if (!alike.isEmpty()) {
+        if (!keysByRow.isEmpty()) {
             parts.add(abbreviations.list(
-                    alike.entrySet(), "; ", rows -> names("row", rows.getValue()) + " " + content(rows.getKey())));
+                    keysByRow.entrySet(), "; ", rows -> names("row", rows.getValue()) + " " + content(rows.getKey())));
         }
         return parts.isEmpty() ? "no data" : String.join("; ", parts);
     }

@@ -33,8 +33,8 @@ final class SweepSerializer extends SerializerWithStringManifest {
     public Object fromBinary(byte[] bytes, String manifest) throws NotSerializableException {
         try {
             return codec.read(Any.class, bytes).message();
-        } catch (UnreadableException garbled) {
-            throw new NotSerializableException(garbled.getMessage());
+        } catch (UnreadableException unreadable) {
+            throw new NotSerializableException(unreadable.getMessage());
         }
     }
 }

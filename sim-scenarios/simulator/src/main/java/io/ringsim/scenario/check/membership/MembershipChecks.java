@@ -212,8 +212,8 @@ public final class MembershipChecks implements RingListener {
         states++;
         view.endpoint(node)
                 .ifPresent(last -> StateRegressions.regression(last, next, view.wasEvicted(node))
-                        .map(why -> observer + " saw " + node + " go from " + text(last) + " to " + text(next) + " at "
-                                + Amounts.timestamp(now) + ", but " + why)
+                        .map(problem -> observer + " saw " + node + " go from " + text(last) + " to " + text(next)
+                                + " at " + Amounts.timestamp(now) + ", but " + problem)
                         .ifPresent(violation -> invariants.reportAlways(
                                 Check.STATE_NEVER_GOES_BACK, CheckResult.of(0, List.of(violation)))));
         judge(observer, view, node);
