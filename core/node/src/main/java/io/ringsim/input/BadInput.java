@@ -18,12 +18,12 @@ public final class BadInput extends RuntimeException {
 
     /** Creates an exception for an error that concerns the whole input rather than one line. */
     public static BadInput in(String name, String description, String remedy) {
-        return new BadInput(List.of(new Problem(name, 0, 0, 0, false, description, remedy, "")), 1);
+        return new BadInput(List.of(Problem.error(name, description, remedy)), 1);
     }
 
     /** Creates an exception for an error in one line. Line 0 stands for the whole input. */
     public static BadInput at(String name, int line, String description, String remedy) {
-        return new BadInput(List.of(new Problem(name, Math.max(0, line), 1, 0, false, description, remedy, "")), 1);
+        return new BadInput(List.of(Problem.error(name, Math.max(0, line), description, remedy)), 1);
     }
 
     /** Creates an exception for an error at a place in a source. */

@@ -14,6 +14,26 @@ public record Problem(
         String file, int line, int column, int length, boolean isWarning, String what, String remedy, String text) {
     private static final int WIDTH = 110;
 
+    /** Returns an error in a file or an option as a whole. */
+    public static Problem error(String name, String description, String remedy) {
+        return new Problem(name, 0, 0, 0, false, description, remedy, "");
+    }
+
+    /** Returns an error at a line of a file whose text is not quoted. */
+    public static Problem error(String name, int line, String description, String remedy) {
+        return new Problem(name, line, 1, 0, false, description, remedy, "");
+    }
+
+    /** Returns a warning about a file as a whole. */
+    public static Problem warning(String name, String description, String remedy) {
+        return new Problem(name, 0, 0, 0, true, description, remedy, "");
+    }
+
+    /** Returns a problem at the same place, with another description and remedy. */
+    public Problem reworded(String description, String otherRemedy) {
+        return new Problem(file, line, column, length, isWarning, description, otherRemedy, text);
+    }
+
     /** Returns the one-line form: {@code file:line:column: description; suggested fix}. */
     public String headline() {
         String place = line == 0 ? file : file + ":" + line + ":" + column;

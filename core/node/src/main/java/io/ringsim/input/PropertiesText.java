@@ -33,7 +33,7 @@ public final class PropertiesText {
                 add(file, first + 1, text.toString(), entries, problems);
             }
         } catch (IOException unreadable) {
-            problems.add(new Problem(file.toString(), 0, 1, 0, false, "cannot be read", remedy, ""));
+            problems.add(Problem.error(file.toString(), "cannot be read", remedy));
         }
         return entries;
     }
@@ -58,15 +58,11 @@ public final class PropertiesText {
         try {
             one.load(new StringReader(text));
         } catch (IllegalArgumentException e) {
-            problems.add(new Problem(
+            problems.add(Problem.error(
                     file.toString(),
                     line,
-                    1,
-                    0,
-                    false,
                     "\\u must be followed by four hexadecimal digits",
-                    "use \\\\ for a backslash",
-                    ""));
+                    "use \\\\ for a backslash"));
         }
         one.stringPropertyNames().forEach(key -> entries.add(new Entry(key, one.getProperty(key, ""), line)));
     }

@@ -56,15 +56,7 @@ final class SimpleAuthenticator {
     private Passwords.Form form() {
         var mode = system.getProperty(MODE, "PLAIN");
         if (!mode.equals("PLAIN") && !mode.equals("MD5")) {
-            problems.add(new Problem(
-                    "-D" + MODE,
-                    0,
-                    1,
-                    0,
-                    false,
-                    "'" + mode + "' is not a known password mode",
-                    "use PLAIN or MD5",
-                    ""));
+            problems.add(Problem.error("-D" + MODE, "'" + mode + "' is not a known password mode", "use PLAIN or MD5"));
             return Passwords.Form.PLAIN;
         }
         return Passwords.Form.valueOf(mode);

@@ -74,6 +74,6 @@ public final class UsersFile {
 
     /** Records an error without quoting the line, which contains a password. */
     public static void error(Path file, int line, String description, String remedy, Problems problems) {
-        problems.add(new Problem(file.toString(), line, 1, 0, false, description, remedy, ""));
+        problems.add(Problem.error(file.toString(), line, description, remedy));
     }
 }

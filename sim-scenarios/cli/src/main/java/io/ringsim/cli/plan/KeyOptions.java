@@ -56,7 +56,7 @@ final class KeyOptions {
             if (keys.get(i).equals("-") && file.isEmpty()) {
                 fromFile(shell.read("-"), read, problems);
             } else {
-                key(keys.get(i), new Problem("KEY " + (i + 1), 0, 0, 0, false, "", "", ""), problems)
+                key(keys.get(i), Problem.error("KEY " + (i + 1), "", ""), problems)
                         .ifPresent(read::add);
             }
         }
@@ -64,8 +64,7 @@ final class KeyOptions {
             fromFile(shell.read(file), read, problems);
         }
         if (read.isEmpty() && !problems.hasErrors()) {
-            problems.add(new Problem(
-                    "KEY", 0, 0, 0, false, "no key was given", "pass keys as arguments, or use --keys FILE", ""));
+            problems.add(Problem.error("KEY", "no key was given", "pass keys as arguments, or use --keys FILE"));
         }
         problems.throwIfAny();
         return read;
@@ -87,15 +86,8 @@ final class KeyOptions {
         }
         String digits = text.startsWith("0x") ? text.substring(2) : text;
         if (digits.length() % 2 != 0 || !digits.chars().allMatch(HexFormat::isHexDigit)) {
-            problems.add(new Problem(
-                    place.file(),
-                    place.line(),
-                    place.column(),
-                    place.length(),
-                    false,
-                    "'" + text + "' is not hexadecimal",
-                    "use two digits per byte, for example 0a1b",
-                    place.text()));
+            problems.add(
+                    place.reworded("'" + text + "' is not hexadecimal", "use two digits per byte, for example 0a1b"));
             return Optional.empty();
         }
         return Optional.of(new Key(text, HexFormat.of().parseHex(digits)));

@@ -156,15 +156,7 @@ final class ScenarioOptions {
 
     private static Problem suggestingVary(Problem error) {
         return error.file().matches("--set [^\\[{(]*,.*")
-                ? new Problem(
-                        error.file(),
-                        error.line(),
-                        error.column(),
-                        error.length(),
-                        false,
-                        error.what(),
-                        "to compare several values, use --vary instead of --set",
-                        error.text())
+                ? error.reworded(error.what(), "to compare several values, use --vary instead of --set")
                 : error;
     }
 

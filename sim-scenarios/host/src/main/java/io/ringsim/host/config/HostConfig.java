@@ -109,15 +109,10 @@ public record HostConfig(String name, HostSettings settings, Admin admin, Config
         keys.checkInternodeTls(whole.hasPath(STORAGE_CONF) ? "RINGSIM_JAVA_OPTS=-D" + ROOT + "." : "");
         if (!whole.getString(HostKeys.TRANSPORT).equals("tcp")
                 || !whole.getValue(ARTERY_TLS).equals(defaults.get().getValue(ARTERY_TLS))) {
-            problems.add(new Problem(
+            problems.add(Problem.error(
                     file.toString(),
-                    0,
-                    1,
-                    0,
-                    false,
                     "a host sets " + HostKeys.TRANSPORT + " and " + ARTERY_TLS + " itself",
-                    "remove them, and set " + ROOT + ".internode-tls, which covers messages and streamed files",
-                    ""));
+                    "remove them, and set " + ROOT + ".internode-tls, which covers messages and streamed files"));
         }
         var akka = akka(keys, whole, tls(settings).isPresent());
         var admin = new Admin(
@@ -126,15 +121,8 @@ public record HostConfig(String name, HostSettings settings, Admin admin, Config
         OpenPorts.warning(file, settings).ifPresent(problems::add);
         Stream.of(DOWNING_PROVIDER, "akka.cluster.split-brain-resolver")
                 .filter(key -> !whole.getValue(key).equals(defaults.get().getValue(key)))
-                .forEach(key -> problems.add(new Problem(
-                        file.toString(),
-                        0,
-                        1,
-                        0,
-                        true,
-                        key + " has no effect, because a partition downs no host",
-                        "remove it",
-                        "")));
+                .forEach(key -> problems.add(Problem.warning(
+                        file.toString(), key + " has no effect, because a partition downs no host", "remove it")));
         problems.throwIfAny();
         return new HostConfig(keys.text("name"), settings, admin, akka, problems.warnings());
     }

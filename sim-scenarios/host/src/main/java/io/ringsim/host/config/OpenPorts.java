@@ -21,14 +21,9 @@ public final class OpenPorts {
                         .isEmpty()) {
             return Optional.empty();
         }
-        return Optional.of(new Problem(
+        return Optional.of(Problem.warning(
                 file.toString(),
-                0,
-                1,
-                0,
-                true,
                 "authentication is enabled for clients, but the ports between hosts are open and unencrypted, so anyone who reaches them can read all data without a login",
-                "set ringsim.host.internode-tls.secret-file (see docs/guides/secure.md)",
-                ""));
+                "set ringsim.host.internode-tls.secret-file (see docs/guides/secure.md)"));
     }
 }

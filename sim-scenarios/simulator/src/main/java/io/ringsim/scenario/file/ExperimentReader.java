@@ -207,15 +207,7 @@ public final class ExperimentReader {
     private static Problem inVariants(Problem problem, List<String> variants) {
         String where = ", in the variant " + variants.get(0)
                 + (variants.size() == 1 ? "" : " and " + (variants.size() - 1) + " more");
-        return new Problem(
-                problem.file(),
-                problem.line(),
-                problem.column(),
-                problem.length(),
-                problem.isWarning(),
-                problem.what() + where,
-                problem.remedy(),
-                problem.text());
+        return problem.reworded(problem.what() + where, problem.remedy());
     }
 
     private void warnIfEqual(List<Variant> variants) {
