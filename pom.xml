@@ -84,6 +84,7 @@
     <jackson.pekko.version>2.21.6</jackson.pekko.version>
     <javadriver.version>4.19.3</javadriver.version>
     <akkapersistencecassandra.version>1.0.6</akkapersistencecassandra.version>
+    <immutables.version>2.12.2</immutables.version>
     <jimfs.version>1.3.1</jimfs.version>
     <jspecify.version>1.0.0</jspecify.version>
     <junit.version>5.14.4</junit.version>
@@ -504,6 +505,12 @@
       <artifactId>apiguardian-api</artifactId>
     </dependency>
     <dependency>
+      <groupId>org.immutables</groupId>
+      <artifactId>value-annotations</artifactId>
+      <version>${immutables.version}</version>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
       <groupId>org.junit.jupiter</groupId>
       <artifactId>junit-jupiter</artifactId>
       <scope>test</scope>
@@ -629,6 +636,14 @@
             <!-- Without a method handle for each concatenation, a ring starts a tenth sooner. -->
             <arg>-XDstringConcat=inline</arg>
           </compilerArgs>
+          <!-- Generates the methods that copy records; see CopyStyle. -->
+          <annotationProcessorPaths>
+            <path>
+              <groupId>org.immutables</groupId>
+              <artifactId>value</artifactId>
+              <version>${immutables.version}</version>
+            </path>
+          </annotationProcessorPaths>
         </configuration>
       </plugin>
       <plugin>
@@ -934,7 +949,7 @@
                 <arg>--should-stop=ifError=FLOW</arg>
                 <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/generated-sources/.* -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:HandleTestAssertionLibraries=true</arg>
               </compilerArgs>
-              <annotationProcessorPaths>
+              <annotationProcessorPaths combine.children="append">
                 <path>
                   <groupId>com.google.errorprone</groupId>
                   <artifactId>error_prone_core</artifactId>

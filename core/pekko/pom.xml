@@ -85,7 +85,6 @@
           <compilerArgs combine.self="override">
             <arg>-XDstringConcat=inline</arg>
           </compilerArgs>
-          <proc>none</proc>
         </configuration>
       </plugin>
     </plugins>

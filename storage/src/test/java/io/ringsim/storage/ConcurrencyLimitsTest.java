@@ -32,14 +32,14 @@ class ConcurrencyLimitsTest {
 
     private static EngineSettings limited(int reads, int writes) {
         return EngineSettings.simulated()
-                .with(new ResourceLimits(reads, writes, 0, 1 << 20, 1 << 20, Long.MAX_VALUE, new TreeMap<>()));
+                .withLimits(new ResourceLimits(reads, writes, 0, 1 << 20, 1 << 20, Long.MAX_VALUE, new TreeMap<>()));
     }
 
     @ParameterizedTest
     @CsvSource({"0,6", "2,2", "4,4"})
     void oneSyncAcknowledgesAtMostTheConcurrentWrites(int limit, int inFirstSync) {
-        var store =
-                world.rows(SimulatedDisk.empty(), limited(0, limit).with(new SyncMode.Group(Duration.ofSeconds(1))));
+        var store = world.rows(
+                SimulatedDisk.empty(), limited(0, limit).withSync(new SyncMode.Group(Duration.ofSeconds(1))));
         world.apply(store, 0, 1);
         var listener = world.listener(answers);
         for (int i = 0; i < REQUESTS; i++) {

@@ -32,8 +32,8 @@ import org.junit.jupiter.api.Test;
 /** Tests a store with a {@link Reserve} on a disk that has no free space. */
 class FullDiskTest {
     private static final TableId OTHER = new TableId("shop", "other");
-    private static final EngineSettings SETTINGS =
-            EngineSettings.defaults().with(CommitLogSettings.simulated().withSegmentSize(8 << 20));
+    private static final EngineSettings SETTINGS = EngineSettings.defaults()
+            .withCommitLog(CommitLogSettings.simulated().withSegmentSize(8 << 20));
 
     private final StoreWorld world = new StoreWorld();
     private SimulatedDisk disk = SimulatedDisk.empty();

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 class SnapshotsTest {
-    private static final EngineSettings BATCH = EngineSettings.simulated().with(SyncMode.batch());
+    private static final EngineSettings BATCH = EngineSettings.simulated().withSync(SyncMode.batch());
     private static final NodeId NODE = new NodeId("n1");
     private static final int ROWS = 20;
     private static final List<KeyspaceRanges> ALL = List.of(new KeyspaceRanges(
@@ -98,7 +98,9 @@ class SnapshotsTest {
         var both = new MultiDirectoryDisk(List.of(small, disk), Optional.empty());
         small.faults().noSpaceAbove(64 << 20);
         var store = world.rows(
-                both, disk, BATCH.with(new EngineSettings.AutoSnapshot(Duration.ofDays(1), small.freeBytes())));
+                both,
+                disk,
+                BATCH.withAutoSnapshot(new EngineSettings.AutoSnapshot(Duration.ofDays(1), small.freeBytes())));
         world.apply(store, 0, ROWS);
 
         drop(store);
@@ -147,7 +149,8 @@ class SnapshotsTest {
 
     @Test
     void aDropOnANearlyFullDiskSkipsTheSnapshot() throws IOException {
-        var store = storeWithRows(BATCH.with(new EngineSettings.AutoSnapshot(Duration.ofDays(1), disk.freeBytes())));
+        var store = storeWithRows(
+                BATCH.withAutoSnapshot(new EngineSettings.AutoSnapshot(Duration.ofDays(1), disk.freeBytes())));
 
         drop(store);
 

@@ -46,7 +46,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class StorageTest {
     private static final EngineSettings PERIODIC = EngineSettings.simulated();
-    private static final EngineSettings BATCH = PERIODIC.with(SyncMode.batch());
+    private static final EngineSettings BATCH = PERIODIC.withSync(SyncMode.batch());
     private static final int ROWS = 20;
 
     private final StoreWorld world = new StoreWorld();

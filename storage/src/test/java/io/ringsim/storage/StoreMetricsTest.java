@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 
 /** Tests the metrics of a store. */
 class StoreMetricsTest {
-    private static final EngineSettings BATCH = EngineSettings.simulated().with(SyncMode.batch());
+    private static final EngineSettings BATCH = EngineSettings.simulated().withSync(SyncMode.batch());
 
     private final StoreWorld world = new StoreWorld();
     private final SimulatedDisk disk = SimulatedDisk.empty();

@@ -1,9 +1,11 @@
 package io.ringsim.streaming;
 
 import io.ringsim.data.Amounts;
+import io.ringsim.runtime.copy.CopyStyle;
 import java.time.Duration;
 import java.util.Optional;
 import org.apiguardian.api.API;
+import org.immutables.value.Value;
 
 /**
  * The streaming settings of a node, named after their cassandra.yaml equivalents where those exist. Immutable. Start
@@ -20,6 +22,8 @@ import org.apiguardian.api.API;
  * @param chunks the chunk and window sizes for content sent over the messaging network
  */
 @API(status = API.Status.EXPERIMENTAL)
+@Value.Builder
+@CopyStyle
 public record StreamingSettings(
         StreamProtocol protocol,
         int maxStreamingRetries,
@@ -27,7 +31,8 @@ public record StreamingSettings(
         Throughput throughput,
         int streamingConnectionsPerHost,
         Timeouts timeouts,
-        Chunks chunks) {
+        Chunks chunks)
+        implements WithStreamingSettings {
     /** 200 Mbit/s in bytes per second. Cassandra 2.1 counts a megabit as 1024 * 1024 bits. */
     private static final long MEGABITS_200 = 200L * 1024 * 1024 / 8;
 
@@ -134,7 +139,7 @@ public record StreamingSettings(
     public static StreamingSettings defaults() {
         var retrying = profile21();
         var modern = profile41();
-        return retrying.withThroughput(MEBIBYTES_24, MEBIBYTES_24).with(modern.timeouts());
+        return retrying.withThroughput(MEBIBYTES_24, MEBIBYTES_24).withTimeouts(modern.timeouts());
     }
 
     /**
@@ -200,52 +205,7 @@ public record StreamingSettings(
      * @throws IllegalArgumentException if a limit is negative
      */
     public StreamingSettings withThroughput(long outbound, long interDc) {
-        return with(Throughput.of(outbound, interDc));
-    }
-
-    /** {@return a copy with the given rate limits} */
-    public StreamingSettings with(Throughput changed) {
-        return new StreamingSettings(
-                protocol, maxStreamingRetries, resumeRetries, changed, streamingConnectionsPerHost, timeouts, chunks);
-    }
-
-    /** {@return a copy with the given timeouts} */
-    public StreamingSettings with(Timeouts changed) {
-        return new StreamingSettings(
-                protocol, maxStreamingRetries, resumeRetries, throughput, streamingConnectionsPerHost, changed, chunks);
-    }
-
-    /** {@return a copy with the given chunk and window sizes} */
-    public StreamingSettings with(Chunks size) {
-        return new StreamingSettings(
-                protocol, maxStreamingRetries, resumeRetries, throughput, streamingConnectionsPerHost, timeouts, size);
-    }
-
-    /**
-     * {@return a copy with the given retry limit}
-     *
-     * @param max the maximum number of retries per session
-     * @throws IllegalArgumentException if the limit is negative
-     */
-    public StreamingSettings withRetries(int max) {
-        return new StreamingSettings(
-                protocol, max, resumeRetries, throughput, streamingConnectionsPerHost, timeouts, chunks);
-    }
-
-    /** {@return a copy with resumed retries enabled or disabled} */
-    public StreamingSettings withResumedRetries(boolean resume) {
-        return new StreamingSettings(
-                protocol, maxStreamingRetries, resume, throughput, streamingConnectionsPerHost, timeouts, chunks);
-    }
-
-    /**
-     * {@return a copy with the given number of sessions per peer}
-     *
-     * @throws IllegalArgumentException if the number is less than 1
-     */
-    public StreamingSettings withConnectionsPerHost(int sessions) {
-        return new StreamingSettings(
-                protocol, maxStreamingRetries, resumeRetries, throughput, sessions, timeouts, chunks);
+        return withThroughput(Throughput.of(outbound, interDc));
     }
 
     /** {@return the socket timeout, or zero if there is none} */
@@ -260,6 +220,6 @@ public record StreamingSettings(
      * @param timeout the new socket timeout, or zero for no timeout
      */
     public StreamingSettings withSocketTimeout(Duration timeout) {
-        return with(timeouts.withSocketTimeout(timeout));
+        return withTimeouts(timeouts.withSocketTimeout(timeout));
     }
 }

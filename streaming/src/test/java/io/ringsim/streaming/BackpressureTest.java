@@ -56,7 +56,7 @@ class BackpressureTest {
         int most = 1 << random.nextInt(14, 21);
         var chunks = new StreamingSettings.Chunks(most >> random.nextInt(5), most, random.nextLong(4L, 33L) * most);
         return (random.withProbability(0.5) ? StreamingSettings.profile21() : StreamingSettings.profile41())
-                .with(chunks);
+                .withChunks(chunks);
     }
 
     @ParameterizedTest
@@ -84,8 +84,8 @@ class BackpressureTest {
     void rowsAreReadNoFasterThanASlowDiskWritesThemAndAllArrive(long seed) {
         var random = Randomness.of(seed).fork("rows");
         var settings = settings(random)
-                .with(new StreamingSettings.Chunks(1 << 10, 4 << 10, random.nextLong(16L << 10, 64L << 10)));
-        var engine = EngineSettings.simulated().withEntireSSTables(random.withProbability(0.5));
+                .withChunks(new StreamingSettings.Chunks(1 << 10, 4 << 10, random.nextLong(16L << 10, 64L << 10)));
+        var engine = EngineSettings.simulated().withStreamEntireSSTables(random.withProbability(0.5));
         var disks = new RowDisks(List.of(ORDERS, ITEMS), engine, 300, 700);
         var inFlight = new InFlight();
         try (var ring = new StreamRing(

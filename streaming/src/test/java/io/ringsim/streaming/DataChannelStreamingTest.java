@@ -37,7 +37,7 @@ class DataChannelStreamingTest {
 
     static StreamingSettings settings(StreamProtocol protocol) {
         var settings = StreamingSettings.of(protocol);
-        return settings.with(Throughput.UNLIMITED);
+        return settings.withThroughput(Throughput.UNLIMITED);
     }
 
     static Finished move(RealNodes nodes, RealNodes.Running from, RealNodes.Running to, TokenRange range) {
@@ -74,7 +74,7 @@ class DataChannelStreamingTest {
     @Test
     void manyPeersSendAtOnceToOneThatAlsoSends() {
         try (var nodes = new RealNodes(directory)) {
-            var settings = settings(StreamProtocol.V2_1).withConnectionsPerHost(2);
+            var settings = settings(StreamProtocol.V2_1).withStreamingConnectionsPerHost(2);
             var target = nodes.start("n0", settings, nodes.channels());
             nodes.write(target, 0, 50, BYTES);
             TestProbe<RangeStreamer.Event> events = nodes.kit.createTestProbe();

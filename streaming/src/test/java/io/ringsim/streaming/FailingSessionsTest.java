@@ -257,7 +257,7 @@ class FailingSessionsTest {
     @Test
     void aPausedPeerTimesOut() {
         var settings = StreamingSettings.profile21()
-                .with(new StreamingSettings.Timeouts(
+                .withTimeouts(new StreamingSettings.Timeouts(
                         Duration.ofMinutes(10), Duration.ofMinutes(5), Duration.ofHours(12)));
         try (var ring = new StreamRing(12, settings, StorageSettings.defaults())) {
             var source = ring.start(1, table(ORDERS, 900_000_000, 4));
@@ -277,7 +277,8 @@ class FailingSessionsTest {
     @Test
     void aStalledSessionTimesOutEvenIfThePeerIsAlive() {
         var settings = StreamingSettings.profile21()
-                .with(new StreamingSettings.Timeouts(Duration.ofHours(1), Duration.ofMinutes(5), Duration.ofHours(2)));
+                .withTimeouts(new StreamingSettings.Timeouts(
+                        Duration.ofHours(1), Duration.ofMinutes(5), Duration.ofHours(2)));
         try (var ring = new StreamRing(13, settings, StorageSettings.defaults())) {
             var source = ring.start(1, table(ORDERS, 900_000_000, 4));
             var joiner = ring.start(2);

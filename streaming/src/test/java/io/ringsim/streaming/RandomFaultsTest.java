@@ -38,7 +38,7 @@ class RandomFaultsTest {
         var random = Randomness.of(seed).fork("faults");
         var settings = RandomStreams.settings(seed, random)
                 .withThroughput(random.pick(List.of(0L, 50_000L, 300_000L)), 0)
-                .with(new StreamingSettings.Chunks(64 << 10, 128 << 10, 512 << 10));
+                .withChunks(new StreamingSettings.Chunks(64 << 10, 128 << 10, 512 << 10));
         var storage = StorageSettings.defaults()
                 .withCapacity(random.pick(List.of(10_000_000L, Long.MAX_VALUE, Long.MAX_VALUE)));
         try (var ring = new StreamRing(seed, settings, storage)) {

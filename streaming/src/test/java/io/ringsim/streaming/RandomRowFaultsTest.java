@@ -43,8 +43,8 @@ class RandomRowFaultsTest {
         var random = Randomness.of(seed).fork("faults of rows");
         var settings = RandomStreams.settings(seed, random)
                 .withThroughput(random.pick(List.of(0L, 1_500L, 6_000L)), 0)
-                .with(new StreamingSettings.Chunks(1 << 10, 4 << 10, 16 << 10));
-        var engine = EngineSettings.simulated().withEntireSSTables(random.withProbability(0.5));
+                .withChunks(new StreamingSettings.Chunks(1 << 10, 4 << 10, 16 << 10));
+        var engine = EngineSettings.simulated().withStreamEntireSSTables(random.withProbability(0.5));
         var disks = new RowDisks(List.of(ORDERS, ITEMS), engine, KEYS, VALUE_BYTES);
         try (var ring = new StreamRing(seed, settings, NetworkSettings.defaults(), (any, node) -> disks.store(node))) {
             for (int i = 1; i <= 3; i++) {

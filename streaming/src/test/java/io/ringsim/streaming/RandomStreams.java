@@ -71,9 +71,9 @@ final class RandomStreams {
     /** Returns the settings of a random profile, with timeouts short enough for a test run. */
     static StreamingSettings settings(long seed, Randomness random) {
         return (seed % 2 == 0 ? StreamingSettings.profile21() : StreamingSettings.profile41())
-                .withConnectionsPerHost(1 + random.nextInt(2))
-                .withResumedRetries(random.withProbability(0.5))
-                .with(new StreamingSettings.Timeouts(
+                .withStreamingConnectionsPerHost(1 + random.nextInt(2))
+                .withResumeRetries(random.withProbability(0.5))
+                .withTimeouts(new StreamingSettings.Timeouts(
                         Duration.ofMinutes(10), Duration.ofMinutes(2), Duration.ofMinutes(40)));
     }
 

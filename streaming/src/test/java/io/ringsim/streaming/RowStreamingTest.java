@@ -42,7 +42,7 @@ class RowStreamingTest {
 
     private RowDisks disks = new RowDisks(
             List.of(ORDERS, ITEMS),
-            EngineSettings.simulated().withEntireSSTables(false).withStreamsSurvivingSchemaChanges(false),
+            EngineSettings.simulated().withStreamEntireSSTables(false).withStreamsSurviveSchemaChanges(false),
             600,
             1_000);
 
@@ -56,7 +56,7 @@ class RowStreamingTest {
 
     private static StreamingSettings settings(StreamProtocol protocol) {
         var settings = StreamingSettings.of(protocol);
-        return settings.with(SMALL);
+        return settings.withChunks(SMALL);
     }
 
     /** Makes n2 fetch a range from n1. */
@@ -77,7 +77,7 @@ class RowStreamingTest {
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 3})
     void aCorruptFileIsResumedAfterItsLastValidChunk(int damages) {
-        try (var ring = ring(settings(StreamProtocol.V2_1).withResumedRetries(true))) {
+        try (var ring = ring(settings(StreamProtocol.V2_1).withResumeRetries(true))) {
             long from = 100_000;
             ring.noise = chunk -> chunk.table().equals(ORDERS)
                             && chunk.sequence() == 0
@@ -110,7 +110,7 @@ class RowStreamingTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void aFileWithACorruptFrameLengthIsRetried(boolean resumes) {
-        try (var ring = ring(settings(StreamProtocol.V2_1).withResumedRetries(resumes))) {
+        try (var ring = ring(settings(StreamProtocol.V2_1).withResumeRetries(resumes))) {
             var isFirst = new AtomicBoolean(true);
             ring.noise = chunk -> isFirst.getAndSet(false) ? StreamRing.flipped(chunk, 1, 3) : chunk;
 

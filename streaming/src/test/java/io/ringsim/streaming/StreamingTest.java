@@ -105,7 +105,7 @@ class StreamingTest {
 
     @Test
     void aFullyRequestedSSTableIsStreamedEntireIfEnabled() {
-        var storage = StorageSettings.defaults().with(SizeModel.defaults().withEntireSSTables(true));
+        var storage = StorageSettings.defaults().withModel(SizeModel.defaults().withEntireSSTables(true));
         try (var ring = new StreamRing(4, StreamingSettings.profile41(), storage)) {
             var source = ring.start(1, table(ORDERS, 8_000_000, 2), table(ITEMS, 300_000, 1));
             var joiner = ring.start(2);
@@ -132,8 +132,8 @@ class StreamingTest {
 
     /** Sends 8 MB of entire SSTables to one node, and 4 MB of sections to another. */
     private static double secondsToSendBothKinds(Throughput throughput) {
-        var storage = StorageSettings.defaults().with(SizeModel.defaults().withEntireSSTables(true));
-        try (var ring = new StreamRing(4, StreamingSettings.defaults().with(throughput), storage)) {
+        var storage = StorageSettings.defaults().withModel(SizeModel.defaults().withEntireSSTables(true));
+        try (var ring = new StreamRing(4, StreamingSettings.defaults().withThroughput(throughput), storage)) {
             var source = ring.start(1, table(ORDERS, 8_000_000, 2));
             var whole = ring.start(2);
             var half = ring.start(3);
@@ -226,7 +226,7 @@ class StreamingTest {
 
     @Test
     void severalSessionsWithEachPeerShareTheRanges() {
-        var settings = StreamingSettings.profile21().withConnectionsPerHost(3);
+        var settings = StreamingSettings.profile21().withStreamingConnectionsPerHost(3);
         try (var ring = new StreamRing(10, settings, StorageSettings.defaults())) {
             var one = ring.start(1, table(ORDERS, 10_000_000, 2));
             var other = ring.start(2, table(ORDERS, 10_000_000, 2));

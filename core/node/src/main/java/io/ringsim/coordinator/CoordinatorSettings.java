@@ -1,8 +1,10 @@
 package io.ringsim.coordinator;
 
+import io.ringsim.runtime.copy.CopyStyle;
 import java.time.Duration;
 import java.util.stream.Stream;
 import org.apiguardian.api.API;
+import org.immutables.value.Value;
 
 /**
  * The timeouts and replication options of a coordinator. Immutable.
@@ -20,6 +22,8 @@ import org.apiguardian.api.API;
  * @param routing speculative retry and the dynamic snitch (default: both, as in profile {@code ringsim})
  */
 @API(status = API.Status.EXPERIMENTAL)
+@Value.Builder
+@CopyStyle
 public record CoordinatorSettings(
         Duration writeRequestTimeout,
         Duration readRequestTimeout,
@@ -27,7 +31,8 @@ public record CoordinatorSettings(
         HintSettings hints,
         ReadRepair readRepair,
         AcknowledgementRule acknowledgements,
-        ReadRouting routing) {
+        ReadRouting routing)
+        implements WithCoordinatorSettings {
     /**
      * Validates the timeouts.
      *
@@ -59,59 +64,5 @@ public record CoordinatorSettings(
      */
     public CoordinatorSettings withTimeout(Duration timeout) {
         return new CoordinatorSettings(timeout, timeout, timeout, hints, readRepair, acknowledgements, routing);
-    }
-
-    /** {@return a copy with the given timeout for writes, which must be positive} */
-    public CoordinatorSettings withWriteTimeout(Duration timeout) {
-        return new CoordinatorSettings(
-                timeout, readRequestTimeout, rangeRequestTimeout, hints, readRepair, acknowledgements, routing);
-    }
-
-    /** {@return a copy with the given timeout for reads, which must be positive} */
-    public CoordinatorSettings withReadTimeout(Duration timeout) {
-        return new CoordinatorSettings(
-                writeRequestTimeout, timeout, rangeRequestTimeout, hints, readRepair, acknowledgements, routing);
-    }
-
-    /** {@return a copy with the given timeout for range reads, which must be positive} */
-    public CoordinatorSettings withRangeTimeout(Duration timeout) {
-        return new CoordinatorSettings(
-                writeRequestTimeout, readRequestTimeout, timeout, hints, readRepair, acknowledgements, routing);
-    }
-
-    /** {@return a copy with the given hinted handoff settings} */
-    public CoordinatorSettings with(HintSettings other) {
-        return new CoordinatorSettings(
-                writeRequestTimeout,
-                readRequestTimeout,
-                rangeRequestTimeout,
-                other,
-                readRepair,
-                acknowledgements,
-                routing);
-    }
-
-    /** {@return a copy with the given background read repair settings} */
-    public CoordinatorSettings with(ReadRepair other) {
-        return new CoordinatorSettings(
-                writeRequestTimeout, readRequestTimeout, rangeRequestTimeout, hints, other, acknowledgements, routing);
-    }
-
-    /** {@return a copy with the given rule for pending replicas} */
-    public CoordinatorSettings with(AcknowledgementRule other) {
-        return new CoordinatorSettings(
-                writeRequestTimeout, readRequestTimeout, rangeRequestTimeout, hints, readRepair, other, routing);
-    }
-
-    /** {@return a copy with the given settings of speculative retry and the dynamic snitch} */
-    public CoordinatorSettings with(ReadRouting other) {
-        return new CoordinatorSettings(
-                writeRequestTimeout,
-                readRequestTimeout,
-                rangeRequestTimeout,
-                hints,
-                readRepair,
-                acknowledgements,
-                other);
     }
 }

@@ -1,8 +1,10 @@
 package io.ringsim.coordinator;
 
 import io.ringsim.data.SpeculativeRetry;
+import io.ringsim.runtime.copy.CopyStyle;
 import java.time.Duration;
 import org.apiguardian.api.API;
+import org.immutables.value.Value;
 
 /**
  * How a coordinator keeps slow replicas from delaying reads: speculative retry and the dynamic snitch. Immutable.
@@ -16,12 +18,15 @@ import org.apiguardian.api.API;
  *     positive ({@code dynamic_snitch_reset_interval})
  */
 @API(status = API.Status.EXPERIMENTAL)
+@Value.Builder
+@CopyStyle
 public record ReadRouting(
         Speculation speculation,
         SpeculativeRetry speculativeRetry,
         boolean dynamicSnitch,
         double badnessThreshold,
-        Duration resetInterval) {
+        Duration resetInterval)
+        implements WithReadRouting {
     /** The rules of speculative retry. */
     @API(status = API.Status.EXPERIMENTAL)
     public enum Speculation {
@@ -49,25 +54,5 @@ public record ReadRouting(
     public static ReadRouting defaults(Speculation speculation) {
         var policy = speculation == Speculation.NONE ? SpeculativeRetry.NEVER : SpeculativeRetry.DEFAULT;
         return new ReadRouting(speculation, policy, true, 1.0, Duration.ofMinutes(10));
-    }
-
-    /** {@return a copy with the given policy for the tables that a configuration defines} */
-    public ReadRouting with(SpeculativeRetry policy) {
-        return new ReadRouting(speculation, policy, dynamicSnitch, badnessThreshold, resetInterval);
-    }
-
-    /** {@return a copy with the dynamic snitch switched on or off} */
-    public ReadRouting withDynamicSnitch(boolean isEnabled) {
-        return new ReadRouting(speculation, speculativeRetry, isEnabled, badnessThreshold, resetInterval);
-    }
-
-    /** {@return a copy with the given badness threshold} */
-    public ReadRouting withBadnessThreshold(double threshold) {
-        return new ReadRouting(speculation, speculativeRetry, dynamicSnitch, threshold, resetInterval);
-    }
-
-    /** {@return a copy with the given reset interval} */
-    public ReadRouting withResetInterval(Duration interval) {
-        return new ReadRouting(speculation, speculativeRetry, dynamicSnitch, badnessThreshold, interval);
     }
 }

@@ -8,12 +8,13 @@ import io.ringsim.ring.Keyspace;
 import io.ringsim.ring.Location;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.RingView;
+import io.ringsim.runtime.copy.CopyStyle;
 import io.ringsim.schema.Schema;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Consumer;
 import org.apiguardian.api.API;
+import org.immutables.value.Value;
 
 /**
  * The startup settings of a node.
@@ -28,6 +29,8 @@ import org.apiguardian.api.API;
  * @param host the name of the node's host, which has at most one voter of the metadata log; by default the node's name
  */
 @API(status = API.Status.INTERNAL)
+@Value.Builder
+@CopyStyle
 public record NodeSettings(
         NodeId node,
         Location location,
@@ -39,7 +42,8 @@ public record NodeSettings(
         Duration loadBroadcastDelay,
         Duration loadBroadcastPeriod,
         Optional<Founding> founding,
-        String host) {
+        String host)
+        implements WithNodeSettings {
     public NodeSettings {
         keyspaces = List.copyOf(keyspaces);
         tables = List.copyOf(tables);
@@ -60,24 +64,8 @@ public record NodeSettings(
                 node.value());
     }
 
-    public NodeSettings withOperations(OperationSettings settings) {
-        return changed(copy -> copy.operations = settings);
-    }
-
-    public NodeSettings withTables(List<TableMetadata> all) {
-        return changed(copy -> copy.tables = all);
-    }
-
-    public NodeSettings withRequests(CoordinatorSettings other) {
-        return changed(copy -> copy.requests = other);
-    }
-
     public NodeSettings withFounding(Founding founders) {
-        return changed(copy -> copy.founding = Optional.of(founders));
-    }
-
-    public NodeSettings withHost(String name) {
-        return changed(copy -> copy.host = name);
+        return withFounding(Optional.of(founders));
     }
 
     /** Returns the schema that a ring is founded with. Afterwards, the metadata log has the schema. */
@@ -92,37 +80,5 @@ public record NodeSettings(
     /** Returns the schema version for the given keyspaces. Equal keyspaces yield equal versions. */
     public static String schemaOf(List<Keyspace> keyspaces) {
         return Integer.toHexString(keyspaces.toString().hashCode());
-    }
-
-    private NodeSettings changed(Consumer<Copy> change) {
-        var copy = new Copy();
-        change.accept(copy);
-        return new NodeSettings(
-                copy.node,
-                copy.location,
-                copy.emptyView,
-                copy.keyspaces,
-                copy.tables,
-                copy.operations,
-                copy.requests,
-                copy.loadBroadcastDelay,
-                copy.loadBroadcastPeriod,
-                copy.founding,
-                copy.host);
-    }
-
-    /** A mutable copy of the components. */
-    private final class Copy {
-        NodeId node = node();
-        Location location = location();
-        RingView emptyView = emptyView();
-        List<Keyspace> keyspaces = keyspaces();
-        List<TableMetadata> tables = tables();
-        OperationSettings operations = operations();
-        CoordinatorSettings requests = requests();
-        Duration loadBroadcastDelay = loadBroadcastDelay();
-        Duration loadBroadcastPeriod = loadBroadcastPeriod();
-        Optional<Founding> founding = founding();
-        String host = host();
     }
 }

@@ -6,11 +6,12 @@ import io.ringsim.ring.StreamSourcePolicy;
 import io.ringsim.ring.TopologyRules;
 import io.ringsim.ring.movement.SourceChoice;
 import io.ringsim.ring.movement.SourcePolicies;
+import io.ringsim.runtime.copy.CopyStyle;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.apiguardian.api.API;
+import org.immutables.value.Value;
 
 /**
  * The delays and rules of topology operations. Immutable.
@@ -36,6 +37,8 @@ import org.apiguardian.api.API;
  * @param rules the checks and system keyspaces of a Cassandra version (default {@link TopologyRules#RINGSIM})
  */
 @API(status = API.Status.EXPERIMENTAL)
+@Value.Builder
+@CopyStyle
 public record OperationSettings(
         Duration ringDelay,
         Duration replaceDelay,
@@ -47,7 +50,8 @@ public record OperationSettings(
         Optional<LegacyDelays> legacyDelays,
         boolean isTopologyLogged,
         boolean quorumSources,
-        TopologyRules rules) {
+        TopologyRules rules)
+        implements WithOperationSettings {
     /**
      * The delays that exist only in Cassandra 0.6. Immutable.
      *
@@ -110,21 +114,6 @@ public record OperationSettings(
         return isTopologyLogged ? Duration.ZERO : ringDelay;
     }
 
-    /** {@return a copy with the given ring delay} */
-    public OperationSettings withRingDelay(Duration delay) {
-        return changed(copy -> copy.ringDelay = delay);
-    }
-
-    /** {@return a copy with the given replace delay} */
-    public OperationSettings withReplaceDelay(Duration delay) {
-        return changed(copy -> copy.replaceDelay = delay);
-    }
-
-    /** {@return a copy with consistent range movement enabled or disabled} */
-    public OperationSettings withConsistentRangeMovement(boolean consistent) {
-        return changed(copy -> copy.consistentRangeMovement = consistent);
-    }
-
     /** Returns how long a decommissioned node gossips LEFT before it stops. It hands over its hints and batches meanwhile. */
     Duration leftDelay() {
         return isTopologyLogged
@@ -137,17 +126,17 @@ public record OperationSettings(
      * member, and streaming is not resumable.
      */
     public OperationSettings with(LegacyDelays delays) {
-        return withoutResumption().withTopologyByGossip().changed(copy -> copy.legacyDelays = Optional.of(delays));
+        return withoutResumption().withTopologyByGossip().withLegacyDelays(Optional.of(delays));
     }
 
     /** {@return a copy in which the retry of a failed operation streams all ranges again} */
     public OperationSettings withoutResumption() {
-        return changed(copy -> copy.resumable = false);
+        return withResumable(false);
     }
 
     /** {@return a copy in which {@code cassandra.reset_bootstrap_progress} has the given value} */
     public OperationSettings withResetBootstrapProgress(boolean reset) {
-        return changed(copy -> copy.resetBootstrapProgress = Optional.of(reset));
+        return withResetBootstrapProgress(Optional.of(reset));
     }
 
     /** Returns whether a failed join waits for the operator to decide about its progress (CASSANDRA-17679). */
@@ -157,22 +146,12 @@ public record OperationSettings(
 
     /** {@return a copy in which the topology comes from gossip, and no operation requires a majority} */
     public OperationSettings withTopologyByGossip() {
-        return changed(copy -> copy.isTopologyLogged = false);
+        return withIsTopologyLogged(false);
     }
 
     /** {@return a copy in which a replacement or removal streams each range from one replica, and needs a repair afterwards} */
     public OperationSettings withSingleSource() {
-        return changed(copy -> copy.quorumSources = false);
-    }
-
-    /** {@return a copy with the given stream source policy} */
-    public OperationSettings withSources(StreamSourcePolicy policy) {
-        return changed(copy -> copy.sources = policy);
-    }
-
-    /** {@return a copy with the checks and system keyspaces of another version} */
-    public OperationSettings with(TopologyRules other) {
-        return changed(copy -> copy.rules = other);
+        return withQuorumSources(false);
     }
 
     /**
@@ -183,37 +162,5 @@ public record OperationSettings(
     @API(status = API.Status.INTERNAL)
     public SourceChoice sourceChoice(boolean strict, Predicate<NodeId> alive) {
         return new SourceChoice(strict, alive, Proximity.BY_LOCATION, sources, rules);
-    }
-
-    private OperationSettings changed(Consumer<Copy> change) {
-        var copy = new Copy();
-        change.accept(copy);
-        return new OperationSettings(
-                copy.ringDelay,
-                copy.replaceDelay,
-                copy.batchlogTimeout,
-                copy.consistentRangeMovement,
-                copy.sources,
-                copy.resumable,
-                copy.resetBootstrapProgress,
-                copy.legacyDelays,
-                copy.isTopologyLogged,
-                copy.quorumSources,
-                copy.rules);
-    }
-
-    /** A mutable copy of the components. */
-    private final class Copy {
-        Duration ringDelay = ringDelay();
-        Duration replaceDelay = replaceDelay();
-        Duration batchlogTimeout = batchlogTimeout();
-        boolean consistentRangeMovement = consistentRangeMovement();
-        StreamSourcePolicy sources = sources();
-        boolean resumable = resumable();
-        Optional<Boolean> resetBootstrapProgress = resetBootstrapProgress();
-        Optional<LegacyDelays> legacyDelays = legacyDelays();
-        boolean isTopologyLogged = isTopologyLogged();
-        boolean quorumSources = quorumSources();
-        TopologyRules rules = rules();
     }
 }

@@ -164,7 +164,7 @@ class HintsTest {
     @Test
     void noHintsAreStoredAfterTheHintWindow() {
         try (var ring = new SmallRing(1, 3)) {
-            ring.requests = ring.requests.with(HintSettings.defaults().withWindow(Duration.ofMinutes(3)));
+            ring.requests = ring.requests.withHints(HintSettings.defaults().withWindow(Duration.ofMinutes(3)));
             ring.members(3);
             ring.crash("n3");
             ring.runFor(Duration.ofMinutes(4));
@@ -197,7 +197,7 @@ class HintsTest {
     @Test
     void hintDeliveryIsThrottled() {
         try (var ring = new SmallRing(1, 3)) {
-            ring.requests = ring.requests.with(
+            ring.requests = ring.requests.withHints(
                     new HintSettings(Duration.ofHours(3), 100, Duration.ofSeconds(10), 1 << 20, true));
             ring.members(3);
             ring.crash("n3");
@@ -213,7 +213,7 @@ class HintsTest {
     @Test
     void aThrottleOfZeroIsNoLimit() {
         try (var ring = new SmallRing(1, 3)) {
-            ring.requests = ring.requests.with(HintSettings.defaults().withThrottle(0));
+            ring.requests = ring.requests.withHints(HintSettings.defaults().withThrottle(0));
             ring.members(3);
             ring.crash("n3");
             ring.runFor(MINUTE);
@@ -233,8 +233,8 @@ class HintsTest {
     /** Returns a ring without a throttle, in which n3 is marked down. */
     private static SmallRing withoutN3(long maxBytes) {
         var ring = new SmallRing(1, 3);
-        ring.requests =
-                ring.requests.with(new HintSettings(Duration.ofHours(3), 0, Duration.ofSeconds(10), maxBytes, true));
+        ring.requests = ring.requests.withHints(
+                new HintSettings(Duration.ofHours(3), 0, Duration.ofSeconds(10), maxBytes, true));
         ring.members(3);
         ring.crash("n3");
         ring.runFor(MINUTE);

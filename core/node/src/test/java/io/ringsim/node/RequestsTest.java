@@ -223,7 +223,7 @@ class RequestsTest {
     void backgroundReadRepairUpdatesTheOtherReplicas() {
         for (var repairs : List.of(ReadRepair.ALWAYS, ReadRepair.SOME, ReadRepair.NONE)) {
             try (var ring = new SmallRing(1, 3)) {
-                ring.requests = ring.requests.with(repairs);
+                ring.requests = ring.requests.withReadRepair(repairs);
                 ring.members(5);
                 ring.write("n1", write(1), ConsistencyLevel.ALL);
                 ring.crash("n2");

@@ -29,7 +29,7 @@ class RepairTest {
 
     private static SmallRing ring() {
         var ring = new SmallRing(1, 3);
-        ring.requests = ring.requests.with(HintSettings.defaults().withWindow(Duration.ZERO));
+        ring.requests = ring.requests.withHints(HintSettings.defaults().withWindow(Duration.ZERO));
         ring.members(3);
         write(ring, 0, 40);
         ring.crash("n3");

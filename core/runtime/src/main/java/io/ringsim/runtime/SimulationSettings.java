@@ -1,10 +1,12 @@
 package io.ringsim.runtime;
 
+import io.ringsim.runtime.copy.CopyStyle;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
+import org.immutables.value.Value;
 
 /**
  * The settings of a {@link Simulation}. Start from {@link #defaults}; each method with a parameter returns a modified
@@ -23,6 +25,8 @@ import java.util.function.ToLongFunction;
  * @param injections the filter that selects which of the seed's delays and faults are injected
  * @param faults the kinds of random faults, without duplicates; unmodifiable, and empty for none
  */
+@Value.Builder
+@CopyStyle
 public record SimulationSettings(
         long seed,
         SchedulingPolicy policy,
@@ -81,18 +85,7 @@ public record SimulationSettings(
      * @param seed the seed of all random choices; 42 by default
      */
     public SimulationSettings seed(long seed) {
-        return new SimulationSettings(
-                seed,
-                policy,
-                delays,
-                strict,
-                stepLimit,
-                turnTimeout,
-                checkpointInterval,
-                digest,
-                recorder,
-                injections,
-                faults);
+        return copy().seed(seed).build();
     }
 
     /**
@@ -101,18 +94,7 @@ public record SimulationSettings(
      * @param policy the rule that chooses which ready actor runs next; {@link SchedulingPolicy#SEEDED} by default
      */
     public SimulationSettings policy(SchedulingPolicy policy) {
-        return new SimulationSettings(
-                seed,
-                policy,
-                delays,
-                strict,
-                stepLimit,
-                turnTimeout,
-                checkpointInterval,
-                digest,
-                recorder,
-                injections,
-                faults);
+        return copy().policy(policy).build();
     }
 
     /**
@@ -121,18 +103,7 @@ public record SimulationSettings(
      * @param delays the delays of messages, futures and timers; {@link Delays#NONE} by default
      */
     public SimulationSettings delays(Delays delays) {
-        return new SimulationSettings(
-                seed,
-                policy,
-                delays,
-                strict,
-                stepLimit,
-                turnTimeout,
-                checkpointInterval,
-                digest,
-                recorder,
-                injections,
-                faults);
+        return copy().delays(delays).build();
     }
 
     /**
@@ -141,18 +112,7 @@ public record SimulationSettings(
      * @param faults the kinds of faults to generate from the seed; none by default
      */
     public SimulationSettings faults(RandomFault... faults) {
-        return new SimulationSettings(
-                seed,
-                policy,
-                delays,
-                strict,
-                stepLimit,
-                turnTimeout,
-                checkpointInterval,
-                digest,
-                recorder,
-                injections,
-                List.of(faults));
+        return copy().faults(List.of(faults)).build();
     }
 
     /**
@@ -161,18 +121,7 @@ public record SimulationSettings(
      * @param strict whether creating the simulation fails without the agent; false by default
      */
     public SimulationSettings strict(boolean strict) {
-        return new SimulationSettings(
-                seed,
-                policy,
-                delays,
-                strict,
-                stepLimit,
-                turnTimeout,
-                checkpointInterval,
-                digest,
-                recorder,
-                injections,
-                faults);
+        return copy().strict(strict).build();
     }
 
     /**
@@ -181,18 +130,7 @@ public record SimulationSettings(
      * @param stepLimit the maximum number of steps per run call; at least 1, and 10 billion by default
      */
     public SimulationSettings stepLimit(long stepLimit) {
-        return new SimulationSettings(
-                seed,
-                policy,
-                delays,
-                strict,
-                stepLimit,
-                turnTimeout,
-                checkpointInterval,
-                digest,
-                recorder,
-                injections,
-                faults);
+        return copy().stepLimit(stepLimit).build();
     }
 
     /**
@@ -202,18 +140,7 @@ public record SimulationSettings(
      *     seconds by default
      */
     public SimulationSettings turnTimeout(Duration turnTimeout) {
-        return new SimulationSettings(
-                seed,
-                policy,
-                delays,
-                strict,
-                stepLimit,
-                turnTimeout,
-                checkpointInterval,
-                digest,
-                recorder,
-                injections,
-                faults);
+        return copy().turnTimeout(turnTimeout).build();
     }
 
     /**
@@ -222,8 +149,7 @@ public record SimulationSettings(
      * @param events the number of trace events between checkpoints; at least 1, and 1,000 by default
      */
     public SimulationSettings checkpointInterval(int events) {
-        return new SimulationSettings(
-                seed, policy, delays, strict, stepLimit, turnTimeout, events, digest, recorder, injections, faults);
+        return copy().checkpointInterval(events).build();
     }
 
     /**
@@ -232,18 +158,7 @@ public record SimulationSettings(
      * @param digest a deterministic hash function for message content; {@link #CLASS_ONLY} by default
      */
     public SimulationSettings digest(ToLongFunction<Object> digest) {
-        return new SimulationSettings(
-                seed,
-                policy,
-                delays,
-                strict,
-                stepLimit,
-                turnTimeout,
-                checkpointInterval,
-                digest,
-                recorder,
-                injections,
-                faults);
+        return copy().digest(digest).build();
     }
 
     /**
@@ -253,18 +168,7 @@ public record SimulationSettings(
      * @param injections accepts the injections to keep, usually by {@link Injection#id}; all by default
      */
     public SimulationSettings injections(Predicate<Injection> injections) {
-        return new SimulationSettings(
-                seed,
-                policy,
-                delays,
-                strict,
-                stepLimit,
-                turnTimeout,
-                checkpointInterval,
-                digest,
-                recorder,
-                injections,
-                faults);
+        return copy().injections(injections).build();
     }
 
     /**
@@ -273,17 +177,10 @@ public record SimulationSettings(
      * @param recorder the consumer of trace events, such as a {@link Recorder}; {@link #NO_RECORDER} by default
      */
     public SimulationSettings recorder(Consumer<Trace.Event> recorder) {
-        return new SimulationSettings(
-                seed,
-                policy,
-                delays,
-                strict,
-                stepLimit,
-                turnTimeout,
-                checkpointInterval,
-                digest,
-                recorder,
-                injections,
-                faults);
+        return copy().recorder(recorder).build();
+    }
+
+    private SimulationSettingsBuilder copy() {
+        return new SimulationSettingsBuilder().from(this);
     }
 }

@@ -3,6 +3,7 @@ package io.ringsim.gossip.cassandra;
 import io.ringsim.data.Amounts;
 import io.ringsim.gossip.FailureDetector;
 import io.ringsim.ring.NodeId;
+import io.ringsim.runtime.copy.CopyStyle;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -10,6 +11,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.apiguardian.api.API;
+import org.immutables.value.Value;
 
 /**
  * The settings of Cassandra's gossip protocol. Start from {@link #defaults} (Cassandra 2.1) or another profile.
@@ -23,6 +25,8 @@ import org.apiguardian.api.API;
  * @param rules the behavior that differs between Cassandra versions
  */
 @API(status = API.Status.EXPERIMENTAL)
+@Value.Builder
+@CopyStyle
 public record GossipSettings(
         List<NodeId> seeds,
         String clusterName,
@@ -30,7 +34,8 @@ public record GossipSettings(
         Duration interval,
         Timeouts timeouts,
         Rules rules,
-        FailureDetection failureDetection) {
+        FailureDetection failureDetection)
+        implements WithGossipSettings {
     private static final Duration RING_DELAY = Duration.ofSeconds(30);
     private static final Duration INTERVAL = Duration.ofSeconds(1);
 
@@ -112,13 +117,16 @@ public record GossipSettings(
      *     time; 5 s since 2.1
      * @param custom creates the detectors that replace phi accrual; empty by default
      */
+    @Value.Builder
+    @CopyStyle
     public record FailureDetection(
             double threshold,
             Duration first,
             Duration longest,
             int samples,
             Duration localPause,
-            Optional<Supplier<FailureDetector>> custom) {
+            Optional<Supplier<FailureDetector>> custom)
+            implements WithFailureDetection {
         /**
          * Creates failure detector settings.
          *
@@ -129,10 +137,6 @@ public record GossipSettings(
                 throw new IllegalArgumentException(
                         "phi_convict_threshold must be between 5 and 16, but is " + threshold);
             }
-        }
-
-        FailureDetection with(double otherThreshold) {
-            return new FailureDetection(otherThreshold, first, longest, samples, localPause, custom);
         }
 
         /** Also extends the local pause, because each longer round would otherwise count as a pause. */
@@ -238,35 +242,13 @@ public record GossipSettings(
                 8, INTERVAL.multipliedBy(2), INTERVAL.multipliedBy(2), 1_000, Duration.ofSeconds(5), Optional.empty());
     }
 
-    /** {@return a copy with the given seeds} */
-    public GossipSettings withSeeds(List<NodeId> nodes) {
-        return new GossipSettings(nodes, clusterName, partitioner, interval, timeouts, rules, failureDetection);
-    }
-
-    /**
-     * {@return a copy with the given cluster name}
-     *
-     * @param name a non-empty name; {@code Test Cluster} by default
-     */
-    public GossipSettings withClusterName(String name) {
-        return new GossipSettings(seeds, name, partitioner, interval, timeouts, rules, failureDetection);
-    }
-
-    /**
-     * {@return a copy with the given partitioner}
-     *
-     * @param name a non-empty name; {@code Murmur3Partitioner} by default
-     */
-    public GossipSettings withPartitioner(String name) {
-        return new GossipSettings(seeds, clusterName, name, interval, timeouts, rules, failureDetection);
-    }
-
     /**
      * {@return a copy with the given gossip interval} The failure detector's initial and maximum intervals are scaled
      * in proportion.
      *
      * @param other the time between gossip rounds; at least 1 ms, and 1 s by default
      */
+    @Override
     public GossipSettings withInterval(Duration other) {
         double factor = (double) other.toMillis() / interval.toMillis();
         return new GossipSettings(
@@ -293,7 +275,7 @@ public record GossipSettings(
                 scale.apply(timeouts.shadowGivesUp()),
                 timeouts.shutdown(),
                 timeouts.generationAhead());
-        return new GossipSettings(seeds, clusterName, partitioner, interval, scaled, rules, failureDetection);
+        return withTimeouts(scaled);
     }
 
     /**
@@ -303,8 +285,7 @@ public record GossipSettings(
      * @throws IllegalArgumentException if the threshold is out of range
      */
     public GossipSettings withThreshold(double phi) {
-        return new GossipSettings(
-                seeds, clusterName, partitioner, interval, timeouts, rules, failureDetection.with(phi));
+        return withFailureDetection(failureDetection.withThreshold(phi));
     }
 
     /**
@@ -313,20 +294,6 @@ public record GossipSettings(
      * @param detectors creates a detector for each peer that a node monitors
      */
     public GossipSettings withDetector(Supplier<FailureDetector> detectors) {
-        var old = failureDetection;
-        return new GossipSettings(
-                seeds,
-                clusterName,
-                partitioner,
-                interval,
-                timeouts,
-                rules,
-                new FailureDetection(
-                        old.threshold(),
-                        old.first(),
-                        old.longest(),
-                        old.samples(),
-                        old.localPause(),
-                        Optional.of(detectors)));
+        return withFailureDetection(failureDetection.withCustom(Optional.of(detectors)));
     }
 }

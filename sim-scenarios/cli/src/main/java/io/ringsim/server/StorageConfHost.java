@@ -373,13 +373,13 @@ public final class StorageConfHost {
                 mebi(MEMTABLE_THROUGHPUT), mebi(MEMTABLE_OPERATIONS), Duration.ofMinutes(conf.integer(MEMTABLE_AGE)));
         var fractions = new TreeMap<TableId, ResourceLimits.CacheFractions>();
         families().forEach(family -> fractions.put(family.table().id(), family.cacheFractions()));
-        return engine.with(conf.sync())
-                .with(memtables)
+        return engine.withSync(conf.sync())
+                .withMemtables(memtables)
                 .withMemory(memtableMemory())
                 .withCleanupThreshold(0.5)
-                .with(engine.commitLog().withSegmentSize(conf.segmentSize()))
-                .withEntireSSTables(false)
-                .with(new ResourceLimits(
+                .withCommitLog(engine.commitLog().withSegmentSize(conf.segmentSize()))
+                .withStreamEntireSSTables(false)
+                .withLimits(new ResourceLimits(
                         conf.integer(CONCURRENT_READS),
                         conf.integer(CONCURRENT_WRITES),
                         conf.integer(SLICED_BUFFER) << 10,
@@ -413,11 +413,11 @@ public final class StorageConfHost {
 
     private CoordinatorSettings requests(CoordinatorSettings requests) {
         return requests.withTimeout(Duration.ofMillis(conf.integer(RPC_TIMEOUT)))
-                .with(AcknowledgementRule.LEVEL_OF_ALL_TARGETS)
-                .with(Profile.V0_6.requests().routing())
-                .with(HintSettings.defaults()
+                .withAcknowledgements(AcknowledgementRule.LEVEL_OF_ALL_TARGETS)
+                .withRouting(Profile.V0_6.requests().routing())
+                .withHints(HintSettings.defaults()
                         .withoutRejections()
                         .withWindow(conf.flag(HINTED_HANDOFF) ? HintSettings.NO_WINDOW : Duration.ZERO))
-                .with(conf.flag(CONSISTENCY_CHECKS) ? ReadRepair.ALWAYS : ReadRepair.NONE);
+                .withReadRepair(conf.flag(CONSISTENCY_CHECKS) ? ReadRepair.ALWAYS : ReadRepair.NONE);
     }
 }

@@ -136,7 +136,7 @@ class LiveServerTest {
         assertThat(file.contains("fault: pause")).isEqualTo(!more.isEmpty());
         assertThat(seen).filteredOn(RunEvent.RequestEnded.class::isInstance).hasSize(2);
         assertThat(watched.subList(0, seen.size())).isEqualTo(seen);
-        assertThat(replay.took(Duration.ZERO)).isEqualTo(live.took(Duration.ZERO));
+        assertThat(replay.withWallTime(Duration.ZERO)).isEqualTo(live.withWallTime(Duration.ZERO));
         assertThat(replay.outcome()).as(replay.reason()).isEqualTo(RunResult.Verdict.PASSED);
     }
 

@@ -552,7 +552,7 @@ public final class HostKeys {
     /** Returns the settings of a configuration without keys. The profile selects only the streaming protocol. */
     private static Tuning defaults(Profile profile) {
         var usual = Tuning.defaults();
-        return usual.with(profile.streaming().with(usual.streaming().throughput()));
+        return usual.with(profile.streaming().withThroughput(usual.streaming().throughput()));
     }
 
     /** Returns the values of the {@link SettingTable} as keys of {@code ringsim.host}. */
@@ -564,8 +564,8 @@ public final class HostKeys {
     private Tuning tuning() {
         var profile = profile();
         var tuning = defaults(profile)
-                .with(engine().withStreamsSurvivingSchemaChanges(profile == Profile.RINGSIM)
-                        .withProtectedPaxosState(profile == Profile.RINGSIM));
+                .with(engine().withStreamsSurviveSchemaChanges(profile == Profile.RINGSIM)
+                        .withProtectsPaxosState(profile == Profile.RINGSIM));
         for (var setting : SettingTable.ofRealNodes()) {
             tuning = read(setting, tuning, profile);
             if (setting.equals(SettingTable.STREAM_THROUGHPUT)) {
@@ -596,8 +596,8 @@ public final class HostKeys {
     /** Reads the settings of the storage engine that scenarios lack, or spell differently. */
     private EngineSettings engine() {
         var engine = EngineSettings.defaults();
-        return engine.with(read("commitlog-sync", engine.sync(), this::sync, "use periodic, batch or group"))
-                .with(read("commitlog-damage", engine.commitLog(), this::commitLog, "use stop or skip"))
+        return engine.withSync(read("commitlog-sync", engine.sync(), this::sync, "use periodic, batch or group"))
+                .withCommitLog(read("commitlog-damage", engine.commitLog(), this::commitLog, "use stop or skip"))
                 .withMemory(read(
                         "memtable-space",
                         engine.memory(),
@@ -609,8 +609,8 @@ public final class HostKeys {
         var damage = config.getString("commitlog-damage");
         var settings = EngineSettings.defaults().commitLog();
         return switch (damage) {
-            case "stop" -> settings.onCorruption(ReplayPolicy.STOP);
-            case "skip" -> settings.onCorruption(ReplayPolicy.SKIP);
+            case "stop" -> settings.withOnCorruption(ReplayPolicy.STOP);
+            case "skip" -> settings.withOnCorruption(ReplayPolicy.SKIP);
             default -> throw new IllegalArgumentException("'" + damage + "' is not a valid policy");
         };
     }

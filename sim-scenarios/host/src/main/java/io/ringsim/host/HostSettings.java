@@ -11,6 +11,7 @@ import io.ringsim.ring.Location;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Partitioner;
 import io.ringsim.ring.Token;
+import io.ringsim.runtime.copy.CopyStyle;
 import io.ringsim.storage.engine.EngineSettings;
 import io.ringsim.streaming.StreamingSettings;
 import io.ringsim.streaming.channel.DataChannelSettings;
@@ -23,6 +24,7 @@ import java.util.OptionalInt;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.apiguardian.api.API;
+import org.immutables.value.Value;
 
 /**
  * The settings of a {@link RingHost}. Start with {@link #create}, and change values with the {@code with} methods.
@@ -42,6 +44,8 @@ import org.apiguardian.api.API;
  * @param role the Akka Cluster role of the members that store data. If empty (the default), every member may. Without a
  *     cluster, the host stores data whatever the role is
  */
+@Value.Builder
+@CopyStyle
 public record HostSettings(
         RingSettings ring,
         Location location,
@@ -311,18 +315,9 @@ public record HostSettings(
                     "a host needs a name of letters, digits, '.', '_' and '-', and at least one node, not '" + host
                             + "' and " + count);
         }
-        return new HostSettings(
-                ring,
-                location,
-                Collections.emptySortedMap(),
-                directory,
-                named(host, count),
-                joining,
-                tuning,
-                channels,
-                warnings,
-                clients,
-                role);
+        return copy().locations(Collections.emptySortedMap())
+                .nodes(named(host, count))
+                .build();
     }
 
     /**
@@ -331,8 +326,7 @@ public record HostSettings(
      * @param changed the directory, which is created if it does not exist
      */
     public HostSettings withDirectory(Path changed) {
-        return new HostSettings(
-                ring, location, locations, changed, nodes, joining, tuning, channels, warnings, clients, role);
+        return copy().directory(changed).build();
     }
 
     /**
@@ -341,8 +335,7 @@ public record HostSettings(
      * @param changed the location, which must not change once the nodes are members
      */
     public HostSettings withLocation(Location changed) {
-        return new HostSettings(
-                ring, changed, locations, directory, nodes, joining, tuning, channels, warnings, clients, role);
+        return copy().location(changed).build();
     }
 
     /**
@@ -351,18 +344,7 @@ public record HostSettings(
      * @param changed the role, the same on all members; an empty string lets every member store data
      */
     public HostSettings withRole(String changed) {
-        return new HostSettings(
-                ring,
-                location,
-                locations,
-                directory,
-                nodes,
-                joining,
-                tuning,
-                channels,
-                warnings,
-                clients,
-                Optional.of(changed).filter(name -> !name.isEmpty()));
+        return copy().role(Optional.of(changed).filter(name -> !name.isEmpty())).build();
     }
 
     private static SortedMap<NodeId, List<Token>> named(String host, int count) {
@@ -375,20 +357,17 @@ public record HostSettings(
 
     /** {@return a copy with other ring settings} */
     public HostSettings with(RingSettings changed) {
-        return new HostSettings(
-                changed, location, locations, directory, nodes, joining, tuning, channels, warnings, clients, role);
+        return copy().ring(changed).build();
     }
 
     /** {@return a copy with other settings for joining nodes} */
     public HostSettings with(Joining changed) {
-        return new HostSettings(
-                ring, location, locations, directory, nodes, changed, tuning, channels, warnings, clients, role);
+        return copy().joining(changed).build();
     }
 
     /** {@return a copy with other settings for all subsystems} */
     public HostSettings with(Tuning changed) {
-        return new HostSettings(
-                ring, location, locations, directory, nodes, joining, changed, channels, warnings, clients, role);
+        return copy().tuning(changed).build();
     }
 
     /** {@return a copy with other storage engine settings} */
@@ -413,8 +392,7 @@ public record HostSettings(
 
     /** {@return a copy with other thresholds for disk warnings} */
     public HostSettings with(DiskWarnings changed) {
-        return new HostSettings(
-                ring, location, locations, directory, nodes, joining, tuning, channels, changed, clients, role);
+        return copy().warnings(changed).build();
     }
 
     /**
@@ -425,8 +403,7 @@ public record HostSettings(
     public HostSettings withTokens(SortedMap<NodeId, List<Token>> tokens) {
         var all = new TreeMap<>(nodes);
         all.replaceAll((node, own) -> tokens.getOrDefault(node, own));
-        return new HostSettings(
-                ring, location, locations, directory, all, joining, tuning, channels, warnings, clients, role);
+        return copy().nodes(all).build();
     }
 
     /**
@@ -444,23 +421,15 @@ public record HostSettings(
     }
 
     private HostSettings withChannels(Optional<DataChannelSettings> changed) {
-        return new HostSettings(
-                ring, location, locations, directory, nodes, joining, tuning, changed, warnings, clients, role);
+        return copy().channels(changed).build();
     }
 
     /** {@return a copy whose nodes accept CQL clients} */
     public HostSettings with(ClientPorts ports) {
-        return new HostSettings(
-                ring,
-                location,
-                locations,
-                directory,
-                nodes,
-                joining,
-                tuning,
-                channels,
-                warnings,
-                Optional.of(ports),
-                role);
+        return copy().clients(Optional.of(ports)).build();
+    }
+
+    private HostSettingsBuilder copy() {
+        return new HostSettingsBuilder().from(this);
     }
 }

@@ -139,7 +139,7 @@ final class HostWiring implements Subsystems {
                 disk.nanos(),
                 settings.ring().partitioner(),
                 settings.ring().schema(),
-                engine.with(new EngineSettings.AutoSnapshot(
+                engine.withAutoSnapshot(new EngineSettings.AutoSnapshot(
                         engine.autoSnapshot().ttl(), settings.warnings().freeBytes())),
                 new SSTableWriter.Options(blocking::execute, false),
                 schema -> DescribeExecution.script(schema, settings.ring().partitioner()),

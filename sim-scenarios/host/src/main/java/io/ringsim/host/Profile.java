@@ -104,8 +104,8 @@ public enum Profile {
             // CASSANDRA-10992 removed retries, and CASSANDRA-11841 replaced the socket timeout with keep-alives.
             case V3_11 ->
                 StreamingSettings.profile21()
-                        .withRetries(0)
-                        .with(StreamingSettings.profile41().timeouts())
+                        .withMaxStreamingRetries(0)
+                        .withTimeouts(StreamingSettings.profile41().timeouts())
                         .withThroughput(MEGABITS_200, MEGABITS_200);
             case V4_0 -> StreamingSettings.profile41().withThroughput(MEGABITS_200, MEGABITS_200);
             case V4_1, V5_0 -> StreamingSettings.profile41();
@@ -126,12 +126,12 @@ public enum Profile {
                 cassandra
                         .withConsistentRangeMovement(false)
                         .with(OperationSettings.LegacyDelays.DEFAULTS)
-                        .with(TopologyRules.V0_6);
+                        .withRules(TopologyRules.V0_6);
             // Bootstraps are resumable since 2.2 (CASSANDRA-8838), rebuilds and decommissions since 3.x.
-            case V2_1 -> cassandra.with(TopologyRules.V2_1).withoutResumption();
-            case V3_11 -> cassandra.with(TopologyRules.V3_11);
-            case V4_0, V4_1 -> cassandra.with(TopologyRules.V4_0);
-            case V5_0 -> cassandra.with(TopologyRules.V5_0);
+            case V2_1 -> cassandra.withRules(TopologyRules.V2_1).withoutResumption();
+            case V3_11 -> cassandra.withRules(TopologyRules.V3_11);
+            case V4_0, V4_1 -> cassandra.withRules(TopologyRules.V4_0);
+            case V5_0 -> cassandra.withRules(TopologyRules.V5_0);
         };
     }
 
@@ -139,15 +139,16 @@ public enum Profile {
     public CoordinatorSettings requests() {
         var routing = ReadRouting.defaults(ReadRouting.Speculation.UNBOUNDED);
         var modern = CoordinatorSettings.defaults()
-                .with(routing)
-                .with(HintSettings.defaults().withoutRejections());
+                .withRouting(routing)
+                .withHints(HintSettings.defaults().withoutRejections());
         return switch (this) {
             case V0_6 ->
-                modern.with(AcknowledgementRule.LEVEL_OF_ALL_TARGETS)
-                        .with(modern.hints().withWindow(HintSettings.NO_WINDOW))
-                        .with(ReadRepair.ALWAYS)
-                        .with(ReadRouting.defaults(ReadRouting.Speculation.NONE).withDynamicSnitch(false));
-            case V2_1, V3_11 -> modern.with(ReadRepair.SOME).with(routing.withBadnessThreshold(0.1));
+                modern.withAcknowledgements(AcknowledgementRule.LEVEL_OF_ALL_TARGETS)
+                        .withHints(modern.hints().withWindow(HintSettings.NO_WINDOW))
+                        .withReadRepair(ReadRepair.ALWAYS)
+                        .withRouting(ReadRouting.defaults(ReadRouting.Speculation.NONE)
+                                .withDynamicSnitch(false));
+            case V2_1, V3_11 -> modern.withReadRepair(ReadRepair.SOME).withRouting(routing.withBadnessThreshold(0.1));
             case V4_0, V4_1, V5_0 -> modern;
             case RINGSIM -> CoordinatorSettings.defaults();
         };

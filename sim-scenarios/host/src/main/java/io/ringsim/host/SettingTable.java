@@ -68,7 +68,7 @@ public final class SettingTable {
             "Whether an SSTable is sent entirely if one receiver requests all of its ranges.",
             List.of("false"),
             tuning -> tuning.engine().streamEntireSSTables(),
-            (tuning, entire) -> tuning.with(tuning.engine().withEntireSSTables(entire)),
+            (tuning, entire) -> tuning.with(tuning.engine().withStreamEntireSSTables(entire)),
             SettingTable::checkEntireSSTables);
 
     public static final Setting<Optional<Long>> ENTIRE_THROUGHPUT = add(
@@ -95,7 +95,7 @@ public final class SettingTable {
             "How often a session may request a file again. Profiles 3.11 and later never retry, and accept only 0.",
             List.of("0", "1", "10"),
             tuning -> tuning.streaming().maxStreamingRetries(),
-            (tuning, retries) -> tuning.with(tuning.streaming().withRetries(retries)),
+            (tuning, retries) -> tuning.with(tuning.streaming().withMaxStreamingRetries(retries)),
             (profile, retries) -> checkRetries(profile));
 
     public static final Setting<Boolean> RESUME_STREAMING_RETRIES = add(
@@ -104,7 +104,7 @@ public final class SettingTable {
             "Whether a retried file resumes at the offset where it failed. Cassandra has no such setting.",
             List.of("true"),
             tuning -> tuning.streaming().resumeRetries(),
-            (tuning, resume) -> tuning.with(tuning.streaming().withResumedRetries(resume)),
+            (tuning, resume) -> tuning.with(tuning.streaming().withResumeRetries(resume)),
             (profile, resume) -> checkRetries(profile));
 
     public static final Setting<Integer> STREAMING_CONNECTIONS = add(
@@ -113,7 +113,7 @@ public final class SettingTable {
             "The number of stream sessions with each peer.",
             List.of("2", "3"),
             tuning -> tuning.streaming().streamingConnectionsPerHost(),
-            (tuning, sessions) -> tuning.with(tuning.streaming().withConnectionsPerHost(sessions)));
+            (tuning, sessions) -> tuning.with(tuning.streaming().withStreamingConnectionsPerHost(sessions)));
 
     public static final Setting<Duration> STREAMING_SOCKET_TIMEOUT = add(
             "streaming_socket_timeout",
@@ -153,7 +153,7 @@ public final class SettingTable {
             "How long a coordinator waits for the replicas of a write.",
             List.of("200ms", "1s", "4s"),
             tuning -> tuning.requests().writeRequestTimeout(),
-            (tuning, timeout) -> tuning.with(tuning.requests().withWriteTimeout(timeout)));
+            (tuning, timeout) -> tuning.with(tuning.requests().withWriteRequestTimeout(timeout)));
 
     public static final Setting<Duration> READ_REQUEST_TIMEOUT = add(
             "read_request_timeout",
@@ -161,7 +161,7 @@ public final class SettingTable {
             "How long a coordinator waits for the replicas of a read.",
             List.of("200ms", "1s"),
             tuning -> tuning.requests().readRequestTimeout(),
-            (tuning, timeout) -> tuning.with(tuning.requests().withReadTimeout(timeout)));
+            (tuning, timeout) -> tuning.with(tuning.requests().withReadRequestTimeout(timeout)));
 
     public static final Setting<Duration> RANGE_REQUEST_TIMEOUT = add(
             "range_request_timeout",
@@ -169,7 +169,7 @@ public final class SettingTable {
             "How long a coordinator waits for the replicas of one page of a range read.",
             List.of("4s", "6s"),
             tuning -> tuning.requests().rangeRequestTimeout(),
-            (tuning, timeout) -> tuning.with(tuning.requests().withRangeTimeout(timeout)));
+            (tuning, timeout) -> tuning.with(tuning.requests().withRangeRequestTimeout(timeout)));
 
     public static final Setting<Duration> MAX_HINT_WINDOW = add(
             "max_hint_window",
@@ -177,8 +177,8 @@ public final class SettingTable {
             "How long hints are stored for a node that is down. `0s` disables hints.",
             List.of("0s", "30m", "1h"),
             tuning -> tuning.requests().hints().window(),
-            (tuning, window) ->
-                    tuning.with(tuning.requests().with(tuning.requests().hints().withWindow(window))));
+            (tuning, window) -> tuning.with(
+                    tuning.requests().withHints(tuning.requests().hints().withWindow(window))));
 
     public static final Setting<Long> HINTED_HANDOFF_THROTTLE = add(
             "hinted_handoff_throttle",
@@ -186,8 +186,8 @@ public final class SettingTable {
             "The throttle for hint delivery. Each node divides it by the number of other nodes.",
             List.of("2KiB/s", "16KiB/s"),
             tuning -> tuning.requests().hints().bytesPerSecond(),
-            (tuning, rate) ->
-                    tuning.with(tuning.requests().with(tuning.requests().hints().withThrottle(rate))));
+            (tuning, rate) -> tuning.with(
+                    tuning.requests().withHints(tuning.requests().hints().withThrottle(rate))));
 
     public static final Setting<Double> READ_REPAIR_CHANCE = add(
             "read_repair_chance",
@@ -195,8 +195,8 @@ public final class SettingTable {
             "The probability that a read also compares the replicas that it did not need. Except in profile 0.6, only those in the coordinator's datacenter are compared.",
             List.of("0%", "0%", "10%", "100%"),
             tuning -> tuning.requests().readRepair().probability(),
-            (tuning, probability) -> tuning.with(
-                    tuning.requests().with(tuning.requests().readRepair().withProbability(probability))));
+            (tuning, probability) -> tuning.with(tuning.requests()
+                    .withReadRepair(tuning.requests().readRepair().withProbability(probability))));
 
     public static final Setting<SpeculativeRetry> SPECULATIVE_RETRY = add(
             "speculative_retry",
@@ -204,7 +204,7 @@ public final class SettingTable {
             "When a read asks one more replica: at a percentile of the table's latency (`99p`), after a time (`50ms`), `MIN(99p,50ms)`, `MAX(99p,50ms)`, `ALWAYS` or `NONE`. A table that CQL creates has its own option.",
             List.of("NONE", "ALWAYS", "50p", "1ms"),
             tuning -> routing(tuning).speculativeRetry(),
-            (tuning, policy) -> with(tuning, routing(tuning).with(policy)),
+            (tuning, policy) -> with(tuning, routing(tuning).withSpeculativeRetry(policy)),
             (profile, policy) -> checkSpeculation(profile));
 
     public static final Setting<Boolean> DYNAMIC_SNITCH = add(
@@ -237,7 +237,7 @@ public final class SettingTable {
             "When the commit log is fsynced. With `periodic(10s)`, a crash loses the writes since the last fsync. `batch` and `group(15ms)` fsync before they acknowledge.",
             List.of("batch", "batch", "batch", "group(15ms)", "periodic(1s)"),
             tuning -> tuning.engine().sync(),
-            (tuning, mode) -> tuning.with(tuning.engine().with(mode)));
+            (tuning, mode) -> tuning.with(tuning.engine().withSync(mode)));
 
     public static final Setting<Long> COMPACTION_THROUGHPUT = add(
             "compaction_throughput",
@@ -261,8 +261,8 @@ public final class SettingTable {
             "The size of a commit log segment. A mutation may take up to half of it.",
             List.of("4KiB", "8KiB", "16KiB", "32KiB", "64KiB"),
             tuning -> (long) tuning.engine().commitLog().segmentSize(),
-            (tuning, bytes) ->
-                    tuning.with(tuning.engine().with(tuning.engine().commitLog().withSegmentSize(bytes.intValue()))));
+            (tuning, bytes) -> tuning.with(
+                    tuning.engine().withCommitLog(tuning.engine().commitLog().withSegmentSize(bytes.intValue()))));
 
     public static final Setting<Duration> COMMITLOG_APPEND_DELAY = add(
             "storage.commitlog_append_delay",
@@ -270,8 +270,8 @@ public final class SettingTable {
             "The time that each write waits between the commit log and the memtable. With a delay, a flush can find running writes, and waits for them.",
             List.of("1ms", "20ms"),
             tuning -> tuning.engine().commitLog().appendDelay(),
-            (tuning, delay) ->
-                    tuning.with(tuning.engine().with(tuning.engine().commitLog().withAppendDelay(delay))));
+            (tuning, delay) -> tuning.with(
+                    tuning.engine().withCommitLog(tuning.engine().commitLog().withAppendDelay(delay))));
 
     public static final Setting<Integer> MIN_THRESHOLD = add(
             "storage.min_threshold",
@@ -287,7 +287,7 @@ public final class SettingTable {
             "How long a node keeps the snapshot that it takes before DROP and TRUNCATE. `0s` disables these snapshots.",
             List.of("0s", "1m"),
             tuning -> tuning.engine().autoSnapshot().ttl(),
-            (tuning, ttl) -> tuning.with(tuning.engine().with(new EngineSettings.AutoSnapshot(ttl, 0))));
+            (tuning, ttl) -> tuning.with(tuning.engine().withAutoSnapshot(new EngineSettings.AutoSnapshot(ttl, 0))));
 
     private SettingTable() {}
 
@@ -361,7 +361,7 @@ public final class SettingTable {
     }
 
     private static Tuning with(Tuning tuning, ReadRouting routing) {
-        return tuning.with(tuning.requests().with(routing));
+        return tuning.with(tuning.requests().withRouting(routing));
     }
 
     private static void checkEntireSSTables(Profile profile, boolean entire) {
@@ -385,7 +385,7 @@ public final class SettingTable {
     }
 
     private static Tuning with(Tuning tuning, Throughput limits) {
-        return tuning.with(tuning.streaming().with(limits));
+        return tuning.with(tuning.streaming().withThroughput(limits));
     }
 
     /** If only one limit of entire SSTables is set, the other equals its counterpart for sections. */
@@ -400,7 +400,7 @@ public final class SettingTable {
     private static Tuning withMemtable(Tuning tuning, long bytes) {
         var old = tuning.engine().memtables();
         return withTiers(
-                tuning.with(tuning.engine().with(new MemtableLimits(bytes, old.operations(), old.age()))),
+                tuning.with(tuning.engine().withMemtables(new MemtableLimits(bytes, old.operations(), old.age()))),
                 tiers(tuning).minThreshold(),
                 Math.min(SizeTiered.defaults().minSSTableSize(), bytes));
     }
@@ -417,7 +417,7 @@ public final class SettingTable {
 
     private static Tuning withCompaction(Tuning tuning, SizeTiered tiers, long rate) {
         var engine = tuning.engine();
-        return tuning.with(
-                engine.with(new CompactionSettings(tiers, engine.compaction().automatic(), rate)));
+        return tuning.with(engine.withCompaction(
+                new CompactionSettings(tiers, engine.compaction().automatic(), rate)));
     }
 }

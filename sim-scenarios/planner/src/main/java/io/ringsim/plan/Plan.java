@@ -8,6 +8,7 @@ import io.ringsim.operation.Request;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Token;
 import io.ringsim.ring.TokenRange;
+import io.ringsim.runtime.copy.CopyStyle;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.Comparator;
@@ -15,6 +16,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.immutables.value.Value;
 
 /**
  * The plan of one operation: its verdict, the data that it streams, its duration and its result.
@@ -27,6 +29,8 @@ import java.util.TreeMap;
  * @param warnings the risks of the operation
  * @param notes the assumptions of the plan, and advice
  */
+@Value.Builder
+@CopyStyle
 public record Plan(
         Request operation,
         PlanVerdict verdict,
@@ -41,7 +45,8 @@ public record Plan(
         SortedMap<NodeId, Long> cleanup,
         List<NodeId> unfilled,
         List<String> warnings,
-        List<String> notes) {
+        List<String> notes)
+        implements WithPlan {
     public Plan {
         tokens = List.copyOf(tokens);
         keyspaces = List.copyOf(keyspaces);
@@ -128,40 +133,16 @@ public record Plan(
 
     /** Returns a copy that fails for the given reason. */
     public Plan failing(String cause) {
-        return new Plan(
-                operation,
-                PlanVerdict.WILL_FAIL,
-                cause,
-                before,
-                after,
-                tokens,
-                keyspaces,
-                peers,
-                estimate,
-                fullestDisk,
-                new TreeMap<>(),
-                List.of(),
-                List.of(),
-                notes);
+        return withVerdict(PlanVerdict.WILL_FAIL)
+                .withReason(cause)
+                .withCleanup(new TreeMap<>())
+                .withUnfilled(List.of())
+                .withWarnings(List.of());
     }
 
     /** Returns the plan of a restart: this drain, and then the time until the node's process starts again. */
     public Plan followedByDowntime(Duration downtime) {
-        return new Plan(
-                operation,
-                verdict,
-                reason,
-                before,
-                after,
-                tokens,
-                keyspaces,
-                peers,
-                verdict.works() ? estimate.plusDowntime(downtime) : estimate,
-                fullestDisk,
-                cleanup,
-                unfilled,
-                warnings,
-                notes);
+        return verdict.works() ? withEstimate(estimate.plusDowntime(downtime)) : this;
     }
 
     /** Returns a text such as {@code decommission n4}. */

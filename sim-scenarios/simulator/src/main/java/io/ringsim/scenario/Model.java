@@ -8,6 +8,7 @@ import io.ringsim.network.simulated.Latency;
 import io.ringsim.ring.Location;
 import io.ringsim.ring.NodeId;
 import io.ringsim.runtime.SchedulingPolicy;
+import io.ringsim.runtime.copy.CopyStyle;
 import io.ringsim.sim.RingSettings;
 import io.ringsim.sim.ServiceCosts;
 import io.ringsim.streaming.StreamingSettings;
@@ -18,6 +19,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.immutables.value.Value;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,6 +30,8 @@ import org.jspecify.annotations.Nullable;
  * @param overrides the exceptions from the CPU, disk and network settings; a later one takes precedence
  * @param scheduling the order in which the actors run that are ready at the same instant
  */
+@Value.Builder
+@CopyStyle
 public record Model(
         Tuning tuning,
         Duration gossipInterval,
@@ -39,7 +43,8 @@ public record Model(
 
         ModelPlugins plugins,
         List<ModelOverride> overrides,
-        SchedulingPolicy scheduling) {
+        SchedulingPolicy scheduling)
+        implements WithModel {
     /**
      * The network between the nodes.
      *
@@ -86,78 +91,27 @@ public record Model(
 
     /** Returns a copy with the given tuning. */
     public Model with(Tuning other) {
-        return new Model(
-                other,
-                gossipInterval,
-                phiConvictThreshold,
-                network,
-                disk,
-                costs,
-                gcGrace,
-                plugins,
-                overrides,
-                scheduling);
+        return withTuning(other);
     }
 
     public Model with(Network other) {
-        return new Model(
-                tuning,
-                gossipInterval,
-                phiConvictThreshold,
-                other,
-                disk,
-                costs,
-                gcGrace,
-                plugins,
-                overrides,
-                scheduling);
+        return withNetwork(other);
     }
 
     public Model with(Disk other) {
-        return new Model(
-                tuning,
-                gossipInterval,
-                phiConvictThreshold,
-                network,
-                other,
-                costs,
-                gcGrace,
-                plugins,
-                overrides,
-                scheduling);
+        return withDisk(other);
     }
 
     public Model with(ModelPlugins other) {
-        return new Model(
-                tuning,
-                gossipInterval,
-                phiConvictThreshold,
-                network,
-                disk,
-                costs,
-                gcGrace,
-                other,
-                overrides,
-                scheduling);
+        return withPlugins(other);
     }
 
     public Model with(ServiceCosts other) {
-        return new Model(
-                tuning,
-                gossipInterval,
-                phiConvictThreshold,
-                network,
-                disk,
-                other,
-                gcGrace,
-                plugins,
-                overrides,
-                scheduling);
+        return withCosts(other);
     }
 
     public Model with(SchedulingPolicy other) {
-        return new Model(
-                tuning, gossipInterval, phiConvictThreshold, network, disk, costs, gcGrace, plugins, overrides, other);
+        return withScheduling(other);
     }
 
     /** Returns the model with the overrides that apply to a node. A node without a location has none. */

@@ -5,6 +5,7 @@ import io.ringsim.host.Profile;
 import io.ringsim.input.BadInput;
 import io.ringsim.ring.Location;
 import io.ringsim.ring.NodeId;
+import io.ringsim.runtime.copy.CopyStyle;
 import io.ringsim.sim.MembershipKind;
 import io.ringsim.sim.ServiceCosts;
 import io.ringsim.workload.Workload;
@@ -18,6 +19,7 @@ import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import org.immutables.value.Value;
 
 /**
  * A parsed and validated scenario: the ring, its data, the network and disk model, the timeline and the expectations.
@@ -34,6 +36,8 @@ import java.util.stream.Stream;
  * @param drawn the keys whose values the seed chooses; until it has, the scenario has placeholders for them
  * @param alternatives the profiles after the first, if the seed chooses among several; see {@link #withProfileFor}
  */
+@Value.Builder
+@CopyStyle
 public record Scenario(
         String name,
         String description,
@@ -52,7 +56,8 @@ public record Scenario(
         Limits limits,
         List<CustomInvariant> invariants,
         List<String> drawn,
-        List<Alternative> alternatives) {
+        List<Alternative> alternatives)
+        implements WithScenario {
     /** A constant rather than the current time, so that runs are reproducible by default. */
     public static final long DEFAULT_SEED = 42;
 
@@ -79,112 +84,29 @@ public record Scenario(
     /** Returns the scenario with a single profile: the one whose index is the seed modulo the number of profiles. */
     public Scenario withProfileFor(long runSeed) {
         int index = Math.floorMod(runSeed, alternatives.size() + 1);
-        return index == 0 ? withAlternatives(List.of()) : with(alternatives.get(index - 1), drawn, List.of());
+        return index == 0 ? withAlternatives(List.of()) : only(alternatives.get(index - 1));
     }
 
-    public Scenario withAlternatives(List<Alternative> others) {
-        return with(new Alternative(profile, membership, model), drawn, others);
-    }
-
-    /** Returns the scenario in which the seed chooses the values of these keys. */
-    public Scenario withDrawn(List<String> keys) {
-        return with(new Alternative(profile, membership, model), keys, alternatives);
-    }
-
-    private Scenario with(Alternative first, List<String> keys, List<Alternative> others) {
-        return new Scenario(
-                name,
-                description,
-                tags,
-                first.profile(),
-                first.membership(),
-                seed,
-                ring,
-                keyspaces,
-                first.model(),
-                workloads,
-                timeline,
-                operations,
-                faults,
-                expect,
-                limits,
-                invariants,
-                keys,
-                others);
+    private Scenario only(Alternative chosen) {
+        return withProfile(chosen.profile()).withMembership(chosen.membership()).with(chosen.model());
     }
 
     public Scenario with(Limits other) {
-        return copy(name, seed, ring, keyspaces, workloads, timeline, operations, faults, expect, other);
+        return withLimits(other);
     }
 
     public Scenario with(RingSpec other) {
-        return copy(name, seed, other, keyspaces, workloads, timeline, operations, faults, expect, limits);
-    }
-
-    public Scenario withName(String other) {
-        return copy(other, seed, ring, keyspaces, workloads, timeline, operations, faults, expect, limits);
-    }
-
-    public Scenario withSeed(long other) {
-        return copy(name, other, ring, keyspaces, workloads, timeline, operations, faults, expect, limits);
-    }
-
-    public Scenario withKeyspaces(List<KeyspaceSpec> others) {
-        return copy(name, seed, ring, others, workloads, timeline, operations, faults, expect, limits);
-    }
-
-    public Scenario withWorkloads(List<Workload> other) {
-        return copy(name, seed, ring, keyspaces, other, timeline, operations, faults, expect, limits);
-    }
-
-    public Scenario withTimeline(List<Step> others) {
-        return copy(name, seed, ring, keyspaces, workloads, others, operations, faults, expect, limits);
-    }
-
-    public Scenario withExpect(List<Expectation> others) {
-        return copy(name, seed, ring, keyspaces, workloads, timeline, operations, faults, others, limits);
+        return withRing(other);
     }
 
     /** Returns the scenario with the given model and only its first profile, because each profile has its own model. */
     public Scenario with(Model other) {
-        return with(new Alternative(profile, membership, other), drawn, List.of());
+        return withModel(other).withAlternatives(List.of());
     }
 
     /** Returns the scenario with these random operations and faults, which are generated from the seed. */
     public Scenario withRandomSteps(Optional<RandomSteps> newOperations, Optional<RandomSteps> newFaults) {
-        return copy(name, seed, ring, keyspaces, workloads, timeline, newOperations, newFaults, expect, limits);
-    }
-
-    private Scenario copy(
-            String name,
-            long seed,
-            RingSpec ring,
-            List<KeyspaceSpec> keyspaces,
-            List<Workload> workloads,
-            List<Step> timeline,
-            Optional<RandomSteps> operations,
-            Optional<RandomSteps> faults,
-            List<Expectation> expect,
-            Limits limits) {
-        return new Scenario(
-                name,
-                description,
-                tags,
-                profile,
-                membership,
-                seed,
-                ring,
-                keyspaces,
-                model,
-                workloads,
-                timeline,
-                operations,
-                faults,
-                expect,
-                limits,
-                invariants,
-                drawn,
-                alternatives);
+        return withOperations(newOperations).withFaults(newFaults);
     }
 
     /** Returns whether whole hosts run the nodes. */

@@ -57,7 +57,7 @@ final class NodeDisks {
                 design.partitioner(),
                 ring.engine()
                         .withMemory(MEMORY)
-                        .withEntireSSTables(ring.storage().model().entireSSTables()),
+                        .withStreamEntireSSTables(ring.storage().model().entireSSTables()),
                 tables,
                 design.tables().stream()
                         .flatMap(table -> Stream.of(table.id(), BackgroundTraffic.newRowsOf(table.id())))

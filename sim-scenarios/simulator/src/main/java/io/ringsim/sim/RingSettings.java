@@ -64,17 +64,17 @@ public record RingSettings(
                 SchedulingPolicy.SEEDED,
                 new Tuning(
                         EngineSettings.simulated()
-                                .withEntireSSTables(profile.streamsEntireSSTables())
-                                .withStreamsSurvivingSchemaChanges(profile == Profile.RINGSIM)
-                                .withProtectedPaxosState(profile == Profile.RINGSIM),
+                                .withStreamEntireSSTables(profile.streamsEntireSSTables())
+                                .withStreamsSurviveSchemaChanges(profile == Profile.RINGSIM)
+                                .withProtectsPaxosState(profile == Profile.RINGSIM),
                         profile.streaming(),
                         profile.operations(),
                         profile.requests()),
                 profile == Profile.RINGSIM ? MembershipKind.CLUSTER : MembershipKind.GOSSIP,
                 ClusterSettings.defaults(List.of()),
                 gossip,
-                disks.with(disks.model().withEntireSSTables(profile.streamsEntireSSTables()))
-                        .withStreamSpaceCheck(profile.isAtLeast(Profile.V5_0)),
+                disks.withModel(disks.model().withEntireSSTables(profile.streamsEntireSSTables()))
+                        .withChecksStreamSpace(profile.isAtLeast(Profile.V5_0)),
                 NetworkSettings.defaults(),
                 // The receiver of 0.6 stores the files that the sender has split (IncomingStreamReader#read).
                 profile == Profile.V0_6 ? ServiceCosts.DEFAULTS.withoutRewriting() : ServiceCosts.DEFAULTS);
@@ -147,7 +147,7 @@ public record RingSettings(
 
     /** {@return a copy whose storage engine uses the given commit log sync mode} */
     public RingSettings with(SyncMode other) {
-        return with(engine().with(other));
+        return with(engine().withSync(other));
     }
 
     /** {@return a copy with the given storage engine settings} */

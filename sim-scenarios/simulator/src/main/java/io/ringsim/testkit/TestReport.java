@@ -159,7 +159,7 @@ final class TestReport implements RunListener {
                     folder.explain(recorder.history(replay));
                 }
             }
-            folder.finish(result.took(wall));
+            folder.finish(result.withWallTime(wall));
             return folder.path();
         }
     }

@@ -2,6 +2,7 @@ package io.ringsim.workload;
 
 import io.ringsim.client.ConsistencyLevel;
 import io.ringsim.data.TableId;
+import io.ringsim.runtime.copy.CopyStyle;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -9,6 +10,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import org.apiguardian.api.API;
+import org.immutables.value.Value;
 
 /**
  * The client load on a ring: the table, the request mix and rate, and the consistency levels. Start from {@link #on}.
@@ -35,6 +37,8 @@ import org.apiguardian.api.API;
  * @param transport how the requests reach their coordinators
  */
 @API(status = API.Status.EXPERIMENTAL)
+@Value.Builder
+@CopyStyle
 public record Workload(
         TableId table,
         int clients,
@@ -204,7 +208,7 @@ public record Workload(
      * @throws IllegalArgumentException if there is no client
      */
     public Workload with(int otherClients, RequestRate otherRate) {
-        return copy(otherClients, otherRate, mix, keys, policy);
+        return copy().clients(otherClients).rate(otherRate).build();
     }
 
     /**
@@ -213,17 +217,17 @@ public record Workload(
      * @param other the number and distribution of the keys
      */
     public Workload with(KeyChoice other) {
-        return copy(clients, rate, mix, other, policy);
+        return copy().keys(other).build();
     }
 
     /** {@return a copy with the given routing and retries} */
     public Workload with(ClientPolicy other) {
-        return copy(clients, rate, mix, keys, other);
+        return copy().policy(other).build();
     }
 
     /** {@return a copy with the given proportions of the request kinds} */
     public Workload with(Mix other) {
-        return copy(clients, rate, other, keys, policy);
+        return copy().mix(other).build();
     }
 
     /**
@@ -238,25 +242,7 @@ public record Workload(
             throw new IllegalArgumentException(
                     "plain writes and reads cannot use a serial level; use Mix.adds for conditional writes");
         }
-        return new Workload(
-                table,
-                clients,
-                rate,
-                mix,
-                keys,
-                List.of(write),
-                List.of(read),
-                timeout,
-                policy,
-                equalTimestamps,
-                valueBytes,
-                duration,
-                requests,
-                generator,
-                name,
-                datacenter,
-                arrivals,
-                transport);
+        return copy().writeLevels(List.of(write)).readLevels(List.of(read)).build();
     }
 
     /**
@@ -265,25 +251,7 @@ public record Workload(
      * @param minimum the virtual time from the start of the clients
      */
     public Workload lasting(Duration minimum) {
-        return new Workload(
-                table,
-                clients,
-                rate,
-                mix,
-                keys,
-                writeLevels,
-                readLevels,
-                timeout,
-                policy,
-                equalTimestamps,
-                valueBytes,
-                minimum,
-                requests,
-                generator,
-                name,
-                datacenter,
-                arrivals,
-                transport);
+        return copy().duration(minimum).build();
     }
 
     /**
@@ -293,7 +261,7 @@ public record Workload(
      * @throws IllegalArgumentException if the name is invalid
      */
     public Workload named(String other) {
-        return copy(other, datacenter, arrivals, transport);
+        return copy().name(other).build();
     }
 
     /**
@@ -302,12 +270,12 @@ public record Workload(
      * @param home the name of the datacenter
      */
     public Workload in(String home) {
-        return copy(name, Optional.of(home), arrivals, transport);
+        return copy().datacenter(Optional.of(home)).build();
     }
 
     /** {@return a copy with the given arrival process} */
     public Workload arriving(Arrivals other) {
-        return copy(name, datacenter, other, transport);
+        return copy().arrivals(other).build();
     }
 
     /**
@@ -316,7 +284,7 @@ public record Workload(
      * @throws IllegalArgumentException if the transport cannot carry the requests
      */
     public Workload over(Transport other) {
-        return copy(name, datacenter, arrivals, other);
+        return copy().transport(other).build();
     }
 
     /**
@@ -363,47 +331,7 @@ public record Workload(
         return name.equals(DEFAULT_NAME) ? "" : name + "-";
     }
 
-    private Workload copy(String name, Optional<String> datacenter, Arrivals arrivals, Transport transport) {
-        return new Workload(
-                table,
-                clients,
-                rate,
-                mix,
-                keys,
-                writeLevels,
-                readLevels,
-                timeout,
-                policy,
-                equalTimestamps,
-                valueBytes,
-                duration,
-                requests,
-                generator,
-                name,
-                datacenter,
-                arrivals,
-                transport);
-    }
-
-    private Workload copy(int clients, RequestRate rate, Mix mix, KeyChoice keys, ClientPolicy policy) {
-        return new Workload(
-                table,
-                clients,
-                rate,
-                mix,
-                keys,
-                writeLevels,
-                readLevels,
-                timeout,
-                policy,
-                equalTimestamps,
-                valueBytes,
-                duration,
-                requests,
-                generator,
-                name,
-                datacenter,
-                arrivals,
-                transport);
+    private WorkloadBuilder copy() {
+        return new WorkloadBuilder().from(this);
     }
 }

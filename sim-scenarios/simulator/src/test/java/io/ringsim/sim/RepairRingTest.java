@@ -103,7 +103,7 @@ class RepairRingTest {
     void aRowThatDiffersMovesFewOthers() {
         int rows = Integer.getInteger("ringsim.rows", 10_000);
         var requests =
-                CoordinatorSettings.defaults().with(HintSettings.defaults().withWindow(Duration.ZERO));
+                CoordinatorSettings.defaults().withHints(HintSettings.defaults().withWindow(Duration.ZERO));
         var settings = RingSettings.defaults().with(OPERATIONS).with(requests);
         try (var ring = SimulatedRing.of(3)
                 .tokens(1)

@@ -107,8 +107,9 @@ public class SimulatedHosts implements AutoCloseable {
     private static EngineSettings withSmallBuffers(EngineSettings engine) {
         var policy = engine.commitLog().onCorruption();
         boolean hasDefaultSizes =
-                engine.commitLog().equals(CommitLogSettings.defaults().onCorruption(policy));
-        return engine.with(hasDefaultSizes ? CommitLogSettings.simulated().onCorruption(policy) : engine.commitLog())
+                engine.commitLog().equals(CommitLogSettings.defaults().withOnCorruption(policy));
+        return engine.withCommitLog(
+                        hasDefaultSizes ? CommitLogSettings.simulated().withOnCorruption(policy) : engine.commitLog())
                 .withMemory(MEMORY);
     }
 

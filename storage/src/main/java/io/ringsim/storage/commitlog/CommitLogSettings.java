@@ -1,7 +1,9 @@
 package io.ringsim.storage.commitlog;
 
+import io.ringsim.runtime.copy.CopyStyle;
 import java.time.Duration;
 import org.apiguardian.api.API;
+import org.immutables.value.Value;
 
 /**
  * The disk and memory settings of a commit log. Immutable.
@@ -20,6 +22,8 @@ import org.apiguardian.api.API;
  *     overlap a flush; not negative, and zero for a real node
  */
 @API(status = API.Status.EXPERIMENTAL)
+@Value.Builder
+@CopyStyle
 public record CommitLogSettings(
         int segmentSize,
         long totalSpace,
@@ -28,7 +32,8 @@ public record CommitLogSettings(
         ReplayPolicy onCorruption,
         int growAhead,
         int spareSegments,
-        Duration appendDelay) {
+        Duration appendDelay)
+        implements WithCommitLogSettings {
     private static final int KIB = 1 << 10;
     private static final int MIB = 1 << 20;
 
@@ -71,40 +76,15 @@ public record CommitLogSettings(
         return new CommitLogSettings(MIB, 64 * MIB, MIB / 2, 16 * KIB, ReplayPolicy.STOP, 0, 0, Duration.ZERO);
     }
 
-    /** {@return a copy with the given replay policy} */
-    public CommitLogSettings onCorruption(ReplayPolicy policy) {
-        return new CommitLogSettings(
-                segmentSize, totalSpace, maxMutationSize, bufferSize, policy, growAhead, spareSegments, appendDelay);
-    }
-
-    /**
-     * {@return a copy with the given total space limit}
-     *
-     * @param bytes the total size of all segments, in bytes, above which tables are flushed
-     */
-    public CommitLogSettings withTotalSpace(long bytes) {
-        return new CommitLogSettings(
-                segmentSize, bytes, maxMutationSize, bufferSize, onCorruption, growAhead, spareSegments, appendDelay);
-    }
-
     /**
      * {@return a copy with the given segment size, and half of that size as the maximum mutation size}
      *
      * @param bytes the size of a segment file, in bytes
      * @throws IllegalArgumentException if the segment is too small for a mutation of half its size
      */
+    @Override
     public CommitLogSettings withSegmentSize(int bytes) {
         return new CommitLogSettings(
                 bytes, totalSpace, bytes / 2, bufferSize, onCorruption, growAhead, spareSegments, appendDelay);
-    }
-
-    /**
-     * {@return a copy with the given append delay}
-     *
-     * @throws IllegalArgumentException if the delay is negative
-     */
-    public CommitLogSettings withAppendDelay(Duration delay) {
-        return new CommitLogSettings(
-                segmentSize, totalSpace, maxMutationSize, bufferSize, onCorruption, growAhead, spareSegments, delay);
     }
 }

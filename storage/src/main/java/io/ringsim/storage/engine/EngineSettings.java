@@ -1,12 +1,13 @@
 package io.ringsim.storage.engine;
 
+import io.ringsim.runtime.copy.CopyStyle;
 import io.ringsim.storage.commitlog.CommitLogSettings;
 import io.ringsim.storage.table.CompactionSettings;
 import io.ringsim.storage.table.MemtableLimits;
 import io.ringsim.storage.table.ResourceLimits;
 import java.time.Duration;
-import java.util.function.Consumer;
 import org.apiguardian.api.API;
+import org.immutables.value.Value;
 
 /**
  * The settings of a storage engine. Immutable.
@@ -27,6 +28,8 @@ import org.apiguardian.api.API;
  * @param limits the concurrency limits and buffer sizes
  */
 @API(status = API.Status.EXPERIMENTAL)
+@Value.Builder
+@CopyStyle
 public record EngineSettings(
         SyncMode sync,
         CommitLogSettings commitLog,
@@ -38,7 +41,8 @@ public record EngineSettings(
         boolean streamsSurviveSchemaChanges,
         boolean protectsPaxosState,
         AutoSnapshot autoSnapshot,
-        ResourceLimits limits) {
+        ResourceLimits limits)
+        implements WithEngineSettings {
     /**
      * The rules for automatic snapshots: Cassandra's {@code auto_snapshot} and {@code auto_snapshot_ttl}. Immutable.
      *
@@ -98,101 +102,5 @@ public record EngineSettings(
                 true,
                 AutoSnapshot.DEFAULT,
                 ResourceLimits.defaults());
-    }
-
-    /** {@return a copy with the given commit log sync mode} */
-    public EngineSettings with(SyncMode changed) {
-        return edited(copy -> copy.sync = changed);
-    }
-
-    /** {@return a copy with the given commit log settings} */
-    public EngineSettings with(CommitLogSettings changed) {
-        return edited(copy -> copy.commitLog = changed);
-    }
-
-    /** {@return a copy with the given per-table memtable limits} */
-    public EngineSettings with(MemtableLimits changed) {
-        return edited(copy -> copy.memtables = changed);
-    }
-
-    /** {@return a copy with the given compaction settings} */
-    public EngineSettings with(CompactionSettings changed) {
-        return edited(copy -> copy.compaction = changed);
-    }
-
-    /**
-     * {@return a copy with the given memtable cleanup threshold}
-     *
-     * @throws IllegalArgumentException if the fraction is not in (0, 1]
-     */
-    public EngineSettings withCleanupThreshold(double share) {
-        return edited(copy -> copy.cleanupThreshold = share);
-    }
-
-    /**
-     * {@return a copy with the given limit on total memtable memory}
-     *
-     * @param bytes the limit, in bytes
-     * @throws IllegalArgumentException if the limit is not positive
-     */
-    public EngineSettings withMemory(long bytes) {
-        return edited(copy -> copy.memory = bytes);
-    }
-
-    /** {@return a copy with streaming of entire SSTables enabled or disabled} */
-    public EngineSettings withEntireSSTables(boolean entire) {
-        return edited(copy -> copy.streamEntireSSTables = entire);
-    }
-
-    /** {@return a copy whose stream sessions survive a schema change, or fail as in Cassandra} */
-    public EngineSettings withStreamsSurvivingSchemaChanges(boolean survive) {
-        return edited(copy -> copy.streamsSurviveSchemaChanges = survive);
-    }
-
-    /** {@return a copy that fsyncs and streams Paxos state, or does neither as in Cassandra} */
-    public EngineSettings withProtectedPaxosState(boolean isProtected) {
-        return edited(copy -> copy.protectsPaxosState = isProtected);
-    }
-
-    /** {@return a copy with the given concurrency limits and buffer sizes} */
-    public EngineSettings with(ResourceLimits changed) {
-        return edited(copy -> copy.limits = changed);
-    }
-
-    /** {@return a copy with the given rules for automatic snapshots} */
-    public EngineSettings with(AutoSnapshot changed) {
-        return edited(copy -> copy.autoSnapshot = changed);
-    }
-
-    private EngineSettings edited(Consumer<Copy> change) {
-        var copy = new Copy();
-        change.accept(copy);
-        return new EngineSettings(
-                copy.sync,
-                copy.commitLog,
-                copy.memtables,
-                copy.memory,
-                copy.cleanupThreshold,
-                copy.compaction,
-                copy.streamEntireSSTables,
-                copy.streamsSurviveSchemaChanges,
-                copy.protectsPaxosState,
-                copy.autoSnapshot,
-                copy.limits);
-    }
-
-    /** A mutable copy of the components. */
-    private final class Copy {
-        SyncMode sync = sync();
-        CommitLogSettings commitLog = commitLog();
-        MemtableLimits memtables = memtables();
-        long memory = memory();
-        double cleanupThreshold = cleanupThreshold();
-        CompactionSettings compaction = compaction();
-        boolean streamEntireSSTables = streamEntireSSTables();
-        boolean streamsSurviveSchemaChanges = streamsSurviveSchemaChanges();
-        boolean protectsPaxosState = protectsPaxosState();
-        AutoSnapshot autoSnapshot = autoSnapshot();
-        ResourceLimits limits = limits();
     }
 }

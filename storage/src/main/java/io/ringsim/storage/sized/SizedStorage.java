@@ -119,7 +119,7 @@ public final class SizedStorage extends AbstractBehavior<LocalStore.Command> {
                 .onMessage(Maintenance.Discard.class, this::onDiscardRanges)
                 .onMessageEquals(Maintenance.StopCleanup.INSTANCE, this::onStopCleanup)
                 .onMessage(Maintenance.SetCompactionThroughput.class, throttle -> {
-                    settings = settings.withCleanupThroughput(throttle.bytesPerSecond());
+                    settings = settings.withCleanupBytesPerSecond(throttle.bytesPerSecond());
                     return this;
                 })
                 .onMessage(SliceCopied.class, this::onSliceCopied)

@@ -1,12 +1,14 @@
 package io.ringsim.storage.sized;
 
 import io.ringsim.ring.NodeId;
+import io.ringsim.runtime.copy.CopyStyle;
 import io.ringsim.storage.disk.DiskQueue;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.apiguardian.api.API;
+import org.immutables.value.Value;
 
 /**
  * The capacity and speed of the disk of a size-only store. Immutable.
@@ -21,6 +23,8 @@ import org.apiguardian.api.API;
  * @param checksStreamSpace whether a stream that does not fit is rejected at its start, as in Cassandra 5.0
  */
 @API(status = API.Status.EXPERIMENTAL)
+@Value.Builder
+@CopyStyle
 public record StorageSettings(
         SizeModel model,
         long readBytesPerSecond,
@@ -29,7 +33,8 @@ public record StorageSettings(
         long capacity,
         SortedMap<NodeId, Long> capacities,
         long cleanupBytesPerSecond,
-        boolean checksStreamSpace) {
+        boolean checksStreamSpace)
+        implements WithStorageSettings {
     /** The default of {@code max_space_usable_for_compactions_in_percentage}. */
     private static final double USABLE_SPACE = 0.95;
 
@@ -65,19 +70,6 @@ public record StorageSettings(
                 false);
     }
 
-    /** {@return a copy with the given size model} */
-    public StorageSettings with(SizeModel other) {
-        return new StorageSettings(
-                other,
-                readBytesPerSecond,
-                writeBytesPerSecond,
-                syncTime,
-                capacity,
-                capacities,
-                cleanupBytesPerSecond,
-                checksStreamSpace);
-    }
-
     /**
      * {@return a copy with the given disk throughput}
      *
@@ -86,77 +78,7 @@ public record StorageSettings(
      * @throws IllegalArgumentException if a throughput is negative
      */
     public StorageSettings withSpeed(long readBytes, long writeBytes) {
-        return new StorageSettings(
-                model, readBytes, writeBytes, syncTime, capacity, capacities, cleanupBytesPerSecond, checksStreamSpace);
-    }
-
-    /**
-     * {@return a copy with the given disk capacity}
-     *
-     * @param bytes the capacity in bytes; {@link Long#MAX_VALUE} for no limit
-     * @throws IllegalArgumentException if the capacity is negative
-     */
-    public StorageSettings withCapacity(long bytes) {
-        return new StorageSettings(
-                model,
-                readBytesPerSecond,
-                writeBytesPerSecond,
-                syncTime,
-                bytes,
-                capacities,
-                cleanupBytesPerSecond,
-                checksStreamSpace);
-    }
-
-    /**
-     * {@return a copy in which some nodes have their own disk capacity}
-     *
-     * @param bytes the capacity of each such node in bytes; {@link Long#MAX_VALUE} for no limit
-     */
-    public StorageSettings withCapacities(SortedMap<NodeId, Long> bytes) {
-        return new StorageSettings(
-                model,
-                readBytesPerSecond,
-                writeBytesPerSecond,
-                syncTime,
-                capacity,
-                bytes,
-                cleanupBytesPerSecond,
-                checksStreamSpace);
-    }
-
-    /**
-     * {@return a copy with the given cleanup throttle}
-     *
-     * @param bytesPerSecond the limit, by default 64 MiB/s; 0 for no limit
-     */
-    public StorageSettings withCleanupThroughput(long bytesPerSecond) {
-        return new StorageSettings(
-                model,
-                readBytesPerSecond,
-                writeBytesPerSecond,
-                syncTime,
-                capacity,
-                capacities,
-                bytesPerSecond,
-                checksStreamSpace);
-    }
-
-    /**
-     * {@return a copy with the disk space check for streams enabled or disabled}
-     *
-     * @param checks whether a stream that does not fit is rejected at its start
-     */
-    public StorageSettings withStreamSpaceCheck(boolean checks) {
-        return new StorageSettings(
-                model,
-                readBytesPerSecond,
-                writeBytesPerSecond,
-                syncTime,
-                capacity,
-                capacities,
-                cleanupBytesPerSecond,
-                checks);
+        return withReadBytesPerSecond(readBytes).withWriteBytesPerSecond(writeBytes);
     }
 
     /** {@return a node's disk capacity in bytes; {@link Long#MAX_VALUE} for no limit} */

@@ -59,7 +59,7 @@ final class EntireFormat {
                 sent.table(),
                 sent.first(),
                 sent.last(),
-                sent.content().from(SSTableOrigin.NONE),
+                sent.content().withOrigin(SSTableOrigin.NONE),
                 new EnumMap<>(sent.components()));
     }
 }

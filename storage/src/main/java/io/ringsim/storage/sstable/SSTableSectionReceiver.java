@@ -120,22 +120,16 @@ final class SSTableSectionReceiver implements SSTableStreamDecoder {
         long partitions = preamble.partitions();
         boolean whole = partitions == source.partitions() && plainLength == source.dataLength();
         double share = (double) plainLength / source.dataLength();
-        return new SSTableStats(
-                partitions,
-                whole ? source.rows() : Math.round(source.rows() * share),
-                whole ? source.cells() : Math.round(source.cells() * share),
-                whole ? source.tombstones() : Math.round(source.tombstones() * share),
-                source.minTimestamp(),
-                source.maxTimestamp(),
-                source.minLocalDeletionTime(),
-                source.maxLocalDeletionTime(),
-                source.lowest(),
-                source.highest(),
-                source.hasPartitionDeletions(),
-                !whole || source.estimated(),
-                plainLength,
-                chunks.written(),
-                source.deletionTimes(),
-                SSTableOrigin.NONE);
+        return new SSTableStatsBuilder()
+                .from(source)
+                .partitions(partitions)
+                .rows(whole ? source.rows() : Math.round(source.rows() * share))
+                .cells(whole ? source.cells() : Math.round(source.cells() * share))
+                .tombstones(whole ? source.tombstones() : Math.round(source.tombstones() * share))
+                .estimated(!whole || source.estimated())
+                .dataLength(plainLength)
+                .dataFileSize(chunks.written())
+                .origin(SSTableOrigin.NONE)
+                .build();
     }
 }

@@ -1,6 +1,8 @@
 package io.ringsim.storage.sstable;
 
 import io.ringsim.data.Position;
+import io.ringsim.runtime.copy.CopyStyle;
+import org.immutables.value.Value;
 
 /**
  * The statistics of an SSTable.
@@ -22,6 +24,8 @@ import io.ringsim.data.Position;
  * @param dataLength the uncompressed size of all partitions, in bytes
  * @param dataFileSize the size of the {@link Component#DATA} file, in bytes
  */
+@Value.Builder
+@CopyStyle
 public record SSTableStats(
         long partitions,
         long rows,
@@ -38,32 +42,12 @@ public record SSTableStats(
         long dataLength,
         long dataFileSize,
         DeletionTimes deletionTimes,
-        SSTableOrigin origin) {
+        SSTableOrigin origin)
+        implements WithSSTableStats {
     public SSTableStats {
         if (partitions < 1 || rows < 0 || cells < 0 || tombstones < 0 || dataLength < 1 || dataFileSize < 1) {
             throw new IllegalArgumentException("invalid SSTable statistics: " + partitions + " partitions, " + rows
                     + " rows, " + cells + " cells, " + tombstones + " tombstones in " + dataLength + " bytes");
         }
-    }
-
-    /** Returns a copy with another origin. */
-    SSTableStats from(SSTableOrigin other) {
-        return new SSTableStats(
-                partitions,
-                rows,
-                cells,
-                tombstones,
-                minTimestamp,
-                maxTimestamp,
-                minLocalDeletionTime,
-                maxLocalDeletionTime,
-                lowest,
-                highest,
-                hasPartitionDeletions,
-                estimated,
-                dataLength,
-                dataFileSize,
-                deletionTimes,
-                other);
     }
 }

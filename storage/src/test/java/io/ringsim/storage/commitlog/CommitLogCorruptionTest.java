@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 class CommitLogCorruptionTest {
     private static final CommitLogSettings STOPPING =
             new CommitLogSettings(1500, 100_000, 700, 400, ReplayPolicy.STOP, 0, 0, Duration.ZERO);
-    private static final CommitLogSettings SKIPPING = STOPPING.onCorruption(ReplayPolicy.SKIP);
+    private static final CommitLogSettings SKIPPING = STOPPING.withOnCorruption(ReplayPolicy.SKIP);
     private static final String FIRST = "commitlog/" + SegmentFormat.name(1);
 
     /** The size of the marker that ends a segment. */

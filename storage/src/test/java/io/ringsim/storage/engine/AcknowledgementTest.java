@@ -95,7 +95,7 @@ class AcknowledgementTest {
     }
 
     private StorageEngine open(SyncMode mode) throws IOException {
-        return open(EngineSettings.simulated().with(mode));
+        return open(EngineSettings.simulated().withSync(mode));
     }
 
     private static WriteResult write(StorageEngine engine, long id) {
@@ -170,7 +170,7 @@ class AcknowledgementTest {
                 world,
                 Partitioner.MURMUR3,
                 List.of(KilledWriter.TABLE),
-                EngineSettings.simulated().with(mode),
+                EngineSettings.simulated().withSync(mode),
                 SSTableWriter.Options.DEFAULT);
         assertThat(isThere(reopened, 1)).isTrue();
     }
@@ -237,8 +237,8 @@ class AcknowledgementTest {
     @MethodSource("synced")
     void writesWaitForMemtableMemoryAndThenResume(SyncMode mode) throws Exception {
         var engine = open(EngineSettings.simulated()
-                .with(mode)
-                .with(new MemtableLimits(4_000, 1_000, Duration.ofHours(1)))
+                .withSync(mode)
+                .withMemtables(new MemtableLimits(4_000, 1_000, Duration.ofHours(1)))
                 .withMemory(10_000));
         held.holds = true;
 
@@ -265,8 +265,8 @@ class AcknowledgementTest {
     @Test
     void waitingWritesAreRejectedWhenTheStoreStops() throws Exception {
         var engine = open(EngineSettings.simulated()
-                .with(SyncMode.batch())
-                .with(new MemtableLimits(4_000, 1_000, Duration.ofHours(1)))
+                .withSync(SyncMode.batch())
+                .withMemtables(new MemtableLimits(4_000, 1_000, Duration.ofHours(1)))
                 .withMemory(10_000));
         held.holds = true;
         var reported = new ArrayList<WriteResult>();

@@ -92,9 +92,9 @@ class ConcurrentEngineTest {
 
     private static EngineSettings settings(SyncMode mode) {
         return EngineSettings.defaults()
-                .with(mode)
-                .with(new MemtableLimits(256 << 10, 1_000_000, Duration.ofSeconds(5)))
-                .with(new CompactionSettings(new SizeTiered(2, 8, 0.5, 1.5, 1 << 20), true, 0))
+                .withSync(mode)
+                .withMemtables(new MemtableLimits(256 << 10, 1_000_000, Duration.ofSeconds(5)))
+                .withCompaction(new CompactionSettings(new SizeTiered(2, 8, 0.5, 1.5, 1 << 20), true, 0))
                 .withMemory(1 << 20);
     }
 

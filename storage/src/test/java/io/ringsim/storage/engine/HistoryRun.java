@@ -341,10 +341,11 @@ final class HistoryRun {
             default -> new SyncMode.Periodic(Duration.ofMillis(500));
         };
         return EngineSettings.simulated()
-                .with(sync)
-                .with(CommitLogSettings.simulated().withSegmentSize(16 << 10).withTotalSpace(64 << 10))
-                .with(new MemtableLimits(seed % 7 == 0 ? 3_000 : 20_000, 100, Duration.ofSeconds(5)))
-                .with(new CompactionSettings(
+                .withSync(sync)
+                .withCommitLog(
+                        CommitLogSettings.simulated().withSegmentSize(16 << 10).withTotalSpace(64 << 10))
+                .withMemtables(new MemtableLimits(seed % 7 == 0 ? 3_000 : 20_000, 100, Duration.ofSeconds(5)))
+                .withCompaction(new CompactionSettings(
                         new SizeTiered(2 + Math.floorMod(seed, 3), 8, 0.5, 1.5, 50 << 20), true, 10 << 20))
                 .withMemory(30_000);
     }

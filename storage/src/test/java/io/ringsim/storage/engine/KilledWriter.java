@@ -26,9 +26,9 @@ final class KilledWriter {
 
     /** Uses little memory, to force frequent flushes and compactions. */
     static final EngineSettings SETTINGS = EngineSettings.defaults()
-            .with(SyncMode.batch())
-            .with(new MemtableLimits(128 << 10, 1_000_000, Duration.ofSeconds(5)))
-            .with(new CompactionSettings(new SizeTiered(3, 8, 0.5, 1.5, 1 << 20), true, 0))
+            .withSync(SyncMode.batch())
+            .withMemtables(new MemtableLimits(128 << 10, 1_000_000, Duration.ofSeconds(5)))
+            .withCompaction(new CompactionSettings(new SizeTiered(3, 8, 0.5, 1.5, 1 << 20), true, 0))
             .withMemory(512 << 10);
 
     private static final Bytes COLUMN = Bytes.utf8("v");

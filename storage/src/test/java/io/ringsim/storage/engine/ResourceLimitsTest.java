@@ -59,9 +59,9 @@ class ResourceLimitsTest extends TableWorld {
                 Partitioner.MURMUR3,
                 List.of(TableMetadata.standard(ORDERS.id()).with(options)),
                 EngineSettings.simulated()
-                        .with(SyncMode.batch())
-                        .with(new CompactionSettings(SizeTiered.defaults(), false, 0))
-                        .with(limits),
+                        .withSync(SyncMode.batch())
+                        .withCompaction(new CompactionSettings(SizeTiered.defaults(), false, 0))
+                        .withLimits(limits),
                 SSTableWriter.Options.DEFAULT);
         orders = engine.table(ORDERS.id());
     }

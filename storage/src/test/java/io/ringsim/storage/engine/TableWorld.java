@@ -67,8 +67,8 @@ abstract class TableWorld {
                 Partitioner.MURMUR3,
                 List.of(ORDERS, ITEMS),
                 EngineSettings.simulated()
-                        .with(SyncMode.batch())
-                        .with(new CompactionSettings(SizeTiered.defaults(), false, 0)),
+                        .withSync(SyncMode.batch())
+                        .withCompaction(new CompactionSettings(SizeTiered.defaults(), false, 0)),
                 SSTableWriter.Options.DEFAULT);
     }
 

@@ -117,7 +117,7 @@ class SectionsTest {
             assertThat(copy.components()).isEqualTo(reader.components());
             assertThat(copy.stats())
                     .usingRecursiveComparison()
-                    .isEqualTo(reader.stats().from(SSTableOrigin.NONE));
+                    .isEqualTo(reader.stats().withOrigin(SSTableOrigin.NONE));
             assertThat(SSTableVerifier.verify(there, "data", copy.id()))
                     .as("seed %d", seed)
                     .isEmpty();

@@ -132,10 +132,10 @@ public record FileStreamingSettings(
     StreamingSettings forSessions() {
         return StreamingSettings.defaults()
                 .withThroughput(throughput, 0)
-                .withRetries(maxRetries)
-                .withResumedRetries(true)
-                .with(new StreamingSettings.Chunks(FileTail.CHUNK_BYTES, FileTail.CHUNK_BYTES, window))
-                .with(new StreamingSettings.Timeouts(
+                .withMaxStreamingRetries(maxRetries)
+                .withResumeRetries(true)
+                .withChunks(new StreamingSettings.Chunks(FileTail.CHUNK_BYTES, FileTail.CHUNK_BYTES, window))
+                .withTimeouts(new StreamingSettings.Timeouts(
                         idleTimeout, idleTimeout.dividedBy(CHECKS_PER_TIMEOUT), idleTimeout));
     }
 }

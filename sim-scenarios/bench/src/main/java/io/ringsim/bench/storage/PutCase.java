@@ -22,9 +22,9 @@ public record PutCase(SampleRows rows, int callers, boolean durable) {
 
     Alternation.Load ours() {
         var settings = EngineSettings.defaults()
-                .with(durable ? SyncMode.batch() : SyncMode.periodic())
-                .with(new MemtableLimits(MEMTABLE, Long.MAX_VALUE, Duration.ofHours(1)))
-                .with(NO_COMPACTION)
+                .withSync(durable ? SyncMode.batch() : SyncMode.periodic())
+                .withMemtables(new MemtableLimits(MEMTABLE, Long.MAX_VALUE, Duration.ofHours(1)))
+                .withCompaction(NO_COMPACTION)
                 .withMemory(2 * MEMTABLE)
                 .withCleanupThreshold(1);
         return () -> {

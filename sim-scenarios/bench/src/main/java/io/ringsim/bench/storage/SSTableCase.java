@@ -17,9 +17,9 @@ record SSTableCase(SampleRows rows) {
 
     /** Settings that disable automatic flushes and compactions. */
     static final EngineSettings MANUAL = EngineSettings.defaults()
-            .with(SyncMode.periodic())
-            .with(new MemtableLimits(Long.MAX_VALUE, Long.MAX_VALUE, Duration.ofDays(1)))
-            .with(PutCase.NO_COMPACTION)
+            .withSync(SyncMode.periodic())
+            .withMemtables(new MemtableLimits(Long.MAX_VALUE, Long.MAX_VALUE, Duration.ofDays(1)))
+            .withCompaction(PutCase.NO_COMPACTION)
             .withMemory(Long.MAX_VALUE)
             .withCleanupThreshold(1);
 

@@ -36,7 +36,7 @@ final class StreamedData {
         return StreamingHost.Settings.of(
                 Quiet.CONFIG,
                 List.of(SampleRows.TABLE),
-                EngineSettings.defaults().with(PutCase.NO_COMPACTION));
+                EngineSettings.defaults().withCompaction(PutCase.NO_COMPACTION));
     }
 
     /** Returns the transfers of the given ranges from one node to another. */

@@ -97,7 +97,7 @@ public final class StreamingHost implements AutoCloseable {
                     timeout,
                     timeout.dividedBy(HEARTBEATS_PER_TIMEOUT),
                     streaming.timeouts().streamTransferTaskTimeout());
-            return new Settings(akka, schema, engine, streaming.with(sessions), network, content);
+            return new Settings(akka, schema, engine, streaming.withTimeouts(sessions), network, content);
         }
 
         public Settings with(DataChannelSettings changed) {
@@ -175,7 +175,7 @@ public final class StreamingHost implements AutoCloseable {
         var parent = spawn(Behaviors.<Stop>setup(context -> {
             var store = context.spawn(Storage.create(store(directory, engine)), "store");
             stores.complete(store);
-            var streaming = settings.streaming().with(throughput);
+            var streaming = settings.streaming().withThroughput(throughput);
             var setup = new Streamer.Setup(id, streaming, network, store, peer -> false, system.ignoreRef());
             streamer.complete(context.spawn(Streamer.create(setup.with(channels)), "streamer"));
             return Behaviors.receiveMessage(stop -> Behaviors.stopped());

@@ -216,11 +216,14 @@ public final class EmbeddedRing implements AutoCloseable {
         // Longer timeouts than Cassandra's, because build machines are busy.
         var requests = CoordinatorSettings.defaults()
                 .withTimeout(Duration.ofSeconds(10))
-                .withRangeTimeout(Duration.ofSeconds(20));
+                .withRangeRequestTimeout(Duration.ofSeconds(20));
         // Tests truncate their tables all the time, and the disks are usually in memory.
         var noSnapshots = new EngineSettings.AutoSnapshot(Duration.ZERO, 0);
         return new HostSettings.Tuning(
-                EngineSettings.simulated().with(commitLog).withMemory(memory).with(noSnapshots),
+                EngineSettings.simulated()
+                        .withCommitLog(commitLog)
+                        .withMemory(memory)
+                        .withAutoSnapshot(noSnapshots),
                 Profile.RINGSIM.streaming(),
                 new OperationSettings(RING_DELAY, RING_DELAY, RING_DELAY, true, false, true),
                 requests);

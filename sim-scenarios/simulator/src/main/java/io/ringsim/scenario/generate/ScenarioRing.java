@@ -341,8 +341,8 @@ public record ScenarioRing(
         return defaults.withSpeed(disk.read().bytesPerSecond(), disk.write().bytesPerSecond())
                 .withCapacity(disk.capacity())
                 .withCapacities(disk.capacities())
-                .withCleanupThroughput(engine.compaction().throughput())
-                .with(defaults.model().withEntireSSTables(engine.streamEntireSSTables()));
+                .withCleanupBytesPerSecond(engine.compaction().throughput())
+                .withModel(defaults.model().withEntireSSTables(engine.streamEntireSSTables()));
     }
 
     /** Returns whether a joining node must stream each range from the replica that loses it. */

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonTypeName;
 import io.ringsim.data.Amounts;
 import io.ringsim.node.Mode;
 import io.ringsim.ring.NodeId;
+import io.ringsim.runtime.copy.CopyStyle;
 import io.ringsim.scenario.Expectation;
 import io.ringsim.scenario.Fault;
 import io.ringsim.scenario.FaultTarget;
@@ -21,6 +22,7 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.immutables.value.Value;
 
 /**
  * An event of a run: one line of {@code events.ndjson}. Events are immutable and thread-safe.
@@ -178,6 +180,8 @@ public sealed interface RunEvent {
      * @param curve pairs of milliseconds and transferred bytes, one for each change of the rate; empty if unknown
      */
     @JsonTypeName("session-ended")
+    @Value.Builder
+    @CopyStyle
     record SessionEnded(
             Duration at,
             NodeId node,
@@ -207,21 +211,11 @@ public sealed interface RunEvent {
         }
 
         SessionEnded with(List<Long> newCurve, int newOperationId) {
-            return new SessionEnded(
-                    at,
-                    node,
-                    operation,
-                    plan,
-                    peer,
-                    state,
-                    failure,
-                    filesSent,
-                    bytesSent,
-                    filesReceived,
-                    bytesReceived,
-                    retries,
-                    newCurve,
-                    newOperationId);
+            return new SessionEndedBuilder()
+                    .from(this)
+                    .curve(newCurve)
+                    .operationId(newOperationId)
+                    .build();
         }
 
         /** Returns the record of this session with the given start. */

@@ -13,6 +13,7 @@ import io.ringsim.data.Amounts;
 import io.ringsim.ring.Location;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Token;
+import io.ringsim.runtime.copy.CopyStyle;
 import io.ringsim.scenario.Expectation;
 import io.ringsim.scenario.Fault;
 import io.ringsim.scenario.FaultTarget;
@@ -31,6 +32,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.immutables.value.Value;
 
 /**
  * The result of a run.
@@ -63,6 +65,8 @@ import java.util.stream.Stream;
     "expectations",
     "clients"
 })
+@Value.Builder
+@CopyStyle
 public record RunResult(
         String scenario,
         long seed,
@@ -89,7 +93,8 @@ public record RunResult(
         @JsonSetter(nulls = Nulls.AS_EMPTY) List<BacklogSize> backlogs,
         Optional<EarlyEnd> earlyEnd,
         Optional<String> tokenAllocation,
-        SortedMap<String, Long> probes) {
+        SortedMap<String, Long> probes)
+        implements WithRunResult {
 
     public RunResult {
         operations = List.copyOf(operations);
@@ -158,34 +163,6 @@ public record RunResult(
 
     public boolean endedBy(EarlyEnd.Kind kind) {
         return earlyEnd.filter(end -> end.kind() == kind).isPresent();
-    }
-
-    /** Returns a copy with the given wall-clock time. */
-    public RunResult took(Duration wall) {
-        return new RunResult(
-                scenario,
-                seed,
-                profile,
-                membership,
-                outcome,
-                reason,
-                virtualTime,
-                wall,
-                events,
-                traceHash,
-                operations,
-                invariants,
-                expectations,
-                network,
-                faults,
-                steps,
-                nodes,
-                clients,
-                resources,
-                backlogs,
-                earlyEnd,
-                tokenAllocation,
-                probes);
     }
 
     /** A run's verdict. */

@@ -32,7 +32,7 @@ public final class RingRunner implements ScenarioRunner {
     public RunResult run(Scenario scenario, long seed, RunListener listener) {
         long began = System.nanoTime();
 
-        return untimed(scenario, seed, listener).took(Duration.ofNanos(System.nanoTime() - began));
+        return untimed(scenario, seed, listener).withWallTime(Duration.ofNanos(System.nanoTime() - began));
     }
 
     private RunResult untimed(Scenario scenario, long seed, RunListener listener) {

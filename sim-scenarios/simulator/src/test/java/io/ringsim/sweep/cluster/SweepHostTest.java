@@ -71,7 +71,7 @@ class SweepHostTest {
 
     private static List<RunResult> sweep(TrialExecutor worlds, Consumer<RunResult> done) {
         return worlds.run(number -> new Trial(SCENARIO, number), SEEDS, any -> false, done).values().stream()
-                .map(run -> run.took(Duration.ZERO))
+                .map(run -> run.withWallTime(Duration.ZERO))
                 .toList();
     }
 
