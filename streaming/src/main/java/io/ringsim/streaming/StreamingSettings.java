@@ -9,7 +9,7 @@ import org.immutables.value.Value;
 
 /**
  * The streaming settings of a node, named after their cassandra.yaml equivalents where those exist. Immutable. Start
- * from {@link #defaults}, or use {@link #of} to get the defaults of a Cassandra version.
+ * from {@link #defaults}, or from a Cassandra version's defaults, such as {@link #profile41}.
  *
  * @param protocol the streaming protocol, which must be the same on both ends of a session
  * @param maxStreamingRetries how many times a session may request corrupt files again, in total, before it fails; at
@@ -155,15 +155,6 @@ public record StreamingSettings(
                 1,
                 new Timeouts(Duration.ofHours(1), Duration.ofMinutes(5), Duration.ofHours(12)),
                 Chunks.DEFAULT);
-    }
-
-    /** {@return the defaults of the Cassandra version that uses the given protocol} */
-    public static StreamingSettings of(StreamProtocol protocol) {
-        return switch (protocol) {
-            case V0_6 -> profile06();
-            case V2_1 -> profile21();
-            case V4_1 -> profile41();
-        };
     }
 
     /**

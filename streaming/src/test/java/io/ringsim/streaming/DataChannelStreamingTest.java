@@ -36,7 +36,7 @@ class DataChannelStreamingTest {
     private Path directory;
 
     static StreamingSettings settings(StreamProtocol protocol) {
-        var settings = StreamingSettings.of(protocol);
+        var settings = ProtocolDefaults.of(protocol);
         return settings.withThroughput(Throughput.UNLIMITED);
     }
 

@@ -55,7 +55,7 @@ class RowStreamingTest {
     }
 
     private static StreamingSettings settings(StreamProtocol protocol) {
-        var settings = StreamingSettings.of(protocol);
+        var settings = ProtocolDefaults.of(protocol);
         return settings.withChunks(SMALL);
     }
 

@@ -158,15 +158,6 @@ public record HostSettings(
         }
 
         /**
-         * Returns a copy in which nodes of this host replace dead nodes.
-         *
-         * @param dead the dead node for each replacing node
-         */
-        public Joining replacing(SortedMap<NodeId, NodeId> dead) {
-            return new Joining(bootstrap, seed, tokens, allocateFor, retry, dead, initialHosts);
-        }
-
-        /**
          * Returns the dead node that a node replaces.
          *
          * @param node a node of this host

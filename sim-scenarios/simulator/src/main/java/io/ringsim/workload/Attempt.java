@@ -120,9 +120,4 @@ public record Attempt(
     public boolean wasKnownReplica(NodeId replica) {
         return known.nodes().contains(replica);
     }
-
-    /** {@return the latency of the attempt, in virtual time} */
-    public Duration latency() {
-        return ended.minus(began);
-    }
 }

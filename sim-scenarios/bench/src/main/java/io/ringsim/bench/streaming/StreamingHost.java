@@ -162,10 +162,6 @@ public final class StreamingHost implements AutoCloseable {
         return channels.port();
     }
 
-    public ActorSystem<SpawnProtocol.Command> system() {
-        return system;
-    }
-
     /** Starts a node on the directory, and blocks until its store is open. */
     public Node node(String name, Path directory, Throughput throughput) {
         var id = new NodeId(name);
