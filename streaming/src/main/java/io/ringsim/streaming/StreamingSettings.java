@@ -4,7 +4,6 @@ import io.ringsim.data.Amounts;
 import io.ringsim.runtime.copy.CopyStyle;
 import java.time.Duration;
 import java.util.Optional;
-import org.apiguardian.api.API;
 import org.immutables.value.Value;
 
 /**
@@ -21,7 +20,6 @@ import org.immutables.value.Value;
  * @param timeouts the session timeouts
  * @param chunks the chunk and window sizes for content sent over the messaging network
  */
-@API(status = API.Status.EXPERIMENTAL)
 @Value.Builder
 @CopyStyle
 public record StreamingSettings(

@@ -3,7 +3,6 @@ package io.ringsim.coordinator;
 import io.ringsim.runtime.copy.CopyStyle;
 import java.time.Duration;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 import org.immutables.value.Value;
 
 /**
@@ -21,7 +20,6 @@ import org.immutables.value.Value;
  *     for each)
  * @param routing speculative retry and the dynamic snitch (default: both, as in profile {@code ringsim})
  */
-@API(status = API.Status.EXPERIMENTAL)
 @Value.Builder
 @CopyStyle
 public record CoordinatorSettings(

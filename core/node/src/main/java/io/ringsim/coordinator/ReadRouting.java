@@ -3,7 +3,6 @@ package io.ringsim.coordinator;
 import io.ringsim.data.SpeculativeRetry;
 import io.ringsim.runtime.copy.CopyStyle;
 import java.time.Duration;
-import org.apiguardian.api.API;
 import org.immutables.value.Value;
 
 /**
@@ -17,7 +16,6 @@ import org.immutables.value.Value;
  * @param resetInterval the interval at which the snitch forgets all latencies, so that a slow replica is tried again;
  *     positive ({@code dynamic_snitch_reset_interval})
  */
-@API(status = API.Status.EXPERIMENTAL)
 @Value.Builder
 @CopyStyle
 public record ReadRouting(
@@ -28,7 +26,6 @@ public record ReadRouting(
         Duration resetInterval)
         implements WithReadRouting {
     /** The rules of speculative retry. */
-    @API(status = API.Status.EXPERIMENTAL)
     public enum Speculation {
         /** No read speculates, as before Cassandra 2.0.2. */
         NONE,

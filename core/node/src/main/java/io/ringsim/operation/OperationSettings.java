@@ -36,7 +36,6 @@ import org.immutables.value.Value;
  *     that a quorum acknowledged; otherwise from one replica, as in Cassandra (default true)
  * @param rules the checks and system keyspaces of a Cassandra version (default {@link TopologyRules#RINGSIM})
  */
-@API(status = API.Status.EXPERIMENTAL)
 @Value.Builder
 @CopyStyle
 public record OperationSettings(

@@ -3,7 +3,6 @@ package io.ringsim.data;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import org.apiguardian.api.API;
 
 /**
  * A type name in the syntax of Cassandra's {@code TypeParser}: a class name with optional parameters in parentheses.
@@ -11,7 +10,6 @@ import org.apiguardian.api.API;
  * @param name the class name, without {@link #PACKAGE}
  * @param parameters the text of each parameter, which is not always a type: it may be a dimension or have an alias
  */
-@API(status = API.Status.INTERNAL)
 public record TypeClassName(String name, List<String> parameters) {
     public static final String PACKAGE = "org.apache.cassandra.db.marshal.";
 

@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
-import org.apiguardian.api.API;
 import org.immutables.value.Value;
 
 /**
@@ -24,7 +23,6 @@ import org.immutables.value.Value;
  * @param interval the time between gossip rounds; 1 s in all profiles
  * @param rules the behavior that differs between Cassandra versions
  */
-@API(status = API.Status.EXPERIMENTAL)
 @Value.Builder
 @CopyStyle
 public record GossipSettings(

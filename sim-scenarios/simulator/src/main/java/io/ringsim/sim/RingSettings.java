@@ -14,6 +14,7 @@ import io.ringsim.storage.engine.SyncMode;
 import io.ringsim.storage.sized.StorageSettings;
 import io.ringsim.streaming.StreamingSettings;
 import java.util.List;
+import org.apiguardian.api.API;
 
 /**
  * The settings of all subsystems of a simulated ring. Start from {@link #defaults} and change parts with the
@@ -30,6 +31,7 @@ import java.util.List;
  * @param network the latency, loss and bandwidth of the network
  * @param costs the CPU of each node, and the cost of requests and streams
  */
+@API(status = API.Status.INTERNAL)
 public record RingSettings(
         SchedulingPolicy policy,
         Tuning tuning,
@@ -98,6 +100,20 @@ public record RingSettings(
     /** {@return the storage engine settings for row tables} */
     public EngineSettings engine() {
         return tuning.engine();
+    }
+
+    /**
+     * Returns a copy of a profile's settings with the node settings that a user has set by key. A profile without
+     * consistent range movement cannot gain it.
+     */
+    public RingSettings tuned(Tuning other) {
+        var operations = other.operations();
+        boolean isStrict = operations().consistentRangeMovement() && operations.consistentRangeMovement();
+        return with(other.with(other.streamingInEffect()).with(operations.withConsistentRangeMovement(isStrict)))
+                .with(storage.withCleanupBytesPerSecond(
+                                other.engine().compaction().throughput())
+                        .withModel(storage.model()
+                                .withEntireSSTables(other.engine().streamEntireSSTables())));
     }
 
     /** {@return a copy with the given settings of each node's subsystems} */

@@ -2,7 +2,6 @@ package io.ringsim.storage.commitlog;
 
 import io.ringsim.runtime.copy.CopyStyle;
 import java.time.Duration;
-import org.apiguardian.api.API;
 import org.immutables.value.Value;
 
 /**
@@ -21,7 +20,6 @@ import org.immutables.value.Value;
  * @param appendDelay the time that a write waits between its append and the memtable, so that a simulated write can
  *     overlap a flush; not negative, and zero for a real node
  */
-@API(status = API.Status.EXPERIMENTAL)
 @Value.Builder
 @CopyStyle
 public record CommitLogSettings(

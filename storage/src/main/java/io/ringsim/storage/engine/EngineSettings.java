@@ -6,7 +6,6 @@ import io.ringsim.storage.table.CompactionSettings;
 import io.ringsim.storage.table.MemtableLimits;
 import io.ringsim.storage.table.ResourceLimits;
 import java.time.Duration;
-import org.apiguardian.api.API;
 import org.immutables.value.Value;
 
 /**
@@ -27,7 +26,6 @@ import org.immutables.value.Value;
  * @param autoSnapshot the rules for the snapshot before a table is dropped or truncated
  * @param limits the concurrency limits and buffer sizes
  */
-@API(status = API.Status.EXPERIMENTAL)
 @Value.Builder
 @CopyStyle
 public record EngineSettings(

@@ -7,7 +7,6 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import org.apiguardian.api.API;
 import org.immutables.value.Value;
 
 /**
@@ -22,7 +21,6 @@ import org.immutables.value.Value;
  * @param cleanupBytesPerSecond the throttle of a cleanup ({@code compaction_throughput}); 0 for no limit
  * @param checksStreamSpace whether a stream that does not fit is rejected at its start, as in Cassandra 5.0
  */
-@API(status = API.Status.EXPERIMENTAL)
 @Value.Builder
 @CopyStyle
 public record StorageSettings(
