@@ -1,12 +1,14 @@
 package io.ringsim.streaming;
 
 import io.ringsim.data.Amounts;
+import io.ringsim.runtime.copy.CopyStyle;
 import java.time.Duration;
 import java.util.Optional;
+import org.immutables.value.Value;
 
 /**
  * The streaming settings of a node, named after their cassandra.yaml equivalents where those exist. Immutable. Start
- * from {@link #defaults}, or use {@link #of} to get the defaults of a Cassandra version.
+ * from {@link #defaults}, or from a Cassandra version's defaults, such as {@link #profile41}.
  *
  * @param protocol the streaming protocol, which must be the same on both ends of a session
  * @param maxStreamingRetries how many times a session may request corrupt files again, in total, before it fails; at
@@ -18,6 +20,8 @@ import java.util.Optional;
  * @param timeouts the session timeouts
  * @param chunks the chunk and window sizes for content sent over the messaging network
  */
+@Value.Builder
+@CopyStyle
 public record StreamingSettings(
         StreamProtocol protocol,
         int maxStreamingRetries,
@@ -25,7 +29,8 @@ public record StreamingSettings(
         Throughput throughput,
         int streamingConnectionsPerHost,
         Timeouts timeouts,
-        Chunks chunks) {
+        Chunks chunks)
+        implements WithStreamingSettings {
     /** 200 Mbit/s in bytes per second. Cassandra 2.1 counts a megabit as 1024 * 1024 bits. */
     private static final long MEGABITS_200 = 200L * 1024 * 1024 / 8;
 
@@ -132,7 +137,7 @@ public record StreamingSettings(
     public static StreamingSettings defaults() {
         var retrying = profile21();
         var modern = profile41();
-        return retrying.withThroughput(MEBIBYTES_24, MEBIBYTES_24).with(modern.timeouts());
+        return retrying.withThroughput(MEBIBYTES_24, MEBIBYTES_24).withTimeouts(modern.timeouts());
     }
 
     /**
@@ -148,15 +153,6 @@ public record StreamingSettings(
                 1,
                 new Timeouts(Duration.ofHours(1), Duration.ofMinutes(5), Duration.ofHours(12)),
                 Chunks.DEFAULT);
-    }
-
-    /** {@return the defaults of the Cassandra version that uses the given protocol} */
-    public static StreamingSettings of(StreamProtocol protocol) {
-        return switch (protocol) {
-            case V0_6 -> profile06();
-            case V2_1 -> profile21();
-            case V4_1 -> profile41();
-        };
     }
 
     /**
@@ -198,52 +194,7 @@ public record StreamingSettings(
      * @throws IllegalArgumentException if a limit is negative
      */
     public StreamingSettings withThroughput(long outbound, long interDc) {
-        return with(Throughput.of(outbound, interDc));
-    }
-
-    /** {@return a copy with the given rate limits} */
-    public StreamingSettings with(Throughput changed) {
-        return new StreamingSettings(
-                protocol, maxStreamingRetries, resumeRetries, changed, streamingConnectionsPerHost, timeouts, chunks);
-    }
-
-    /** {@return a copy with the given timeouts} */
-    public StreamingSettings with(Timeouts changed) {
-        return new StreamingSettings(
-                protocol, maxStreamingRetries, resumeRetries, throughput, streamingConnectionsPerHost, changed, chunks);
-    }
-
-    /** {@return a copy with the given chunk and window sizes} */
-    public StreamingSettings with(Chunks size) {
-        return new StreamingSettings(
-                protocol, maxStreamingRetries, resumeRetries, throughput, streamingConnectionsPerHost, timeouts, size);
-    }
-
-    /**
-     * {@return a copy with the given retry limit}
-     *
-     * @param max the maximum number of retries per session
-     * @throws IllegalArgumentException if the limit is negative
-     */
-    public StreamingSettings withRetries(int max) {
-        return new StreamingSettings(
-                protocol, max, resumeRetries, throughput, streamingConnectionsPerHost, timeouts, chunks);
-    }
-
-    /** {@return a copy with resumed retries enabled or disabled} */
-    public StreamingSettings withResumedRetries(boolean resume) {
-        return new StreamingSettings(
-                protocol, maxStreamingRetries, resume, throughput, streamingConnectionsPerHost, timeouts, chunks);
-    }
-
-    /**
-     * {@return a copy with the given number of sessions per peer}
-     *
-     * @throws IllegalArgumentException if the number is less than 1
-     */
-    public StreamingSettings withConnectionsPerHost(int sessions) {
-        return new StreamingSettings(
-                protocol, maxStreamingRetries, resumeRetries, throughput, sessions, timeouts, chunks);
+        return withThroughput(Throughput.of(outbound, interDc));
     }
 
     /** {@return the socket timeout, or zero if there is none} */
@@ -258,6 +209,6 @@ public record StreamingSettings(
      * @param timeout the new socket timeout, or zero for no timeout
      */
     public StreamingSettings withSocketTimeout(Duration timeout) {
-        return with(timeouts.withSocketTimeout(timeout));
+        return withTimeouts(timeouts.withSocketTimeout(timeout));
     }
 }

@@ -1,7 +1,9 @@
 package io.ringsim.coordinator;
 
+import io.ringsim.runtime.copy.CopyStyle;
 import java.time.Duration;
 import java.util.stream.Stream;
+import org.immutables.value.Value;
 
 /**
  * The timeouts and replication options of a coordinator. Immutable.
@@ -18,6 +20,8 @@ import java.util.stream.Stream;
  *     for each)
  * @param routing speculative retry and the dynamic snitch (default: both, as in profile {@code ringsim})
  */
+@Value.Builder
+@CopyStyle
 public record CoordinatorSettings(
         Duration writeRequestTimeout,
         Duration readRequestTimeout,
@@ -25,7 +29,8 @@ public record CoordinatorSettings(
         HintSettings hints,
         ReadRepair readRepair,
         AcknowledgementRule acknowledgements,
-        ReadRouting routing) {
+        ReadRouting routing)
+        implements WithCoordinatorSettings {
     /**
      * Validates the timeouts.
      *
@@ -57,59 +62,5 @@ public record CoordinatorSettings(
      */
     public CoordinatorSettings withTimeout(Duration timeout) {
         return new CoordinatorSettings(timeout, timeout, timeout, hints, readRepair, acknowledgements, routing);
-    }
-
-    /** {@return a copy with the given timeout for writes, which must be positive} */
-    public CoordinatorSettings withWriteTimeout(Duration timeout) {
-        return new CoordinatorSettings(
-                timeout, readRequestTimeout, rangeRequestTimeout, hints, readRepair, acknowledgements, routing);
-    }
-
-    /** {@return a copy with the given timeout for reads, which must be positive} */
-    public CoordinatorSettings withReadTimeout(Duration timeout) {
-        return new CoordinatorSettings(
-                writeRequestTimeout, timeout, rangeRequestTimeout, hints, readRepair, acknowledgements, routing);
-    }
-
-    /** {@return a copy with the given timeout for range reads, which must be positive} */
-    public CoordinatorSettings withRangeTimeout(Duration timeout) {
-        return new CoordinatorSettings(
-                writeRequestTimeout, readRequestTimeout, timeout, hints, readRepair, acknowledgements, routing);
-    }
-
-    /** {@return a copy with the given hinted handoff settings} */
-    public CoordinatorSettings with(HintSettings other) {
-        return new CoordinatorSettings(
-                writeRequestTimeout,
-                readRequestTimeout,
-                rangeRequestTimeout,
-                other,
-                readRepair,
-                acknowledgements,
-                routing);
-    }
-
-    /** {@return a copy with the given background read repair settings} */
-    public CoordinatorSettings with(ReadRepair other) {
-        return new CoordinatorSettings(
-                writeRequestTimeout, readRequestTimeout, rangeRequestTimeout, hints, other, acknowledgements, routing);
-    }
-
-    /** {@return a copy with the given rule for pending replicas} */
-    public CoordinatorSettings with(AcknowledgementRule other) {
-        return new CoordinatorSettings(
-                writeRequestTimeout, readRequestTimeout, rangeRequestTimeout, hints, readRepair, other, routing);
-    }
-
-    /** {@return a copy with the given settings of speculative retry and the dynamic snitch} */
-    public CoordinatorSettings with(ReadRouting other) {
-        return new CoordinatorSettings(
-                writeRequestTimeout,
-                readRequestTimeout,
-                rangeRequestTimeout,
-                hints,
-                readRepair,
-                acknowledgements,
-                other);
     }
 }

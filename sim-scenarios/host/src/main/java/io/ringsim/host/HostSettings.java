@@ -13,6 +13,7 @@ import io.ringsim.ring.Location;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Partitioner;
 import io.ringsim.ring.Token;
+import io.ringsim.runtime.copy.CopyStyle;
 import io.ringsim.storage.engine.EngineSettings;
 import io.ringsim.streaming.StreamingSettings;
 import io.ringsim.streaming.channel.DataChannelSettings;
@@ -25,6 +26,7 @@ import java.util.OptionalInt;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.apiguardian.api.API;
+import org.immutables.value.Value;
 
 /**
  * The settings of a {@link RingHost}. {@link #create} reads them from the keys of {@code ringsim.host}.
@@ -44,6 +46,8 @@ import org.apiguardian.api.API;
  * @param role the Akka Cluster role of the members that store data. If empty (the default), every member may. Without a
  *     cluster, the host stores data whatever the role is
  */
+@Value.Builder
+@CopyStyle
 public record HostSettings(
         @API(status = API.Status.INTERNAL) RingSettings ring,
         Location location,
@@ -155,15 +159,6 @@ public record HostSettings(
          */
         public Joining withInitialHosts(int hosts) {
             return new Joining(bootstrap, seed, tokens, allocateFor, retry, replaced, OptionalInt.of(hosts));
-        }
-
-        /**
-         * Returns a copy in which nodes of this host replace dead nodes.
-         *
-         * @param dead the dead node for each replacing node
-         */
-        public Joining replacing(SortedMap<NodeId, NodeId> dead) {
-            return new Joining(bootstrap, seed, tokens, allocateFor, retry, dead, initialHosts);
         }
 
         /**
@@ -338,18 +333,9 @@ public record HostSettings(
                     "a host needs a name of letters, digits, '.', '_' and '-', and at least one node, not '" + host
                             + "' and " + count);
         }
-        return new HostSettings(
-                ring,
-                location,
-                Collections.emptySortedMap(),
-                directory,
-                named(host, count),
-                joining,
-                tuning,
-                channels,
-                warnings,
-                clients,
-                role);
+        return copy().locations(Collections.emptySortedMap())
+                .nodes(named(host, count))
+                .build();
     }
 
     /**
@@ -358,8 +344,7 @@ public record HostSettings(
      * @param changed the directory, which is created if it does not exist
      */
     public HostSettings withDirectory(Path changed) {
-        return new HostSettings(
-                ring, location, locations, changed, nodes, joining, tuning, channels, warnings, clients, role);
+        return copy().directory(changed).build();
     }
 
     /**
@@ -368,8 +353,7 @@ public record HostSettings(
      * @param changed the location, which must not change once the nodes are members
      */
     public HostSettings withLocation(Location changed) {
-        return new HostSettings(
-                ring, changed, locations, directory, nodes, joining, tuning, channels, warnings, clients, role);
+        return copy().location(changed).build();
     }
 
     /**
@@ -378,18 +362,7 @@ public record HostSettings(
      * @param changed the role, the same on all members; an empty string lets every member store data
      */
     public HostSettings withRole(String changed) {
-        return new HostSettings(
-                ring,
-                location,
-                locations,
-                directory,
-                nodes,
-                joining,
-                tuning,
-                channels,
-                warnings,
-                clients,
-                Optional.of(changed).filter(name -> !name.isEmpty()));
+        return copy().role(Optional.of(changed).filter(name -> !name.isEmpty())).build();
     }
 
     private static SortedMap<NodeId, List<Token>> named(String host, int count) {
@@ -403,22 +376,19 @@ public record HostSettings(
     /** {@return a copy with other ring settings} */
     @API(status = API.Status.INTERNAL)
     public HostSettings with(RingSettings changed) {
-        return new HostSettings(
-                changed, location, locations, directory, nodes, joining, tuning, channels, warnings, clients, role);
+        return copy().ring(changed).build();
     }
 
     /** {@return a copy with other settings for joining nodes} */
     @API(status = API.Status.INTERNAL)
     public HostSettings with(Joining changed) {
-        return new HostSettings(
-                ring, location, locations, directory, nodes, changed, tuning, channels, warnings, clients, role);
+        return copy().joining(changed).build();
     }
 
     /** {@return a copy with other settings for all subsystems} */
     @API(status = API.Status.INTERNAL)
     public HostSettings with(Tuning changed) {
-        return new HostSettings(
-                ring, location, locations, directory, nodes, joining, changed, channels, warnings, clients, role);
+        return copy().tuning(changed).build();
     }
 
     /** {@return a copy with other storage engine settings} */
@@ -448,8 +418,7 @@ public record HostSettings(
     /** {@return a copy with other thresholds for disk warnings} */
     @API(status = API.Status.INTERNAL)
     public HostSettings with(DiskWarnings changed) {
-        return new HostSettings(
-                ring, location, locations, directory, nodes, joining, tuning, channels, changed, clients, role);
+        return copy().warnings(changed).build();
     }
 
     /**
@@ -460,8 +429,7 @@ public record HostSettings(
     public HostSettings withTokens(SortedMap<NodeId, List<Token>> tokens) {
         var all = new TreeMap<>(nodes);
         all.replaceAll((node, own) -> tokens.getOrDefault(node, own));
-        return new HostSettings(
-                ring, location, locations, directory, all, joining, tuning, channels, warnings, clients, role);
+        return copy().nodes(all).build();
     }
 
     /**
@@ -479,24 +447,16 @@ public record HostSettings(
     }
 
     private HostSettings withChannels(Optional<DataChannelSettings> changed) {
-        return new HostSettings(
-                ring, location, locations, directory, nodes, joining, tuning, changed, warnings, clients, role);
+        return copy().channels(changed).build();
     }
 
     /** {@return a copy whose nodes accept CQL clients} */
     @API(status = API.Status.INTERNAL)
     public HostSettings with(ClientPorts ports) {
-        return new HostSettings(
-                ring,
-                location,
-                locations,
-                directory,
-                nodes,
-                joining,
-                tuning,
-                channels,
-                warnings,
-                Optional.of(ports),
-                role);
+        return copy().clients(Optional.of(ports)).build();
+    }
+
+    private HostSettingsBuilder copy() {
+        return new HostSettingsBuilder().from(this);
     }
 }

@@ -66,17 +66,17 @@ public record RingSettings(
                 SchedulingPolicy.SEEDED,
                 new Tuning(
                         EngineSettings.simulated()
-                                .withEntireSSTables(profile.streamsEntireSSTables())
-                                .withStreamsSurvivingSchemaChanges(profile == Profile.RINGSIM)
-                                .withProtectedPaxosState(profile == Profile.RINGSIM),
+                                .withStreamEntireSSTables(profile.streamsEntireSSTables())
+                                .withStreamsSurviveSchemaChanges(profile == Profile.RINGSIM)
+                                .withProtectsPaxosState(profile == Profile.RINGSIM),
                         profile.streaming(),
                         profile.operations(),
                         profile.requests()),
                 profile == Profile.RINGSIM ? MembershipKind.CLUSTER : MembershipKind.GOSSIP,
                 ClusterSettings.defaults(List.of()),
                 gossip,
-                disks.with(disks.model().withEntireSSTables(profile.streamsEntireSSTables()))
-                        .withStreamSpaceCheck(profile.isAtLeast(Profile.V5_0)),
+                disks.withModel(disks.model().withEntireSSTables(profile.streamsEntireSSTables()))
+                        .withChecksStreamSpace(profile.isAtLeast(Profile.V5_0)),
                 NetworkSettings.defaults(),
                 // The receiver of 0.6 stores the files that the sender has split (IncomingStreamReader#read).
                 profile == Profile.V0_6 ? ServiceCosts.DEFAULTS.withoutRewriting() : ServiceCosts.DEFAULTS);
@@ -110,8 +110,10 @@ public record RingSettings(
         var operations = other.operations();
         boolean isStrict = operations().consistentRangeMovement() && operations.consistentRangeMovement();
         return with(other.with(other.streamingInEffect()).with(operations.withConsistentRangeMovement(isStrict)))
-                .with(storage.withCleanupThroughput(other.engine().compaction().throughput())
-                        .with(storage.model().withEntireSSTables(other.engine().streamEntireSSTables())));
+                .with(storage.withCleanupBytesPerSecond(
+                                other.engine().compaction().throughput())
+                        .withModel(storage.model()
+                                .withEntireSSTables(other.engine().streamEntireSSTables())));
     }
 
     /** {@return a copy with the given settings of each node's subsystems} */
@@ -161,7 +163,7 @@ public record RingSettings(
 
     /** {@return a copy whose storage engine uses the given commit log sync mode} */
     public RingSettings with(SyncMode other) {
-        return with(engine().with(other));
+        return with(engine().withSync(other));
     }
 
     /** {@return a copy with the given storage engine settings} */
