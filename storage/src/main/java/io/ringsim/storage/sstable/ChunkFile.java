@@ -22,6 +22,8 @@ final class ChunkFile {
     /** The number of bytes written from {@code output} to the file so far. */
     private long written;
 
+    private int writes;
+
     private int[] lengths = new int[16];
     private int chunks;
 
@@ -81,6 +83,7 @@ final class ChunkFile {
         int length = output.remaining();
         file.write(output, written);
         written += length;
+        writes++;
         output.clear();
     }
 
@@ -88,6 +91,11 @@ final class ChunkFile {
     long finish() throws IOException {
         write();
         return written;
+    }
+
+    /** Returns the number of writes to the file so far, which depends on the buffer size. */
+    int writes() {
+        return writes;
     }
 
     /** Returns the CRC-32 of the whole file. Valid only after {@link #finish}. */

@@ -90,6 +90,11 @@ final class ChunkWriter {
         return file.digest();
     }
 
+    /** Returns the number of writes to the file. Valid only after {@link #finish}. */
+    int writes() {
+        return file.writes();
+    }
+
     /** Returns the body of the compression info component. */
     ByteBuffer table() {
         return file.table(submitted);

@@ -13,6 +13,8 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Writes one SSTable. Append partitions in key order, then call {@link #finish}. Until then the files have temporary
@@ -39,6 +41,8 @@ public final class SSTableWriter implements Closeable {
             return new Options(writeBehind, portable, data, index);
         }
     }
+
+    private static final Logger LOG = LoggerFactory.getLogger(SSTableWriter.class);
 
     private final SSTableId id;
     private final TableMetadata table;
@@ -194,6 +198,7 @@ public final class SSTableWriter implements Closeable {
                 filter,
                 data.isCompressed() ? Optional.of(data.table()) : Optional.empty()));
         closed = true;
+        LOG.debug("wrote SSTable {} of {}: {} bytes, write calls: {}", id, table.id(), dataSize, data.writes());
         return reader;
     }
 
