@@ -1,5 +1,5 @@
 # Prometheus alert rules for hosts that are scraped by the job "ringsim".
-# docs/reference/metrics.md describes the metrics, and "Troubleshoot" in docs/guides/operate.md the remedies.
+# docs/reference/metrics.md describes the metrics, and docs/reference/troubleshooting.md the remedies.
 groups:
   - name: ringsim
     rules:

@@ -96,7 +96,7 @@ class PagesTest {
     private static String anchor(String heading) {
         return heading.replaceFirst("^#+ ", "")
                 .toLowerCase(Locale.ROOT)
-                .replaceAll("[^a-z0-9_ -]", "")
+                .replaceAll("[^\\p{L}0-9_ -]", "")
                 .replace(' ', '-');
     }
 

@@ -82,7 +82,7 @@ class PrintedCommandsTest {
         mkdir -p docs examples
         cp -R '%1$s/docs/images' docs
         cp '%1$s/pom.xml' .
-        for input in cluster deployment experiments internals recipes join.yaml; do cp -R '%1$s/examples/'$input examples; done
+        for input in cluster deployment experiments internals recipes tutorial join.yaml; do cp -R '%1$s/examples/'$input examples; done
         """;
 
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
@@ -92,6 +92,8 @@ class PrintedCommandsTest {
     static Stream<String> pages() {
         return Stream.concat(
                 Stream.of(
+                        "docs/guides/tutorial.md",
+                        "docs/reference/failures.md",
                         "docs/guides/find-a-bug.md",
                         "docs/guides/plan-a-change.md",
                         "README.md",
@@ -99,6 +101,9 @@ class PrintedCommandsTest {
                         "docs/guides/test-whole-hosts.md",
                         "docs/guides/run-a-suite.md",
                         "docs/guides/recipes.md",
+                        "docs/reference/faults.md",
+                        "docs/reference/timeline.md",
+                        "docs/reference/checks.md",
                         "docs/reference/client-metrics.md",
                         "docs/reference/experiments.md",
                         "docs/guides/test-from-any-language.md",
@@ -107,8 +112,14 @@ class PrintedCommandsTest {
                 TourTest.pages().stream());
     }
 
+    /** Returns the pages whose path matches the regular expression {@code -Dringsim.pages}, by default all. */
+    static Stream<String> selectedPages() {
+        return pages().filter(
+                        Pattern.compile(System.getProperty("ringsim.pages", "")).asPredicate());
+    }
+
     @ParameterizedTest
-    @MethodSource("pages")
+    @MethodSource("selectedPages")
     void commandsPrintWhatThePageShows(String page) throws IOException {
         var blocks = Guide.read(page).blocks();
         for (var block : blocks) {

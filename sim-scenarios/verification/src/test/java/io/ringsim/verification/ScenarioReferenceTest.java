@@ -52,7 +52,7 @@ class ScenarioReferenceTest {
         MAPPINGS.forEach(name -> table("## " + name, rows(List.of(types.get(name)))));
         steps(types);
         page.append(
-                "### fault: a plug-in\n\nAny other name selects a [fault plug-in](../guides/write-a-plugin.md#fault). The other keys of the step are its options.\n\n");
+                "### fault: a plug-in\n\nAny other name selects a [fault plug-in](plugins.md#fault). The other keys of the step are its options.\n\n");
 
         page.append("## expectation\n\nEach entry of `expect` has the keys of one of these tables.\n\n");
         for (var expectation : types.get("expectation").get("oneOf")) {

@@ -1,0 +1,11 @@
+ringsim: 1
+ring: { datacenters: { dc1: { nodes: 4, num_tokens: 4 } } }
+keyspaces:
+  shop:
+    replication: { class: SimpleStrategy, replication_factor: 3 }
+    tables:
+      archive: { data_per_node: 200MiB }
+timeline:
+  - { at: 10s, do: bootstrap, node: n5 }
+expect:
+  - { node: n5, state: NORMAL, within: 10m }
