@@ -44,6 +44,13 @@ class TourTest {
         assertThat(commands("docs/zh/internals/design.md")).isEqualTo(commands(TOUR + "design.md"));
     }
 
+    @Test
+    void everyRowLinksToASection() {
+        assertThat(List.of(TOUR + "design.md", "docs/zh/internals/design.md"))
+                .flatMap(TourTest::rows)
+                .allSatisfy(row -> assertThat(row.group()).contains(".md#"));
+    }
+
     private static List<String> commands(String page) {
         return rows(page).stream().map(row -> row.group(1) + " " + row.group(3)).toList();
     }
