@@ -62,4 +62,4 @@ part tutorial-bug '#history svg' 0
 ./ringsim report "$work/latest" -o "$images/recipe-scale-out.svg"
 
 page playground 1200,760 7170 serve --port 7170
-page live-page 1200,760 7180 up
+page live-page 1200,1100 7180 up
