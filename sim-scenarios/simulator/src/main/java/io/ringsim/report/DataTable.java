@@ -15,10 +15,6 @@ import java.util.stream.Stream;
  * Rows of one type, and their columns. Text and HTML show the {@code columns}, whose type decides the format and the
  * alignment. CSV has the {@code fields}, which are not formatted. An empty {@code Optional} is an empty cell in every
  * format. Immutable: each method returns a new table.
- *
- * <pre>{@code
- * DataTable.of(sessions).text("Peer", Session::peer).csv("peer").bytes("Sent", Session::sent).csv("bytes_sent")
- * }</pre>
  */
 public record DataTable<R>(List<R> rows, List<Column<R>> columns, List<Field<R>> fields) {
     /**
