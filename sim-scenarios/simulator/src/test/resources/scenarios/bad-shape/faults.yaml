@@ -3,7 +3,6 @@ ring: { datacenters: { dc1: { racks: [r1, r2], nodes: 3, num_tokens: 4 } } }
 keyspaces: { shop: { replication: { class: SimpleStrategy, replication_factor: 2 }, tables: { t: { data_per_node: 1GiB } } } }
 timeline:
   - { at: 1s, fault: partition }
-  - { at: 1s, fault: partition, groups: [[n1], [n2]] }
   - { at: 1s, fault: partition, between: n1 }
   - { at: 1s, fault: partition, between: [[n1, n2]] }
   - { at: 1s, fault: loss, between: [n1, n2] }

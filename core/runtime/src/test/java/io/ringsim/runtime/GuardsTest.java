@@ -213,7 +213,7 @@ class GuardsTest {
             assertThatThrownBy(simulation::run)
                     .isInstanceOf(WorldViolation.class)
                     .hasMessageContaining("akka://stuck/user")
-                    .hasMessageContaining("0.2s")
+                    .hasMessageContaining("200ms")
                     .satisfies(where -> assertThat(where.getStackTrace())
                             .anyMatch(frame -> frame.getMethodName().equals("blockForEver")));
             assertThat(Thread.interrupted()).isFalse();
@@ -244,7 +244,7 @@ class GuardsTest {
 
             assertThatThrownBy(simulation::run)
                     .isInstanceOf(WorldViolation.class)
-                    .hasMessageContaining("0.2s");
+                    .hasMessageContaining("200ms");
             simulation.run();
             assertThat(later).containsExactly("on");
         }

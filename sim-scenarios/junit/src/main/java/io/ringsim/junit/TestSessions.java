@@ -11,7 +11,6 @@ import com.datastax.oss.driver.api.core.metadata.Node;
 import com.datastax.oss.driver.api.core.metadata.NodeState;
 import com.datastax.oss.driver.api.core.type.DataTypes;
 import com.datastax.oss.driver.api.core.type.codec.registry.CodecRegistry;
-import io.ringsim.data.Amounts;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
@@ -127,7 +126,7 @@ final class TestSessions {
                 if (System.nanoTime() - deadline > 0) {
                     throw new IllegalStateException(
                             "the session has not " + (isRunning ? "reconnected to " : "disconnected from ") + address
-                                    + " after " + Amounts.duration(TIMEOUT) + "; see the driver's log");
+                                    + " after " + TIMEOUT.toSeconds() + "s; see the driver's log");
                 }
                 LockSupport.parkNanos(POLL_INTERVAL.toNanos());
             }

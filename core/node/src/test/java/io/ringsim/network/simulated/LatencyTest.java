@@ -17,7 +17,7 @@ class LatencyTest {
     @Test
     void isPrintedAsInScenarioFiles() {
         assertThat(new Latency.Constant(Duration.ZERO)).hasToString("0s");
-        assertThat(new Latency.Constant(Duration.ofNanos(1_500_000))).hasToString("1500us");
+        assertThat(new Latency.Constant(Duration.ofNanos(1_500_000))).hasToString("1.5ms");
         assertThat(new Latency.Constant(Duration.ofSeconds(2))).hasToString("2s");
         assertThat(new Latency.Constant(Duration.ofHours(3))).hasToString("3h");
         assertThat(new Latency.Uniform(Duration.ZERO, Duration.ofMinutes(1))).hasToString("uniform(0s, 1m)");
