@@ -54,7 +54,7 @@ record PlaygroundScript(Scenario scenario) {
         steps.add(new Step(new Step.At(time), new ClientStep.Wait()));
         var limits = scenario.limits();
         return scenario.withTimeline(steps)
-                .with(new Limits(
+                .withLimits(new Limits(
                         limits.virtual().plusMinutes(time.toMinutes() + 1),
                         Math.max(limits.events(), limits.events() + events)));
     }

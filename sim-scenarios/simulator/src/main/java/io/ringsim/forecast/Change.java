@@ -107,7 +107,7 @@ public record Change(String name, Kind kind, Scenario scenario, int first) {
     Change on(TokenRing ring) {
         var tokens = new TreeMap<NodeId, List<Token>>();
         ring.members().forEach(member -> tokens.put(member.node(), member.tokens()));
-        return with(scenario.with(new RingSpec(
+        return with(scenario.withRing(new RingSpec(
                 ring.partitioner(),
                 scenario.ring().datacenters().stream()
                         .map(dc -> new RingSpec.Datacenter(

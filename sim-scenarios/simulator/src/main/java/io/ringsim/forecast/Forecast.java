@@ -267,8 +267,8 @@ public record Forecast(
                             old.nodes()));
         }
         long days = duration().high().plus(cleanupTime()).multipliedBy(2).toDays();
-        return planned.with(new RingSpec(planned.ring().partitioner(), List.copyOf(datacenters.values())))
-                .with(new Limits(
+        return planned.withRing(new RingSpec(planned.ring().partitioner(), List.copyOf(datacenters.values())))
+                .withLimits(new Limits(
                         planned.limits().virtual().plusDays(days),
                         planned.limits().events()));
     }

@@ -117,12 +117,12 @@ public final class Imports {
                 .mapToLong(DiskSpace::capacity)
                 .min()
                 .orElse(Model.Disk.UNKNOWN);
-        return model.with(new Model.Disk(model.disk().read(), model.disk().write(), smallest, capacities));
+        return model.withDisk(new Model.Disk(model.disk().read(), model.disk().write(), smallest, capacities));
     }
 
     private static Model defaults(Profile profile) {
         Model model = Model.defaults(profile);
-        return model.with(new Model.Disk(model.disk().read(), model.disk().write(), Model.Disk.UNKNOWN));
+        return model.withDisk(new Model.Disk(model.disk().read(), model.disk().write(), Model.Disk.UNKNOWN));
     }
 
     /** Returns a warning for each imported setting that the model replaces with a default. */

@@ -85,31 +85,6 @@ public record Model(
         return tuning.streamingInEffect();
     }
 
-    /** Returns a copy with the given tuning. */
-    public Model with(Tuning other) {
-        return withTuning(other);
-    }
-
-    public Model with(Network other) {
-        return withNetwork(other);
-    }
-
-    public Model with(Disk other) {
-        return withDisk(other);
-    }
-
-    public Model with(ModelPlugins other) {
-        return withPlugins(other);
-    }
-
-    public Model with(ServiceCosts other) {
-        return withCosts(other);
-    }
-
-    public Model with(SchedulingPolicy other) {
-        return withScheduling(other);
-    }
-
     /** Returns the model with the overrides that apply to a node. A node without a location has none. */
     public Model of(NodeId node, @Nullable Location location) {
         return overridden(override -> location != null && override.matches(node, location));
@@ -121,7 +96,7 @@ public record Model(
      */
     public Network links(String from, String to) {
         var latency = from.equals(to) ? network.latency() : network.interDcLatency();
-        return with(new Network(latency, latency, Rate.UNLIMITED, network.loss()))
+        return withNetwork(new Network(latency, latency, Rate.UNLIMITED, network.loss()))
                 .overridden(override -> override.connects(from, to))
                 .network();
     }

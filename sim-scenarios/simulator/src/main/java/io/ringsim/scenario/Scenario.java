@@ -91,14 +91,6 @@ public record Scenario(
         return withProfile(chosen.profile()).withMembership(chosen.membership()).with(chosen.model());
     }
 
-    public Scenario with(Limits other) {
-        return withLimits(other);
-    }
-
-    public Scenario with(RingSpec other) {
-        return withRing(other);
-    }
-
     /** Returns the scenario with the given model and only its first profile, because each profile has its own model. */
     public Scenario with(Model other) {
         return withModel(other).withAlternatives(List.of());

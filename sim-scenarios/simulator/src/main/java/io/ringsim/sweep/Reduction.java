@@ -153,7 +153,7 @@ enum Reduction {
 
     private static Scenario onRing(
             Scenario scenario, Function<Node, List<Node>> each, UnaryOperator<Integer> numTokens) {
-        return scenario.with(new RingSpec(
+        return scenario.withRing(new RingSpec(
                 scenario.ring().partitioner(),
                 scenario.ring().datacenters().stream()
                         .map(datacenter -> new Datacenter(

@@ -109,7 +109,7 @@ public final class Shrinker {
         var results = executor.runUntil(
                 number -> {
                     var attempt = attempts.get((int) number);
-                    return new Trial(attempt.with(limits(attempt)), attempt.seed());
+                    return new Trial(attempt.withLimits(limits(attempt)), attempt.seed());
                 },
                 attempts.size(),
                 isSame,

@@ -80,7 +80,7 @@ class FailureByDesignTest {
         var tooSlow = new SameFailure(run(whole));
 
         assertThat(tooSlow.rejectionReason(faultless, whole)).isEmpty();
-        assertThat(tooSlow.rejectionReason(whole.with(scenario(2, steps).ring()), whole))
+        assertThat(tooSlow.rejectionReason(whole.withRing(scenario(2, steps).ring()), whole))
                 .isPresent();
         assertThat(tooSlow.rejectionReason(lowerBound.withTimeline(faultless.timeline()), lowerBound))
                 .isPresent();

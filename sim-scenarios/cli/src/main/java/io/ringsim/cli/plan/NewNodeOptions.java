@@ -137,7 +137,7 @@ final class NewNodeOptions {
         }
         int factor = Math.max(1, ring.keyspaces().get(0).replication().replicationFactor(datacenter));
         return base.with(base.model()
-                .with(base.model()
+                .withPlugins(base.model()
                         .plugins()
                         .allocatingFor(isEven ? OptionalInt.of(factor) : OptionalInt.empty(), Optional.empty())));
     }

@@ -351,13 +351,13 @@ final class PlanOptions {
         tuning = CONSISTENT_RANGE_MOVEMENT.with(tuning, strict.orElse(CONSISTENT_RANGE_MOVEMENT.get(tuning)));
         var network = model.network();
         var disk = model.disk();
-        return model.with(tuning)
-                .with(new Model.Network(
+        return model.withTuning(tuning)
+                .withNetwork(new Model.Network(
                         network.latency(),
                         network.interDcLatency(),
                         rate("--bandwidth", bandwidth, network.bandwidth()),
                         network.loss()))
-                .with(new Model.Disk(
+                .withDisk(new Model.Disk(
                         rate("--disk-read", diskRead, disk.read()),
                         rate("--disk-write", diskWrite, disk.write()),
                         disk.capacity(),
@@ -478,7 +478,7 @@ final class PlanOptions {
                     .ifPresent(bytes -> capacities.put(node, Math.max(1, cluster.load(node) + bytes)));
         }
         return scenario.with(
-                scenario.model().with(new Model.Disk(disk.read(), disk.write(), disk.capacity(), capacities)));
+                scenario.model().withDisk(new Model.Disk(disk.read(), disk.write(), disk.capacity(), capacities)));
     }
 
     private static long size(String text) {

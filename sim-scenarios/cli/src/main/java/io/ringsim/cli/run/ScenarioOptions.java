@@ -135,8 +135,8 @@ final class ScenarioOptions {
             return experiment;
         }
         Duration end = Arguments.read("--until", until, ScenarioOptions::endTime);
-        return experiment.map(
-                scenario -> scenario.with(new Limits(end, scenario.limits().events())));
+        return experiment.map(scenario ->
+                scenario.withLimits(new Limits(end, scenario.limits().events())));
     }
 
     private static void check(String file, Experiment experiment, boolean isDryRun) {

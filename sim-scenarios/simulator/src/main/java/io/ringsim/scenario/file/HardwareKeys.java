@@ -77,7 +77,7 @@ final class HardwareKeys {
                         inherited("inter_dc_latency", Latencies.TYPE, base, Network::interDcLatency),
                         inherited("bandwidth", KeyType.RATE, base, Network::bandwidth),
                         inherited("loss", KeyType.SHARE, base, Network::loss))
-                .map(model::with, Model::network);
+                .map(model::withNetwork, Model::network);
     }
 
     private static Form<Model> cpu(Model model) {
@@ -89,7 +89,7 @@ final class HardwareKeys {
                         inherited("per_request", Latencies.TYPE, base, ServiceCosts::request),
                         inherited("per_streamed_mib", KeyType.TIME, base, ServiceCosts::perMebibyte),
                         inherited("per_rewritten_mib", KeyType.TIME, base, ServiceCosts::perRewrittenMebibyte))
-                .map(model::with, Model::costs);
+                .map(model::withCosts, Model::costs);
     }
 
     private static Form<Model> disk(Model model) {
@@ -100,8 +100,8 @@ final class HardwareKeys {
                 inherited("write", KeyType.DISK_RATE, model.disk(), Disk::write),
                 inherited("capacity", capacities(model.disk()), model.disk(), disk -> disk));
         return Form.of(
-                (disk, iops, bytes) -> model.with(disk)
-                        .with(new ServiceCosts(
+                (disk, iops, bytes) -> model.withDisk(disk)
+                        .withCosts(new ServiceCosts(
                                 base.cores(),
                                 base.request(),
                                 base.perMebibyte(),

@@ -53,7 +53,7 @@ public final class ScenarioLock {
                 .map(step -> step.with(locked(step.action(), ring.configuredTokens(scenario))))
                 .toList();
         return scenario.withSeed(seed)
-                .with(new RingSpec(scenario.ring().partitioner(), datacenters))
+                .withRing(new RingSpec(scenario.ring().partitioner(), datacenters))
                 .withTimeline(timeline);
     }
 

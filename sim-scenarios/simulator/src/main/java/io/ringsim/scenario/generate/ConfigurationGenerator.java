@@ -92,7 +92,9 @@ public final class ConfigurationGenerator {
                 case CONSISTENCY -> withLevels(scenario, own);
                 case REQUESTS -> withWorkloads(scenario, workload -> workload.with(subset(workload.mix(), own)));
                 case SCHEDULING ->
-                    own.nextBoolean() ? scenario.with(scenario.model().with(SchedulingPolicy.PRIORITIES)) : scenario;
+                    own.nextBoolean()
+                            ? scenario.with(scenario.model().withScheduling(SchedulingPolicy.PRIORITIES))
+                            : scenario;
                 default -> own.withProbability(tunedShare) ? withSetting(scenario, key, own) : scenario;
             };
         }
@@ -110,7 +112,7 @@ public final class ConfigurationGenerator {
                         List.of()))
                 .toList();
         var second = layOut(new RingSpec.Datacenter(name, first.racks(), 1, nodes), first.racks(), first.numTokens());
-        return scenario.with(new RingSpec(scenario.ring().partitioner(), List.of(first, second)));
+        return scenario.withRing(new RingSpec(scenario.ring().partitioner(), List.of(first, second)));
     }
 
     private static List<String> racks(Randomness random) {
@@ -124,7 +126,7 @@ public final class ConfigurationGenerator {
 
     private static Scenario withDatacenters(Scenario scenario, UnaryOperator<RingSpec.Datacenter> change) {
         var ring = scenario.ring();
-        return scenario.with(new RingSpec(
+        return scenario.withRing(new RingSpec(
                 ring.partitioner(), ring.datacenters().stream().map(change).toList()));
     }
 
@@ -146,7 +148,8 @@ public final class ConfigurationGenerator {
                 && scenario.ring().datacenters().stream()
                         .anyMatch(any -> any.racks().size() > 1);
         return mayReject || random.nextBoolean()
-                ? scenario.with(scenario.model().with(plugins.allocatingFor(OptionalInt.empty(), Optional.empty())))
+                ? scenario.with(
+                        scenario.model().withPlugins(plugins.allocatingFor(OptionalInt.empty(), Optional.empty())))
                 : scenario;
     }
 
@@ -214,7 +217,7 @@ public final class ConfigurationGenerator {
                     || scenario.workloads().stream()
                             .allMatch(any -> (long) Integer.highestOneBit(any.valueBytes()) << 6
                                     <= SettingTable.COMMITLOG_SEGMENT.get(tuning));
-            return fits ? scenario.with(scenario.model().with(tuning)) : scenario;
+            return fits ? scenario.with(scenario.model().withTuning(tuning)) : scenario;
         } catch (Setting.NoEffect absent) {
             return scenario; // the profile lacks the feature
         }

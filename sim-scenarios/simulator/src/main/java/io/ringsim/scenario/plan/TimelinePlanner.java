@@ -120,7 +120,7 @@ final class TimelinePlanner {
     private Model model(NodeId node) {
         return scenario.model()
                 .of(node, locations.get(node))
-                .with(changedTunings.getOrDefault(node, scenario.model().tuning()));
+                .withTuning(changedTunings.getOrDefault(node, scenario.model().tuning()));
     }
 
     private StorageSettings storage(NodeId node) {
