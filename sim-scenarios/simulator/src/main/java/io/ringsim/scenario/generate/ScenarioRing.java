@@ -330,7 +330,7 @@ public record ScenarioRing(
                         usual.custom()));
     }
 
-    /** Returns the storage settings with the disk and the compaction throttle of a model. */
+    /** Returns the storage settings with the disk of a model. */
     public static StorageSettings storage(StorageSettings defaults, Model model) {
         var disk = model.disk();
         return defaults.withSpeed(disk.read().bytesPerSecond(), disk.write().bytesPerSecond())

@@ -124,7 +124,8 @@ final class TimelinePlanner {
     }
 
     private StorageSettings storage(NodeId node) {
-        return ScenarioRing.storage(ring.settings().storage(), model(node));
+        var model = model(node);
+        return ScenarioRing.storage(ring.settings().tuned(model.tuning()).storage(), model);
     }
 
     private Speeds speeds(NodeId node) {

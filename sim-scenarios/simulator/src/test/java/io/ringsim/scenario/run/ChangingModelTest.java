@@ -126,6 +126,18 @@ class ChangingModelTest {
     }
 
     @Test
+    void thePlanOfACleanupUsesTheThrottleThatWasSet() {
+        var steps = "{ at: 2s, do: bootstrap, node: n4, dc: dc2 }, { after: previous, do: cleanup, node: n3 }]";
+        var set = "timeline=[{ at: 1s, do: set, compaction_throughput: 64KiB/s }, " + steps;
+
+        var changed = TimelinePlan.of(read(RING, set), 1);
+        var configured = TimelinePlan.of(read(RING, set, "model.compaction_throughput=64KiB/s"), 1);
+
+        assertThat(changed.steps().get(1).plan().estimate())
+                .isEqualTo(configured.steps().get(1).plan().estimate());
+    }
+
+    @Test
     void aLinkHasItsOwnLatency() {
         run(
                 "model.overrides=[{ between: [dc1, dc2], network: { latency: 200ms } }]",
