@@ -20,14 +20,12 @@ import org.apiguardian.api.API;
 @API(status = API.Status.INTERNAL)
 public sealed interface ClientCommand extends Node.Command {
     /** {@return the equivalent coordinator command} */
-    @API(status = API.Status.INTERNAL)
     Coordinator.Command toCoordinatorCommand(Coordinator.RingSnapshot ring);
 
     /** Writes to one partition. The reply arrives within the write request timeout. */
     record Write(Mutation mutation, ConsistencyLevel level, ActorRef<? super WriteOutcome> replyTo)
             implements ClientCommand {
         @Override
-        @API(status = API.Status.INTERNAL)
         public Coordinator.Command toCoordinatorCommand(Coordinator.RingSnapshot ring) {
             return new Coordinator.Write(mutation, level, ring, replyTo);
         }
@@ -37,7 +35,6 @@ public sealed interface ClientCommand extends Node.Command {
     record Read(PartitionQuery query, ConsistencyLevel level, ActorRef<? super ReadOutcome> replyTo)
             implements ClientCommand {
         @Override
-        @API(status = API.Status.INTERNAL)
         public Coordinator.Command toCoordinatorCommand(Coordinator.RingSnapshot ring) {
             return new Coordinator.Read(query, level, ring, replyTo);
         }
@@ -47,7 +44,6 @@ public sealed interface ClientCommand extends Node.Command {
     record ReadRange(RangeQuery query, ConsistencyLevel level, ActorRef<? super ReadOutcome> replyTo)
             implements ClientCommand {
         @Override
-        @API(status = API.Status.INTERNAL)
         public Coordinator.Command toCoordinatorCommand(Coordinator.RingSnapshot ring) {
             return new Coordinator.ReadRange(query, level, ring, replyTo);
         }
@@ -62,7 +58,6 @@ public sealed interface ClientCommand extends Node.Command {
             List<Mutation> writes, boolean logged, ConsistencyLevel level, ActorRef<? super WriteOutcome> replyTo)
             implements ClientCommand {
         @Override
-        @API(status = API.Status.INTERNAL)
         public Coordinator.Command toCoordinatorCommand(Coordinator.RingSnapshot ring) {
             return new Coordinator.WriteBatch(writes, logged, level, ring, replyTo);
         }
@@ -84,7 +79,6 @@ public sealed interface ClientCommand extends Node.Command {
             ActorRef<? super ConditionalOutcome> replyTo)
             implements ClientCommand {
         @Override
-        @API(status = API.Status.INTERNAL)
         public Coordinator.Command toCoordinatorCommand(Coordinator.RingSnapshot ring) {
             return new Coordinator.WriteIf(read, casRequest, serial, commit, ring, replyTo);
         }
@@ -98,7 +92,6 @@ public sealed interface ClientCommand extends Node.Command {
     record Count(Mutation increments, ConsistencyLevel level, ActorRef<? super WriteOutcome> replyTo)
             implements ClientCommand {
         @Override
-        @API(status = API.Status.INTERNAL)
         public Coordinator.Command toCoordinatorCommand(Coordinator.RingSnapshot ring) {
             return new Coordinator.UpdateCounter(increments, level, ring, replyTo);
         }
@@ -109,30 +102,24 @@ public sealed interface ClientCommand extends Node.Command {
      *
      * @param trace the trace to which the coordinator adds its events
      */
-    @API(status = API.Status.INTERNAL)
     record Traced(ClientCommand command, RequestTrace trace) implements ClientCommand {
         @Override
-        @API(status = API.Status.INTERNAL)
         public Coordinator.Command toCoordinatorCommand(Coordinator.RingSnapshot ring) {
             return new Coordinator.Traced(command.toCoordinatorCommand(ring), trace);
         }
     }
 
     /** Stores a completed trace in the cluster, so that clients can query it. */
-    @API(status = API.Status.INTERNAL)
     record StoreTrace(TracedRequest request) implements ClientCommand {
         @Override
-        @API(status = API.Status.INTERNAL)
         public Coordinator.Command toCoordinatorCommand(Coordinator.RingSnapshot ring) {
             return new Coordinator.StoreTrace(request, ring);
         }
     }
 
     /** Requests the most recent traces. */
-    @API(status = API.Status.INTERNAL)
     record GetTraces(ActorRef<? super TracedRequest.Known> replyTo) implements ClientCommand {
         @Override
-        @API(status = API.Status.INTERNAL)
         public Coordinator.Command toCoordinatorCommand(Coordinator.RingSnapshot ring) {
             return new Coordinator.GetTraces(replyTo);
         }
@@ -143,7 +130,6 @@ public sealed interface ClientCommand extends Node.Command {
      */
     record Truncate(TableId table, ActorRef<? super WriteOutcome> replyTo) implements ClientCommand {
         @Override
-        @API(status = API.Status.INTERNAL)
         public Coordinator.Command toCoordinatorCommand(Coordinator.RingSnapshot ring) {
             return new Coordinator.Truncate(table, ring, replyTo);
         }

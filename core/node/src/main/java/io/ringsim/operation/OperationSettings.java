@@ -10,7 +10,6 @@ import io.ringsim.runtime.copy.CopyStyle;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Predicate;
-import org.apiguardian.api.API;
 import org.immutables.value.Value;
 
 /**
@@ -158,7 +157,6 @@ public record OperationSettings(
      *
      * @param strict whether each range is streamed from the replica that loses it
      */
-    @API(status = API.Status.INTERNAL)
     public SourceChoice sourceChoice(boolean strict, Predicate<NodeId> alive) {
         return new SourceChoice(strict, alive, Proximity.BY_LOCATION, sources, rules);
     }

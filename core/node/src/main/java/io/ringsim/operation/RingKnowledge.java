@@ -61,7 +61,6 @@ public record RingKnowledge(
      *
      * @param schema the digest of the local schema
      */
-    @API(status = API.Status.INTERNAL)
     public RingKnowledge after(Membership.Event event, String schema) {
         return event.accept(new After(schema));
     }
@@ -123,7 +122,6 @@ public record RingKnowledge(
      *
      * @param empty the view without nodes, which shares derived values among the nodes of a process
      */
-    @API(status = API.Status.INTERNAL)
     public RingKnowledge following(ClusterMetadata entry, RingView empty) {
         var next = entry.topology().view(empty).withGenerationsOf(view);
         return new RingKnowledge(

@@ -3,7 +3,6 @@ package io.ringsim.data;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import org.apiguardian.api.API;
 
 /**
  * A partition truncated after the last live row that a query's limit allows. Immutable.
@@ -27,7 +26,6 @@ public record LimitedPartition(Partition partition, int liveRows, int tombstones
      * @param maxBytes the size after which no further row is taken
      * @param nowSeconds the current time, in seconds since the epoch
      */
-    @API(status = API.Status.INTERNAL)
     public static LimitedPartition of(
             UnfilteredRows source, List<Bytes> columns, int limit, long maxBytes, long nowSeconds) {
         var content = new ArrayList<Unfiltered>();

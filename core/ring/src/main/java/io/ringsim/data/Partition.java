@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.NoSuchElementException;
 import java.util.Optional;
 import java.util.function.BinaryOperator;
-import org.apiguardian.api.API;
 
 /**
  * The data of one partition of a table: a partition deletion, a static row, sorted rows and range tombstones.
@@ -96,7 +95,6 @@ public final class Partition {
      *
      * @param source the content to consume, in clustering order
      */
-    @API(status = API.Status.INTERNAL)
     public static Partition of(UnfilteredRows source) {
         var rows = new ArrayList<Row>();
         var ranges = new ArrayList<RangeTombstone>();
@@ -230,7 +228,6 @@ public final class Partition {
     }
 
     /** {@return an iterator over the rows and range tombstone markers in a slice} */
-    @API(status = API.Status.INTERNAL)
     public UnfilteredRows read(Slice slice, boolean reversed, TableMetadata table) {
         var order = table.comparator();
         int from = rows.indexOf(slice.from(), order);
@@ -245,7 +242,6 @@ public final class Partition {
     }
 
     /** {@return an iterator over all rows and range tombstone markers, in clustering order} */
-    @API(status = API.Status.INTERNAL)
     public UnfilteredRows read(TableMetadata table) {
         return read(Slice.ALL, false, table);
     }

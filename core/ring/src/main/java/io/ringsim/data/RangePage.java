@@ -7,7 +7,6 @@ import java.util.Optional;
 import java.util.Spliterator;
 import java.util.Spliterators;
 import java.util.stream.StreamSupport;
-import org.apiguardian.api.API;
 
 /**
  * One page of the result of a range query. Immutable.
@@ -35,7 +34,6 @@ public record RangePage(List<Partition> partitions, int rows, int rowsOfLast, Op
      *     only until the page is full
      * @param nowSeconds the current time, in seconds since the epoch
      */
-    @API(status = API.Status.INTERNAL)
     public static RangePage of(
             Iterator<UnfilteredRows> source, RangeQuery query, TableMetadata table, long nowSeconds) {
         var partitions = new ArrayList<Partition>();

@@ -1,7 +1,5 @@
 package io.ringsim.data;
 
-import org.apiguardian.api.API;
-
 /** The reason why a node did not serve a read or write. {@code toString} returns the message for the client. Immutable. */
 public sealed interface Rejection {
     /**
@@ -17,7 +15,6 @@ public sealed interface Rejection {
     }
 
     /** The ring changed while a coordinator ran a request. The coordinator starts it again, so no client receives this. */
-    @API(status = API.Status.INTERNAL)
     record ObsoleteRing() implements Rejection {
         @Override
         public String toString() {

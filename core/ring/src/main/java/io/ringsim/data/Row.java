@@ -5,7 +5,6 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
-import org.apiguardian.api.API;
 
 /**
  * A row of a partition: its clustering, primary key liveness, row deletion and sorted cells. Immutable.
@@ -251,7 +250,6 @@ public final class Row implements Unfiltered {
      * {@return this row with expired cells converted to tombstones and purgeable tombstones dropped} The result may be
      * an empty row.
      */
-    @API(status = API.Status.INTERNAL)
     public Row purge(Purge purge) {
         if (allLive(purge)) {
             return this;

@@ -110,7 +110,6 @@ public final class CassandraTokenAllocator implements TokenAllocator {
      *
      * @param isTaken true for the tokens of the ring, and for reserved ones
      */
-    @API(status = API.Status.INTERNAL)
     public List<Token> allocate(
             GrowingRing ring, Location location, int count, RandomGenerator random, Predicate<Token> isTaken) {
         if (count < 1) {

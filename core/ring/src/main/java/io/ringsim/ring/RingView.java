@@ -146,7 +146,6 @@ public final class RingView {
     }
 
     /** Returns a view that forgets some nodes, and then applies the given states in order. */
-    @API(status = API.Status.INTERNAL)
     public RingView withReplaced(List<NodeId> forgotten, List<Endpoint> states) {
         var changes = states.stream().map(RingChange::of).toList();
         return changed(List.of(forgotten, changes), builder -> {
@@ -156,7 +155,6 @@ public final class RingView {
     }
 
     /** Returns a view that takes only the generations of its nodes from the states, unless they are lower. */
-    @API(status = API.Status.INTERNAL)
     @SuppressWarnings("ReferenceEquality")
     public RingView withGenerations(List<Endpoint> endpoints) {
         var transition = lastGenerations;
@@ -175,7 +173,6 @@ public final class RingView {
     }
 
     /** Returns a view that takes the generations of its nodes from another view, unless they are lower. */
-    @API(status = API.Status.INTERNAL)
     public RingView withGenerationsOf(RingView other) {
         return changed(
                 other, builder -> builder.generations.replaceAll((node, own) -> Math.max(own, other.generation(node))));
@@ -300,7 +297,6 @@ public final class RingView {
     }
 
     /** Returns, for each node that joins, leaves or moves, the ring that results if only its change completes. */
-    @API(status = API.Status.INTERNAL)
     public SortedMap<NodeId, TokenRing> futureRings() {
         var known = futureRings;
         if (known == null) {
@@ -315,7 +311,6 @@ public final class RingView {
     }
 
     /** Returns the ranges that a node replicates in one of the {@link #futureRings}, but not in the current ring. */
-    @API(status = API.Status.INTERNAL)
     public List<TokenRange> futureRangesOf(NodeId node, ReplicationStrategy strategy) {
         return gains.computeIfAbsent(strategy, this::computeGains).getOrDefault(node, List.of());
     }

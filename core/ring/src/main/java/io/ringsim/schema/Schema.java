@@ -12,7 +12,6 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
 import java.util.function.Predicate;
-import org.apiguardian.api.API;
 
 /**
  * A snapshot of all keyspaces, tables and other schema objects of a cluster. Immutable.
@@ -139,7 +138,6 @@ public record Schema(String configured, List<Entry> entries) {
      *
      * @param hash the hash of the entry
      */
-    @API(status = API.Status.INTERNAL)
     public Schema tagged(long hash) {
         int tag = 1 + Math.floorMod(hash, Integer.MAX_VALUE);
         var tagged = entries.stream()
@@ -238,7 +236,6 @@ public record Schema(String configured, List<Entry> entries) {
     }
 
     /** {@return a schema with only the selected tables, their keyspaces, and the user-defined types of those keyspaces} */
-    @API(status = API.Status.INTERNAL)
     public Schema restrictedTo(Predicate<TableId> isSelected) {
         var kept = new TreeSet<Definition.Name>();
         for (var table : tables()) {

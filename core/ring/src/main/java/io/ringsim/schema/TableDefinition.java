@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.UUID;
-import org.apiguardian.api.API;
 
 /**
  * The definition of a table: its storage metadata and its CQL structure. Immutable.
@@ -24,7 +23,6 @@ public record TableDefinition(
         SortedMap<String, String> properties)
         implements Definition {
     /** The name of the map among the properties that records dropped columns. Its keys are {@code dropped/COLUMN}. */
-    @API(status = API.Status.INTERNAL)
     public static final String DROPPED_COLUMNS = "dropped";
 
     private static final String KIND = "table";

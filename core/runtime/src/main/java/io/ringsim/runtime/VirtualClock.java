@@ -40,7 +40,6 @@ public final class VirtualClock implements Clock {
      * @param nanos the time, in nanoseconds
      * @param observer reads the simulation's state; it must not send messages or schedule events
      */
-    @API(status = API.Status.INTERNAL)
     public void beforePassing(long nanos, Runnable observer) {
         this.observedNanos = nanos;
         this.observer = observer;

@@ -25,15 +25,12 @@ public interface NodeDisk {
      *
      * @param log receives the start-up steps of the store
      */
-    @API(status = API.Status.INTERNAL)
     Behavior<LocalStore.Command> store(StartupLog log);
 
     /** Writes the node's identity and ring state before its first start. */
-    @API(status = API.Status.INTERNAL)
     void writeRecord(NodeRecord record);
 
     /** {@return the membership stage that the node will read at its next start} */
-    @API(status = API.Status.INTERNAL)
     NodeRecord.Stage stage();
 
     /**
@@ -42,7 +39,6 @@ public interface NodeDisk {
      * @param node the node that the disk belongs to
      * @param observer the observer, which replaces the previous one
      */
-    @API(status = API.Status.INTERNAL)
     void observe(NodeId node, DiskObserver observer);
 
     /** {@return the size of all tables, in bytes} */
@@ -64,7 +60,6 @@ public interface NodeDisk {
      * @param owned the ranges that the node replicates
      * @return a description of the missing data, or empty if none is missing
      */
-    @API(status = API.Status.INTERNAL)
     Optional<DataLocation.Finding> missingData(TableId table, Coverage owned);
 
     /**
@@ -73,11 +68,9 @@ public interface NodeDisk {
      * @param owned the ranges that the node replicates
      * @return a description of the extra data, or empty if there is none
      */
-    @API(status = API.Status.INTERNAL)
     Optional<DataLocation.Finding> foreignData(TableId table, Coverage owned);
 
     /** {@return a partition that an index of the table does not list under one of its values} */
-    @API(status = API.Status.INTERNAL)
     default Optional<DataLocation.Finding> unindexedData(TableId table) {
         return Optional.empty();
     }
@@ -90,7 +83,6 @@ public interface NodeDisk {
      *
      * @param isPowerLoss whether data that was not fsynced is lost
      */
-    @API(status = API.Status.INTERNAL)
     void release(boolean isPowerLoss);
 
     /**
@@ -99,7 +91,6 @@ public interface NodeDisk {
      *
      * @param files the number of files to corrupt
      */
-    @API(status = API.Status.INTERNAL)
     void corruptFiles(int files);
 
     /**
@@ -107,7 +98,6 @@ public interface NodeDisk {
      *
      * @param factor the multiplier of each operation's duration; 1 clears the fault
      */
-    @API(status = API.Status.INTERNAL)
     default void slowDown(double factor) {
         slowDown(factor, Optional.empty());
     }
@@ -119,7 +109,6 @@ public interface NodeDisk {
      * @param factor the multiplier of each operation's duration
      * @param duration the virtual time until the fault will be cleared; empty if unknown
      */
-    @API(status = API.Status.INTERNAL)
     void slowDown(double factor, Optional<Duration> duration);
 
     /**
@@ -127,7 +116,6 @@ public interface NodeDisk {
      *
      * @param duration the virtual time of the stall
      */
-    @API(status = API.Status.INTERNAL)
     void stall(Duration duration);
 
     /**
@@ -138,7 +126,6 @@ public interface NodeDisk {
      * @param duration the virtual time for which a size-only disk stalls
      * @return an action that cancels the fault
      */
-    @API(status = API.Status.INTERNAL)
     Runnable hang(int changes, Duration duration);
 
     /**
@@ -146,7 +133,6 @@ public interface NodeDisk {
      *
      * @param readOnly true to inject the fault, false to clear it
      */
-    @API(status = API.Status.INTERNAL)
     void readOnly(boolean readOnly);
 
     /**
@@ -154,6 +140,5 @@ public interface NodeDisk {
      *
      * @param full true to inject the fault, false to clear it
      */
-    @API(status = API.Status.INTERNAL)
     void full(boolean full);
 }

@@ -51,7 +51,6 @@ public record RingDesign(
     private static final double COMPRESSED = 0.6;
 
     /** The number of initial members that are seeds. */
-    @API(status = API.Status.INTERNAL)
     public static final int SEEDS = 3;
 
     private static final int ROW_SSTABLES = 3;
@@ -150,7 +149,6 @@ public record RingDesign(
     }
 
     /** {@return the seed nodes, as in cassandra.yaml: the first three members} */
-    @API(status = API.Status.INTERNAL)
     public List<NodeId> seeds() {
         return members.stream().map(Member::node).limit(SEEDS).toList();
     }
@@ -220,7 +218,6 @@ public record RingDesign(
      * {@return the initial size-only store of each member} Each table's bytes are spread evenly over the ranges that
      * the member replicates.
      */
-    @API(status = API.Status.INTERNAL)
     public SortedMap<NodeId, SizedStore> stores() {
         var ring = ring();
         var stores = new TreeMap<NodeId, SizedStore>();
