@@ -1,5 +1,5 @@
 #!/bin/sh
-# Renders the screenshots and ring diagrams of the guides. Run it in the root of a clone.
+# Renders the screenshots and ring diagrams of the README and the guides. Run it in the root of a clone.
 # Needs Chromium and ImageMagick; the variables CHROMIUM and CONVERT name other commands for them.
 set -eu
 images=$PWD/docs/images
@@ -38,6 +38,9 @@ stage() {
   shift
   ./ringsim run "$work/scenarios/shop.yaml" --out "$work" "$@" || [ $? = 1 ]
 }
+
+./ringsim run bootstrap --out "$work"
+screenshot report 1440,840 "file://$work/latest/report.html#at=500"
 
 stage 1-bootstrap
 part tutorial-bootstrap ':is(figure.ring, .now)' 11
