@@ -11,6 +11,7 @@ import java.util.Map;
 final class CoordinatorReports implements RequestListener {
     private final List<RingListener> listeners;
     private final Map<NodeId, Integer> hints = new HashMap<>();
+    private long expiredHints;
 
     /** Creates the listener of all coordinators. The list may change later. */
     CoordinatorReports(List<RingListener> listeners) {
@@ -20,6 +21,18 @@ final class CoordinatorReports implements RequestListener {
     /** Returns the number of hints of real requests that a node has last reported. */
     int pendingHints(NodeId node) {
         return hints.getOrDefault(node, 0);
+    }
+
+    /** Returns the number of hints that all nodes have discarded because of the hint window or {@code gc_grace_seconds}. */
+    long expiredHints() {
+        return expiredHints;
+    }
+
+    @Override
+    public void onDiscarded(Discard reason, int count) {
+        if (reason == Discard.EXPIRED) {
+            expiredHints += count;
+        }
     }
 
     @Override

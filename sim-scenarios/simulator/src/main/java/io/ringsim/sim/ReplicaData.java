@@ -91,12 +91,27 @@ final class ReplicaData {
      * @see WriteExemptions#fromDelivery
      */
     CheckResult missed(TokenRing members, Optional<Duration> firstFault, boolean hasOnlyCrashes) {
+        String expiry = hintExpiry();
         var exemptions = new WriteExemptions(ring, clients, members, this::contains);
         return lacking(
                 members,
                 (write, replica) -> Optional.of(new Requirement(
-                        write.replicas() + " acknowledged it",
+                        write.replicas() + " acknowledged it" + expiry,
                         exemptions.fromDelivery(write, replica, firstFault, hasOnlyCrashes))));
+    }
+
+    /** Describes the hints that have expired, if any. Expiry exempts no write: the replica is stale until a repair. */
+    private String hintExpiry() {
+        long expired = ring.requests().expiredHints();
+        var gcGrace = ring.design().rowTables().stream()
+                .filter(table -> table.id().equals(clients.table().table()))
+                .map(table -> ", gc_grace " + Amounts.duration(table.gcGrace()))
+                .findFirst()
+                .orElse("");
+        return expired == 0
+                ? ""
+                : "; " + Amounts.count(expired, "hint") + " expired in this run (max_hint_window "
+                        + Amounts.duration(ring.settings().requests().hints().window()) + gcGrace + ")";
     }
 
     /** Finds replicas that lack a write that they acknowledged. */

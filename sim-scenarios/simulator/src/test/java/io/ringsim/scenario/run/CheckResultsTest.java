@@ -208,6 +208,21 @@ class CheckResultsTest {
     }
 
     @Test
+    void aMissedWriteNamesTheExpiryOfHintsThatAreOlderThanGcGrace() {
+        var scenario = rows(", storage: { gc_grace: 3s }", "mix: { writes: 90%, deletes: 0% }, for: 4s")
+                + "timeline: [{ at: 1s, fault: crash, node: n2, restart_after: 15s }]";
+
+        var expired = result(run(scenario), Check.WRITES_REACH_REPLICAS);
+        var delivered = result(run(scenario.replace("gc_grace: 3s", "gc_grace: 1m")), Check.WRITES_REACH_REPLICAS);
+
+        assertThat(expired.violations())
+                .isNotEmpty()
+                .allMatch(violation -> violation.contains("hints expired in this run (max_hint_window ")
+                        && violation.contains("gc_grace 3s)"));
+        assertThat(delivered.status()).isEqualTo(Status.PASSED);
+    }
+
+    @Test
     void onlyTheStaleReplicaIsBlamedForADisagreement() {
         var run = run(rows("", "mix: { writes: 70%, deletes: 20% }, for: 6s") + """
             expect: [{ replicas_agree: true }]
