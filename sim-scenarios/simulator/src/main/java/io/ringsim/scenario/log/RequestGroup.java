@@ -148,8 +148,13 @@ public record RequestGroup(Dimension by, String name, RequestStats stats, List<O
         return by == Dimension.LEVEL || by == Dimension.TYPE ? name : by.word() + " " + name;
     }
 
-    /** Describes the failures: {@code QUORUM failed for 1m30s, from 50s to 2m20s}. */
-    String failures() {
+    /**
+     * Describes the failures: {@code QUORUM failed for 1m30s, from 50s to 2m20s}. If only some keys are unavailable,
+     * successes split the failures into short outages, so the longest one is the headline only if it has most failures.
+     *
+     * @param requests the requests of all groups; this group must not be a phase
+     */
+    String failures(List<MeasuredRequest> requests) {
         if (outages.isEmpty()) {
             return label()
                     + (stats.failed() == 0
@@ -157,9 +162,25 @@ public record RequestGroup(Dimension by, String name, RequestStats stats, List<O
                             : " had " + Amounts.count(stats.failed(), "failed request"));
         }
         var longest = Collections.max(outages, Comparator.comparing(Outage::length));
-        return label() + " failed for " + seconds(longest.length()) + ", from " + seconds(longest.from()) + " to "
-                + seconds(longest.until())
-                + (outages.size() == 1 ? "" : " (the longest of " + outages.size() + " outages)");
+        if (2 * longest.failed() > stats.failed()) {
+            return label() + " failed for " + seconds(longest.length()) + ", from " + seconds(longest.from()) + " to "
+                    + seconds(longest.until())
+                    + (outages.size() == 1 ? "" : " (the longest of " + outages.size() + " outages)");
+        }
+        var own = requests.stream().filter(by.select(name, List.of())).toList();
+        var failed = own.stream()
+                .filter(request -> !request.isSuccess())
+                .map(MeasuredRequest::arrival)
+                .toList();
+        var from = Collections.min(failed);
+        var until = Collections.max(failed);
+        long meanwhile = own.stream()
+                .map(MeasuredRequest::arrival)
+                .filter(arrival -> arrival.compareTo(from) >= 0 && arrival.compareTo(until) <= 0)
+                .count();
+        return label() + " failed intermittently for " + seconds(until.minus(from)) + ", from " + seconds(from) + " to "
+                + seconds(until) + " (" + Amounts.percentage((double) failed.size() / meanwhile)
+                + " of its requests, longest outage " + seconds(longest.length()) + ")";
     }
 
     private static String seconds(Duration time) {

@@ -343,7 +343,7 @@ public record RunResult(
             var total = RequestStats.of(measured, request -> true);
             var groups = RequestGroup.of(measured, steps);
             return new ClientsRun(
-                    summarize(total, groups),
+                    summarize(total, groups, measured),
                     total,
                     RequestStats.of(measured, request -> request.type().isWrite()),
                     RequestStats.of(measured, request -> request.type().isRead()),
@@ -351,7 +351,7 @@ public record RunResult(
                     attempts);
         }
 
-        private static String summarize(RequestStats total, List<RequestGroup> groups) {
+        private static String summarize(RequestStats total, List<RequestGroup> groups, List<MeasuredRequest> measured) {
             if (total.count() == 0) {
                 return "No client request was completed.";
             }
@@ -375,7 +375,7 @@ public record RunResult(
             return explanation.stream()
                             .sorted(Comparator.comparingLong(
                                     group -> -group.stats().failed()))
-                            .map(group -> group.failures() + "; ")
+                            .map(group -> group.failures(measured) + "; ")
                             .collect(Collectors.joining())
                     + Amounts.count(total.failed()) + share + " failed (" + Amounts.percentage(total.errorRate())
                     + "); " + latency;
