@@ -95,6 +95,15 @@ class PlayerTest {
     }
 
     @Test
+    void theExplanationOfABootstrapNamesNoMembershipLayer() throws Exception {
+        var tab = show(page, "#at=0", 1_200, "light");
+
+        assertThat(tab.evaluate("document.documentElement.textContent").asText())
+                .contains("Its ranges become pending before streaming starts.")
+                .doesNotContain("gossips its");
+    }
+
+    @Test
     void displayedNumbersMatchTheRunResult() throws Exception {
         var first = run.operations().get(0);
         var tab = show(page, "#at=0", 1_200, "light");

@@ -20,7 +20,7 @@ const BEGINS = {
   restart: o => `${o.node} shuts down for a restart`,
 };
 const EXPLANATIONS = {
-  bootstrap: 'The node gossips its pending ranges before streaming starts.',
+  bootstrap: 'Its ranges become pending before streaming starts.',
   resume: 'The node streams only the missing ranges.',
   remove: 'The remaining replicas stream its ranges to the new owners.',
 };
