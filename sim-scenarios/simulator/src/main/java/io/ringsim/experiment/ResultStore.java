@@ -84,13 +84,32 @@ public final class ResultStore {
 
     /** Returns the result of a seed, or empty if its file is missing, damaged or outdated. */
     public Optional<RunResult> find(long seed) {
-        try (var in = new GZIPInputStream(new ByteArrayInputStream(Files.readAllBytes(file(seed))))) {
-            return Arrays.equals(in.readNBytes(fingerprint.length), fingerprint)
-                    ? Optional.of(CODEC.read(RunResult.class, in.readAllBytes()))
-                    : Optional.empty();
-        } catch (IOException | UnreadableException unusable) {
+        var content = read(seed)
+                .filter(this::isCurrent)
+                .map(bytes -> Arrays.copyOfRange(bytes, fingerprint.length, bytes.length));
+        try {
+            return content.isEmpty() ? Optional.empty() : Optional.of(CODEC.read(RunResult.class, content.get()));
+        } catch (UnreadableException unusable) {
             return Optional.empty();
         }
+    }
+
+    /** Returns whether the seed has an intact file of another scenario or build. */
+    public boolean isOutdated(long seed) {
+        return read(seed).filter(bytes -> !isCurrent(bytes)).isPresent();
+    }
+
+    /** Returns the content of a seed's file, or empty if it is missing or fails its checksum. */
+    private Optional<byte[]> read(long seed) {
+        try (var in = new GZIPInputStream(new ByteArrayInputStream(Files.readAllBytes(file(seed))))) {
+            return Optional.of(in.readAllBytes());
+        } catch (IOException unusable) {
+            return Optional.empty();
+        }
+    }
+
+    private boolean isCurrent(byte[] content) {
+        return Arrays.equals(Arrays.copyOf(content, fingerprint.length), fingerprint);
     }
 
     /** Returns a result that this command has saved or found before. */

@@ -80,7 +80,16 @@ final class ExperimentPrinter {
     }
 
     private void text(boolean isSweep) {
-        if (isSweep) {
+        boolean isBrief = !isVerbose
+                && result.keys().isEmpty()
+                && result.variants().stream()
+                        .anyMatch(variant -> !variant.totals().failures().isEmpty());
+        if (isSweep && isBrief) {
+            result.variants().forEach(variant -> sweepPrinter(variant).printBriefly());
+            if (selection.patterns().isEmpty()) {
+                return;
+            }
+        } else if (isSweep) {
             result.variants().forEach(this::details);
         } else {
             forEachRun((variant, run) -> runPrinter(variant).print(run));

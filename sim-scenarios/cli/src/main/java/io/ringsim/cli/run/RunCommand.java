@@ -125,7 +125,7 @@ public final class RunCommand implements Callable<Integer> {
     @Option(
             names = {"-v", "--verbose"},
             description =
-                    "Prints every check and tolerated anomaly of a run, or why a sweep skipped checks. JSON always includes them.")
+                    "Prints every check and tolerated anomaly of a run, or the full summary of a sweep. JSON always includes them.")
     private boolean isVerbose;
 
     @Mixin

@@ -149,6 +149,7 @@ final class ScenarioSweep {
     private int resume() {
         int reused = 0;
         int outdated = 0;
+        int damaged = 0;
         int count = 0;
         for (boolean hasEnded = false; count < runs.size() && !hasEnded; count++) {
             var run = runs.get(count);
@@ -156,8 +157,10 @@ final class ScenarioSweep {
                 continue;
             }
             var saved = run.member().store.find(run.seed());
-            if (saved.isEmpty()) {
+            if (saved.isEmpty() && run.member().store.isOutdated(run.seed())) {
                 outdated++;
+            } else if (saved.isEmpty()) {
+                damaged++;
             } else if (!saved.get().isPartial() && !lacksFolder(run.member(), saved.get())) {
                 run.member().finished.add(run.seed());
                 reused++;
@@ -169,7 +172,10 @@ final class ScenarioSweep {
         }
         if (outdated > 0) {
             log("not reusing " + Amounts.count(outdated, "result")
-                    + ": the scenario, a plug-in or the build has changed, or the file is damaged");
+                    + ": the scenario, a plug-in or the build has changed");
+        }
+        if (damaged > 0) {
+            log("not reusing " + Amounts.count(damaged, "result") + ": the saved file is damaged");
         }
         return count;
     }

@@ -43,8 +43,28 @@ final class SweepPrinter {
 
     /** Prints the number of seeds per outcome, and each distinct failure. */
     void printOutcomes() {
-        var text = new StringBuilder(variant.folder().label() + ": " + Amounts.count(sweep.seeds(), "seed") + ", "
-                + ExperimentResult.outcomes(sweep::count, this::verdict) + "\n\n");
+        shell.out().print(headline() + "\n" + failures());
+    }
+
+    /** Prints the outcomes with one line of coverage, and the failures last, so that they stay on the screen. */
+    void printBriefly() {
+        var checks = sweep.checks();
+        long everywhere =
+                checks.stream().filter(check -> check.ran() == sweep.seeds()).count();
+        long nowhere = checks.stream().filter(check -> check.ran() == 0).count();
+        shell.out()
+                .print(headline() + "Checks: " + everywhere + " ran in every seed, "
+                        + (checks.size() - everywhere - nowhere) + " in some, " + nowhere
+                        + " did not run; --verbose lists checks, probes and metrics\n\n" + failures());
+    }
+
+    private String headline() {
+        return variant.folder().label() + ": " + Amounts.count(sweep.seeds(), "seed") + ", "
+                + ExperimentResult.outcomes(sweep::count, this::verdict) + "\n";
+    }
+
+    private String failures() {
+        var text = new StringBuilder();
         var failures = sweep.failures();
         failures.stream().limit(GROUPS_SHOWN).forEach(group -> text.append(group(group, sweep.seeds())));
         if (failures.size() > GROUPS_SHOWN) {
@@ -52,7 +72,7 @@ final class SweepPrinter {
                     .append(failures.size() - GROUPS_SHOWN)
                     .append(" more distinct failures; --format json lists all of them\n\n");
         }
-        shell.out().print(text);
+        return text.toString();
     }
 
     /** Returns the word for an outcome. It is not green if a run has a warning. */

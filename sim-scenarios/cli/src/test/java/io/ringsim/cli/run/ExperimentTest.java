@@ -270,7 +270,9 @@ class ExperimentTest {
         var resumed = run("--seeds=1..5");
 
         assertThat(runs).hasValue(3);
-        assertThat(resumed.err()).contains("reusing 2 of 5 results");
+        assertThat(resumed.err())
+                .contains("reusing 2 of 5 results", "1 result: the saved file is damaged")
+                .doesNotContain("has changed");
         assertThat(run("--seeds=1..5", "--fresh").out()).isEqualTo(resumed.out());
         assertThat(runs).hasValue(5);
     }
@@ -280,7 +282,9 @@ class ExperimentTest {
         run("--seeds=1..3");
         Files.writeString(file, SCENARIO.replace("8MiB", "9MiB"));
 
-        assertThat(run("--seeds=1..3", "--keep=1").err()).contains("not reusing 3 results");
+        assertThat(run("--seeds=1..3", "--keep=1").err())
+                .contains("not reusing 3 results: the scenario")
+                .doesNotContain("damaged");
         assertThat(runs).hasValue(3);
         assertThat(links("grow/experiment.html")).containsExactly(folder.resolve("grow/1/report.html"));
     }

@@ -176,6 +176,20 @@ class RunCommandTest {
     }
 
     @Test
+    void aSweepWithAFailureEndsWithItAndOnlyCountsTheChecks() {
+        assertThat(run(SMALL, "--seeds", "11..13").out().lines())
+                .hasSizeLessThan(10)
+                .anyMatch(
+                        line -> line.matches("Checks: . ran in every seed, . in some, [1-9] did not run; --verbose .*"))
+                .last()
+                .asString()
+                .startsWith("Report ");
+        assertThat(run(SMALL, "--seeds", "11..13").out())
+                .containsSubsequence("Checks: ", "seed 13: failed", "--seed 13");
+        assertThat(run(SMALL, "--seeds", "11..13", "--verbose").out()).contains("seed 13: failed", "Check, in seeds");
+    }
+
+    @Test
     void aSweepNamesTheOtherSeedsThatFailInTheSameWay() {
         ScenarioRunner evenFail =
                 (scenario, seed, listener) -> new Scripted(seed - seed % 2, 0).run(scenario, seed, listener);
