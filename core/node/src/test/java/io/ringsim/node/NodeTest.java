@@ -14,9 +14,43 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 
 class NodeTest {
+    @Test
+    void theStateNamesAJoiningNodeUntilItIsAMember() {
+        // With gossip, the node waits for the ring delay, so the change lasts long enough to be seen.
+        try (var ring = new SmallRing(1, 2).withTopologyByGossip()) {
+            ring.members(3);
+            ring.start("n4");
+            ring.bootstrap("n4", 50);
+
+            assertThat(changes(ring, Node.State::joining)).containsExactly(List.of(new NodeId("n4")), List.of());
+        }
+    }
+
+    @Test
+    void theStateNamesALeavingNodeUntilItHasLeft() {
+        // With gossip, the node waits for the ring delay, so the change lasts long enough to be seen.
+        try (var ring = new SmallRing(1, 2).withTopologyByGossip()) {
+            ring.members(4);
+            ring.decommission("n2", false);
+
+            assertThat(changes(ring, Node.State::leaving)).containsExactly(List.of(new NodeId("n2")), List.of());
+        }
+    }
+
+    /** Returns the lists that n1 reports in the next two minutes, from the first one that is not empty. */
+    private static List<List<NodeId>> changes(SmallRing ring, Function<Node.State, List<NodeId>> nodes) {
+        var lists = new ArrayList<List<NodeId>>();
+        for (int i = 0; i < 1200; i++) {
+            lists.add(nodes.apply(ring.state("n1")));
+            ring.runFor(Duration.ofMillis(100));
+        }
+        return lists.stream().dropWhile(List::isEmpty).distinct().toList();
+    }
+
     @Test
     void runsOneOperationAtATime() {
         try (var ring = new SmallRing(1, 2)) {

@@ -14,7 +14,8 @@ import picocli.CommandLine.Parameters;
 /** The {@code bench} command, which runs a benchmark on the user's machine. */
 @Command(
         name = "bench",
-        description = "Runs a benchmark on this machine and shows each result next to its baseline, limit or target.",
+        description =
+                "Runs a benchmark on this machine and shows each result next to its baseline, limit or target. Needs a checkout of the sources.",
         footer = {
             "",
             "Baselines and limits are measured in the same run. Rings of 10,000 nodes are measured only with --full, for which gossip needs about 4"

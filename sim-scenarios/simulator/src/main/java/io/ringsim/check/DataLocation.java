@@ -116,7 +116,7 @@ public record DataLocation(
     public String describe() {
         return key.map(name -> "key " + name + " of ").orElse("table ") + table + ", token " + token + ", range "
                 + rangeText() + ", replicas " + (replicas.isEmpty() ? "none" : join(replicas, ", "))
-                + senders.stream().map(sender -> "; " + sender).collect(Collectors.joining());
+                + senders.stream().map(sender -> "; " + sender + role(sender)).collect(Collectors.joining());
     }
 
     @Override
@@ -126,6 +126,11 @@ public record DataLocation(
 
     private String rangeText() {
         return "(" + String.join(", ", range) + "]";
+    }
+
+    /** Explains a sender that is missing from the list of replicas. */
+    private String role(Sender sender) {
+        return sender.from().stream().anyMatch(replicas::contains) ? "" : ", as a former replica or the coordinator";
     }
 
     private static List<String> ends(TokenRange range) {

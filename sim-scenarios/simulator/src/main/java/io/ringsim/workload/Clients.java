@@ -424,6 +424,7 @@ public final class Clients extends AbstractBehavior<Clients.Command> {
             return this;
         }
         readsLast = true;
+        checker.finalReadsBegan();
         int clients = setup.workload().clients();
         long first = setup.workload().requests() + 1;
         boolean scans = setup.workload().mix().scans() > 0;

@@ -26,6 +26,7 @@ final class ConsistencyChecker {
     private final List<Attempt> attempts = new ArrayList<>();
     private final List<Anomaly> anomalies = new ArrayList<>();
     private final List<String> unread = new ArrayList<>();
+    private boolean readsLast;
 
     ConsistencyChecker(List<String> keys, ReplicaOverlap overlap) {
         this.keys = List.copyOf(keys);
@@ -95,8 +96,14 @@ final class ConsistencyChecker {
                 contradiction.kind(),
                 read.ended(),
                 key,
-                AnomalyMessages.of(read, found, key, contradiction),
+                (readsLast ? "in the final read after the workload, " : "")
+                        + AnomalyMessages.of(read, found, key, contradiction),
                 contradiction.toleranceReason());
+    }
+
+    /** Records that the workload has ended, so that all further reads are final reads. */
+    void finalReadsBegan() {
+        readsLast = true;
     }
 
     /** Records that the final read of a key failed. */

@@ -140,6 +140,11 @@ public final class StoredValues {
                 items.stream().filter(item -> item.kind() == Kind.TOMBSTONE || item.kind() == Kind.DEQUEUED));
     }
 
+    /** Returns the deletions that {@link #visible} shows, which excludes those of a register that has a newer value. */
+    public StoredValues visibleTombstones() {
+        return of(Kind.VALUE).isEmpty() ? tombstones() : new StoredValues(of(Kind.DEQUEUED).stream());
+    }
+
     /** Returns the newest write timestamp, in microseconds, of what {@link #toString} shows; empty if there is none. */
     public Optional<Long> timestamp() {
         var visible = items.stream().filter(item -> item.kind() != Kind.MARKER).toList();
@@ -176,7 +181,7 @@ public final class StoredValues {
     @Override
     public String toString() {
         return of(Kind.MARKER).size() == items.size()
-                ? numbered("marker of value", Kind.MARKER).orElseGet(this::visible)
+                ? numbered("bookkeeping of write", Kind.MARKER).orElseGet(this::visible)
                 : visible();
     }
 

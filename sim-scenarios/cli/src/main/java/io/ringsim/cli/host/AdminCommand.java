@@ -269,10 +269,11 @@ public final class AdminCommand implements Callable<Integer> {
                 .filter(Matcher::matches)
                 .map(address -> LoopbackAdmin.generatedTokenFile(Integer.parseInt(address.group(1))))
                 .filter(file -> Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS))
-                .orElseThrow(() -> BadInput.in(
-                        "--token-file",
-                        "no file was given, and ringsim up has generated no token for " + live,
-                        "start ringsim up, or specify the file that contains the host's admin token"));
+                .orElseThrow(
+                        () -> BadInput.in(
+                                "--token-file",
+                                "no file was given for the host at " + live,
+                                "specify the file that contains its admin token (ringsim.host.admin.token-file); only a running ringsim up needs none"));
     }
 
     private String token() {

@@ -55,7 +55,10 @@ public abstract class LiveCommand implements Callable<Integer> {
     public Integer call() {
         if (live == null) {
             if (run == null) {
-                throw BadInput.in("RUN", "nothing to query", "specify a run folder, or --live HOST:PORT");
+                throw BadInput.in(
+                        page.name().toLowerCase(Locale.ROOT),
+                        "no run or host was given",
+                        "specify a run folder such as out/latest, or --live HOST:PORT");
             }
             trust.checkAbsent();
             return StoredRunStatus.show(

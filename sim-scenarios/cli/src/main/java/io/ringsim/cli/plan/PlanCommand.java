@@ -36,6 +36,8 @@ import picocli.CommandLine.Spec;
         synopsisSubcommandLabel = "[OPERATION]",
         footer = {
             "",
+            "OPERATION is one of the commands above; ringsim plan OPERATION --help shows its options. Give either an operation or a scenario.",
+            "",
             "The exit code is 1 if the change will fail or is refused. Durations are estimates: low if an operation has its bottleneck"
                     + " to itself, likely if it loses a tenth of that capacity, and high if it loses half.",
             "",

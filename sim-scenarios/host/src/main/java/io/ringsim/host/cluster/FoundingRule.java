@@ -52,7 +52,8 @@ record FoundingRule(
         if (counted < required) {
             return Optional.of(counted + " of " + required + " hosts have met"
                     + (missing.isEmpty() ? "" : ", and these seeds are missing: " + String.join(", ", missing))
-                    + (isGuest && !missing.isEmpty() ? "; if they run no host, set ringsim.host.initial-hosts" : ""));
+                    + (isGuest && !missing.isEmpty() ? "; if they run no host, set ringsim.host.initial-hosts" : "")
+                    + "; to found a new ring without waiting, " + init);
         }
         if (proposer(met).isEmpty()) {
             return Optional.of("none of the hosts that have met is a seed: " + names(met));

@@ -139,7 +139,9 @@ class FoundingRoundTest {
     void byDefaultAllSeedsMustMeetAndOtherHostsDoNotCount() {
         var rule = rule(OptionalInt.empty());
 
-        assertThat(rule.obstacle(met("a", "b", "x"))).contains("2 of 3 hosts have met, and these seeds are missing: c");
+        assertThat(rule.obstacle(met("a", "b", "x")))
+                .contains(
+                        "2 of 3 hosts have met, and these seeds are missing: c; to found a new ring without waiting, run 'ringsim admin init'");
         assertThat(rule.obstacle(met("a", "b", "c", "x"))).isEmpty();
         assertThat(rule.founders(met("a", "b", "c", "x"))).hasSize(3);
     }

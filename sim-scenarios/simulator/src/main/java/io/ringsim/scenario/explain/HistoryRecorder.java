@@ -3,6 +3,7 @@ package io.ringsim.scenario.explain;
 import akka.actor.ActorPath;
 import io.ringsim.check.DataLocation;
 import io.ringsim.coordinator.KeyRequests;
+import io.ringsim.data.Amounts;
 import io.ringsim.input.BadInput;
 import io.ringsim.node.Mode;
 import io.ringsim.node.Node;
@@ -124,7 +125,7 @@ public final class HistoryRecorder implements RunListener {
                 "",
                 Optional.empty(),
                 Optional.empty(),
-                "ended: " + text,
+                "ended: " + text + ", which began at " + Amounts.timestamp(fault.started()),
                 Optional.empty(),
                 Optional.of(Mark.FAULT_ENDED),
                 Optional.empty());

@@ -135,20 +135,26 @@ final class KeyCopy {
         }
 
         void start() {
+            var before = holds;
             var gone = refresh();
             if (crashed.isEmpty() && !holds.isEmpty()) {
                 add(Kind.LOADED, holds, "initial data in " + names(added));
             }
             if (crashed.isPresent() && hasEvents) {
-                restart(crashed.get(), gone);
+                restart(crashed.get(), gone, !holds.without(before).isEmpty());
             }
             crashed = Optional.empty();
             unsynced.clear();
         }
 
-        private void restart(Duration crash, StoredValues gone) {
-            var durable =
-                    gone.without(values(unsynced.stream().map(Unsynced::update).toList()));
+        /**
+         * Explains what is gone after a restart. The replay or a compaction can purge an expired tombstone before the
+         * table is observed, so the crash is blamed for such a tombstone only if older data has reappeared.
+         */
+        private void restart(Duration crash, StoredValues gone, boolean hasReappeared) {
+            var updates = merge(unsynced.stream().map(Unsynced::update).toList());
+            var durable = gone.without(
+                    StoredValues.of(Partition.of(hasReappeared ? updates : updates.purge(store.readPurge()))));
             var notSynced = gone.without(durable);
             if (!notSynced.isEmpty()) {
                 add(Kind.LOST, notSynced, "in the crash: the commit log was not synced")
@@ -292,7 +298,7 @@ final class KeyCopy {
             var readable = StoredValues.of(Partition.of(merge(versions()).purge(store.readPurge())));
             var details = new ArrayList<String>();
             boolean omitsTombstone =
-                    !holds.tombstones().without(readable).without(found).isEmpty();
+                    !holds.visibleTombstones().without(readable).without(found).isEmpty();
             if (omitsTombstone) {
                 details.add("omits a tombstone that is older than gc_grace");
             }

@@ -89,6 +89,19 @@ class HistoryRecorderTest {
     }
 
     @Test
+    void aKillIsNotBlamedForATombstoneThatIsPurgedAtTheRestart() {
+        var run = Run.of(RING + """
+                model: { commitlog_sync: periodic, max_hint_window: 0s, storage: { gc_grace: 5s } }
+                workload: { clients: 1, rate: 4/s, mix: { deletes: 100% }, keys: { count: 1 }, for: 4s }
+                timeline: [{ at: 5s, fault: kill, node: n2, restart_after: 30s }]
+                """);
+
+        assertHas(
+                run.explain("k0", ""),
+                "n2 compacted tombstone .* tombstone purged or lost before the node had started");
+    }
+
+    @Test
     void showsWhatACrashLoses() {
         var run = Run.of(RING + """
                 model: { commitlog_sync: periodic, max_hint_window: 0s }
