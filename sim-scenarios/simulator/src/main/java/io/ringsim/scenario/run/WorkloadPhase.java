@@ -129,7 +129,8 @@ final class WorkloadPhase {
                 .mapToLong(any -> HintSettings.defaults().bytesPerSecond() / any.bytesPerSecond())
                 .max()
                 .orElse(1);
-        var end = ring.now().plus(HINTS_MAX.multipliedBy(Math.max(1, slowdown)));
+        var began = ring.now();
+        var end = began.plus(HINTS_MAX.multipliedBy(Math.max(1, slowdown)));
         var firstFault = parts.operations.hasStoppedNodes()
                 ? Optional.of(Duration.ZERO)
                 : RunClients.firstFault(parts.scenario());
@@ -139,7 +140,9 @@ final class WorkloadPhase {
         while (ring.now().compareTo(end) < 0
                 && !(arrive.violations(ring).isEmpty() && whole.violations(ring).isEmpty())
                 && !parts.progress.isStopped()) {
-            ring.runUntil(parts.progress::isInterrupted, HINTS_STEP);
+            // Each test reads all replicas, so the interval grows: a lost write is awaited for the whole time.
+            var backoff = ring.now().minus(began).dividedBy(10);
+            ring.runUntil(parts.progress::isInterrupted, backoff.compareTo(HINTS_STEP) > 0 ? backoff : HINTS_STEP);
         }
         if (parts.progress.isStopped()) {
             return false; // hints may still be on their way

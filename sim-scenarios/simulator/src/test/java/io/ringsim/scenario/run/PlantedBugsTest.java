@@ -113,7 +113,6 @@ class PlantedBugsTest {
                 .as("the same seed without the bug")
                 .isEqualTo(RunResult.Verdict.PASSED);
         FINDERS.add(found.getAsLong());
-        System.out.println(bug + " is found by seed " + found.getAsLong());
     }
 
     @ParameterizedTest
