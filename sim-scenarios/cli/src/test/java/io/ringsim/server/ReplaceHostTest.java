@@ -180,7 +180,12 @@ class ReplaceHostTest {
                 .toList();
     }
 
+    /** Returns the tokens that a node has announced. Gossip can lag behind the metadata log, so this waits for them. */
     private SortedSet<Token> tokens(String host, String node) {
+        Wait.until(
+                host + " has the tokens of " + node,
+                () -> endpoint(host, node).stream()
+                        .anyMatch(endpoint -> !endpoint.tokens().isEmpty()));
         return new TreeSet<>(endpoint(host, node).get(0).tokens());
     }
 
