@@ -153,15 +153,25 @@ final class AdminOperations {
         }
     }
 
-    /** Returns the given node, or else the nodes of the host that have not left the ring. */
+    /** Returns the given node, or else the nodes of the host that are in the ring or joining it. */
     private List<NodeId> nodes(Map<String, String> arguments) {
         if (arguments.containsKey("node")) {
             return List.of(new NodeId(arguments.get("node")));
         }
         var all = hostedNodes();
-        var present = all.stream().filter(node -> !node.mode().hasLeft()).toList();
+        var present = all.stream().filter(this::isInRing).toList();
         return (present.isEmpty() ? all : present)
                 .stream().map(HostedNode::node).toList();
+    }
+
+    /** Only the ring can tell a member that has not started from a node whose join has failed or was cancelled. */
+    private boolean isInRing(HostedNode node) {
+        if (node.mode() != Mode.STARTING) {
+            return !node.mode().hasLeft();
+        }
+        var ring = host.ring().join();
+        return ring.from().isEmpty()
+                || ring.lines().stream().anyMatch(line -> line.node().equals(node.node()));
     }
 
     /** Returns one request for each node that the operation concerns, and at least one. */

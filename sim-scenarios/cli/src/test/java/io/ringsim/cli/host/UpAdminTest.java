@@ -106,6 +106,16 @@ class UpAdminTest {
     }
 
     @Test
+    void aNodeWhoseBootstrapFailedDoesNotPreventASnapshot() {
+        admin("stop n1");
+        var added = run("admin add");
+        admin("start n1");
+
+        assertThat(added.exitCode()).isEqualTo(ExitCode.FAILED);
+        assertThat(admin("snapshot --tag without-n3")).doesNotContain("n3:");
+    }
+
+    @Test
     void theClockExpiresARowWhoseWriteWasRecorded() {
         assertThat(cql("INSERT INTO k.t (id) VALUES (1) USING TTL 86400").err()).isEmpty();
 
