@@ -21,6 +21,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -28,7 +29,11 @@ import org.jspecify.annotations.Nullable;
 /** A headless Chromium with one page, controlled through the Chrome DevTools Protocol. */
 public final class Browser implements AutoCloseable {
     private static final Pattern ADDRESS = Pattern.compile("ws://([^/]+)/\\S+");
-    private static final long TIMEOUT_SECONDS = 30;
+
+    /** The limit of a wait. It only ends a test that has failed, so it suits an overloaded machine. */
+    private static final long TIMEOUT_SECONDS = 240;
+
+    private static final long PAUSE_MILLIS = 20;
     private static final ObjectMapper JSON = new ObjectMapper();
 
     private final Process process;
@@ -82,18 +87,25 @@ public final class Browser implements AutoCloseable {
 
     private WebSocket connect(String address) throws IOException, InterruptedException {
         var http = HttpClient.newHttpClient();
-        var pages = http.send(
-                HttpRequest.newBuilder(URI.create("http://" + address + "/json"))
-                        .build(),
-                HttpResponse.BodyHandlers.ofString());
-        for (var page : JSON.readTree(pages.body())) {
-            if (page.path("type").asText().equals("page")) {
-                return http.newWebSocketBuilder()
-                        .buildAsync(URI.create(page.path("webSocketDebuggerUrl").asText()), new SocketListener())
-                        .join();
+        var request = HttpRequest.newBuilder(URI.create("http://" + address + "/json"))
+                .build();
+        // Chromium prints its address before it opens the first page.
+        for (long end = deadline(); System.nanoTime() < end; Thread.sleep(PAUSE_MILLIS)) {
+            for (var page : JSON.readTree(
+                    http.send(request, HttpResponse.BodyHandlers.ofString()).body())) {
+                if (page.path("type").asText().equals("page")) {
+                    return http.newWebSocketBuilder()
+                            .buildAsync(
+                                    URI.create(page.path("webSocketDebuggerUrl").asText()), new SocketListener())
+                            .join();
+                }
             }
         }
         throw new IOException("no page at " + address);
+    }
+
+    private static long deadline() {
+        return System.nanoTime() + TimeUnit.SECONDS.toNanos(TIMEOUT_SECONDS);
     }
 
     private final class SocketListener implements WebSocket.Listener {
@@ -163,10 +175,11 @@ public final class Browser implements AutoCloseable {
     /** Opens a URL and blocks until the page has loaded. */
     public void open(URI page) throws IOException, InterruptedException {
         call("Page.navigate", node().put("url", "about:blank"));
+        // The previous page can report errors until it is gone, such as the end of its server.
+        await("location.href === 'about:blank'");
         errors.clear();
         call("Page.navigate", node().put("url", page.toString()));
-        evaluate(
-                "new Promise(there => document.readyState === 'complete' ? there() : addEventListener('load', there))");
+        await("location.href !== 'about:blank' && document.readyState === 'complete'");
     }
 
     public void resize(int width, int height) throws IOException, InterruptedException {
@@ -204,7 +217,7 @@ public final class Browser implements AutoCloseable {
     public void await(String expression) throws IOException, InterruptedException {
         String look = "new Promise(tell => { const look = left => { let is = false; try { is = " + expression
                 + "; } catch {} if (is || !left) tell(is); else setTimeout(() => look(left - 1), 10); }; look(20); })";
-        long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(TIMEOUT_SECONDS);
+        long end = deadline();
         while (System.nanoTime() < end) {
             var answer = ask("Runtime.evaluate", question(look));
             if (answer.at("/result/result/value").asBoolean()) {
@@ -242,10 +255,17 @@ public final class Browser implements AutoCloseable {
         return List.copyOf(errors);
     }
 
+    /** Kills the browser, and waits until none of its processes can write to the profile, which the caller deletes. */
     @Override
     public void close() {
         socket.abort();
-        process.descendants().forEach(ProcessHandle::destroyForcibly);
-        process.destroyForcibly().onExit().join();
+        var helpers = process.descendants().toList();
+        process.destroyForcibly().onExit().join(); // first, because it restarts helpers that die
+        helpers.forEach(ProcessHandle::destroyForcibly);
+        long end = deadline();
+        // An orphan counts as alive until it is reaped, but it has no command once it has exited.
+        while (helpers.stream().anyMatch(helper -> helper.info().command().isPresent()) && System.nanoTime() < end) {
+            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(PAUSE_MILLIS));
+        }
     }
 }
