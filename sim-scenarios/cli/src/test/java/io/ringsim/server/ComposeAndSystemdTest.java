@@ -108,7 +108,10 @@ class ComposeAndSystemdTest {
                 .elements("scrape_configs")
                 .get(0)
                 .text("scheme");
-        assertAlertsUseOnly(Scraped.of(first.page(scheme, 7180, "/metrics")));
+        // A host has no clock skew to export until a peer's first heartbeat.
+        Wait.untilAsserted(
+                "the host exports the metrics of the alerts",
+                () -> assertAlertsUseOnly(Scraped.of(first.page(scheme, 7180, "/metrics"))));
         assertThat(first.log()).doesNotContain("unknown key", "Authentication is off");
     }
 

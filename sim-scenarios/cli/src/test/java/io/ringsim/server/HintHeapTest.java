@@ -64,7 +64,10 @@ class HintHeapTest {
                     "the live heap is as before",
                     () -> assertThat(coordinator.liveHeap()).isLessThan(before + ((2L * MEMTABLE_MIB) << 20)));
 
-            assertThat(metric(coordinator, "ringsim_hints_pending_bytes")).isGreaterThan((double) ROWS * ROW_BYTES);
+            Wait.untilAsserted(
+                    "all writes have hints",
+                    () -> assertThat(metric(coordinator, "ringsim_hints_pending_bytes"))
+                            .isGreaterThan((double) ROWS * ROW_BYTES));
         }
 
         coordinator.terminate();

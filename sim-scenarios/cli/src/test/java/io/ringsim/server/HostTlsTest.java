@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.cert.Certificate;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
@@ -65,7 +66,7 @@ class HostTlsTest {
     void onlyAHostWithThePresentSecretJoins() throws IOException {
         var next = "the-new-secret-of-the-ring";
         try (var first = start("h1", seed, secret("h1", SECRET))) {
-            TestHosts.awaitReady(first);
+            awaitAlone(first);
             // This stranger accepts the ring's certificate, so it is the ring that must reject it.
             try (var stranger = start("h2", TestPorts.reserve(), secret("h2", next + "\n" + SECRET))) {
                 awaitLog("failed the TLS handshake (the peer has a different secret");
@@ -83,7 +84,7 @@ class HostTlsTest {
     @Tag("full")
     void aHostWithoutTlsDoesNotJoin() throws IOException {
         try (var first = start("h1", seed, secret("h1", SECRET))) {
-            TestHosts.awaitReady(first);
+            awaitAlone(first);
             try (var stranger = start("h2", TestPorts.reserve(), "")) {
                 awaitLog("failed the TLS handshake");
 
@@ -142,7 +143,7 @@ class HostTlsTest {
                 next.copy(file, live);
             }
             assertServe(ports, next.client(next), next);
-            assertThat(certificateAt(seed, oldClient)).isEqualTo(next.certificate);
+            assertThat(certificateBeforeRejection(oldClient)).isEqualTo(next.certificate);
             for (int port : ports.subList(1, ports.size())) {
                 // The old client trusts the new certificate, and has sessions that it could resume.
                 assertThatThrownBy(() -> certificateAt(port, oldClient))
@@ -169,6 +170,13 @@ class HostTlsTest {
             socket.startHandshake();
             return socket.getSession().getPeerCertificates()[0];
         }
+    }
+
+    /** Returns the certificate that Artery shows to a client that it rejects. Retries if the rejection overtakes the client's last write. */
+    private Certificate certificateBeforeRejection(SSLContext client) {
+        var shown = new ArrayList<Certificate>();
+        Wait.untilAsserted("the client completes its handshake", () -> shown.add(certificateAt(seed, client)));
+        return shown.get(0);
     }
 
     /** A self-signed certificate that also serves as the trusted one, as key stores and as PEM files. */
@@ -211,6 +219,12 @@ class HostTlsTest {
                     directory.resolve("host.key"),
                     Files.writeString(directory.resolve("client.pem"), all));
         }
+    }
+
+    /** Readiness follows the metadata log, and gossip can lag behind it. */
+    private static void awaitAlone(HostProcess host) {
+        TestHosts.awaitReady(host);
+        Wait.until("gossip has the host's node", () -> nodes(host) == 1);
     }
 
     private void awaitLog(String text) {

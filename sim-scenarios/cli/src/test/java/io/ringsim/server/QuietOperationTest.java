@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 class QuietOperationTest {
     /** True warnings about a machine that other tests overload. */
     private static final Pattern OVERLOAD =
-            Pattern.compile("heartbeat was delayed|heartbeat interval is growing|paused the process|disk (is )?slow");
+            Pattern.compile("heartbeat was delayed|heartbeat interval is growing|paused the process");
 
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     private Path folder;
@@ -36,7 +36,7 @@ class QuietOperationTest {
     @Test
     void oneHostStartsRestartsAndStopsWithoutAWarning() throws IOException {
         var place = lan.place("h1");
-        var host = TestHost.of(folder, "h1", "r1", place, List.of(place), 3);
+        var host = host("h1", "r1", place, List.of(place), 3);
 
         for (int start = 1; start <= 2; start++) {
             host.startCommand();
@@ -52,11 +52,9 @@ class QuietOperationTest {
         var seeds = List.of(lan.place("h1"), lan.place("h2"), lan.place("h3"));
         var hosts = new ArrayList<TestHost>();
         for (int i = 1; i <= 3; i++) {
-            hosts.add(TestHost.of(folder, "h" + i, "r" + i, seeds.get(i - 1), seeds, 1));
+            hosts.add(host("h" + i, "r" + i, seeds.get(i - 1), seeds, 1));
         }
-        var added = List.of(
-                TestHost.of(folder, "h4", "r1", lan.place("h4"), seeds, 1),
-                TestHost.of(folder, "h5", "r2", lan.place("h5"), seeds, 1));
+        var added = List.of(host("h4", "r1", lan.place("h4"), seeds, 1), host("h5", "r2", lan.place("h5"), seeds, 1));
 
         startOneByOne(hosts);
         for (var host : hosts) {
@@ -92,6 +90,17 @@ class QuietOperationTest {
         for (var host : all) {
             assertNoWarning(host);
         }
+    }
+
+    private TestHost host(String name, String rack, TestLan.Place place, List<TestLan.Place> seeds, int nodes)
+            throws IOException {
+        var host = TestHost.of(folder, name, rack, place, seeds, nodes);
+        host.useLongTimeouts();
+        // The default. Akka warns if a request to join is unanswered for twice this time.
+        host.option("-Dakka.cluster.seed-node-timeout=5s");
+        // Other tests load the disk. A host with a slow disk also warns when it stops being ready.
+        host.option("-Dringsim.host.disk-warnings.sync=1h");
+        return host;
     }
 
     /** Starts each host after the previous one listens, so that the first ones contact seeds that do not run yet. */

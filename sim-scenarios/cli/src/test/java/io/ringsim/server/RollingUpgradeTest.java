@@ -86,6 +86,7 @@ class RollingUpgradeTest {
 
     private TestHost start(String name, TestLan.Place place) throws IOException {
         var host = TestHost.of(folder, name, name, place, places, 1);
+        host.useLongTimeouts();
         host.option("-Dringsim.host.cql-port=" + cqlPort);
         host.startCommand();
         return host;

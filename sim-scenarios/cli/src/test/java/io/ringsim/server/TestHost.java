@@ -27,6 +27,12 @@ import org.jspecify.annotations.Nullable;
 final class TestHost {
     static final String TOKEN = "0123456789abcdef";
 
+    /** A host that has failed must be marked down, and the requests to it must expire. */
+    private static final List<String> SHORT_TIMEOUTS = List.of(
+            TestHosts.DETECT_FAILURES,
+            "-Dringsim.host.write-request-timeout=2s",
+            "-Dringsim.host.read-request-timeout=5s");
+
     private final HttpClient http = HttpClient.newHttpClient();
     private final Path folder;
     private final String name;
@@ -45,8 +51,8 @@ final class TestHost {
                 "-Dlogback.configurationFile=logback.xml",
                 "-Dringsim.log=WARN",
                 "-Dringsim.log.own=INFO",
-                "-Dringsim.log.time=%date{HH:mm:ss.SSS} ",
-                TestHosts.DETECT_FAILURES));
+                "-Dringsim.log.time=%date{HH:mm:ss.SSS} "));
+        options.addAll(SHORT_TIMEOUTS);
     }
 
     /** Writes the host's configuration file. */
@@ -71,9 +77,6 @@ final class TestHost {
               commitlog-sync = batch
               ring-delay = 2s
               internode-tls.secret-file = ${ringsim.host.admin.token-file}
-              # Requests to a host that has failed must expire.
-              write-request-timeout = 2s
-              read-request-timeout = 5s
             }
             """.formatted(
                         name,
@@ -139,6 +142,11 @@ final class TestHost {
     /** Adds a JVM option for the processes that are started later. */
     void option(String option) {
         options.add(option);
+    }
+
+    /** Gives the processes that are started later the timeouts of {@link TestHosts}, for a test in which no host fails. */
+    void useLongTimeouts() {
+        options.removeAll(SHORT_TIMEOUTS);
     }
 
     /** Makes the processes that are started later prefer the classes in a directory, or those of this build if it is empty. */
