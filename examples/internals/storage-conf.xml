@@ -20,6 +20,7 @@
   <!-- An unusual loopback address, so that the default ports are free. On macOS: sudo ifconfig lo0 alias 127.0.6.1 -->
   <Seeds><Seed>127.0.6.1</Seed></Seeds>
   <ListenAddress>127.0.6.1</ListenAddress>
+  <RpcTimeoutInMillis>10000</RpcTimeoutInMillis>
   <MemtableThroughputInMB>16</MemtableThroughputInMB>
   <CommitLogSync>periodic</CommitLogSync>
   <CommitLogSyncPeriodInMS>10000</CommitLogSyncPeriodInMS>
