@@ -51,7 +51,7 @@ record FlushTriggers(EngineSettings settings, MemtablePool memory, Tables tables
         for (var table : tables.all()) {
             if (table.isDue(settings.memtables())) {
                 table.flush(FlushReason.MEMTABLE_PERIOD_EXPIRED, Io.Outcome.IGNORED);
-            } else if (table.hasSealed()) {
+            } else if (table.needsFlushRetry()) {
                 table.flush(FlushReason.MEMTABLE_LIMIT, Io.Outcome.IGNORED);
             }
         }

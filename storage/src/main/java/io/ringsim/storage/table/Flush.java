@@ -22,6 +22,9 @@ final class Flush {
     private final TableContext context;
     private final AtomicBoolean due = new AtomicBoolean();
 
+    /** Whether a flush has failed since the last one started. */
+    private volatile boolean hasFailed;
+
     Flush(TableStore store, TableContext context) {
         this.store = store;
         this.context = context;
@@ -35,6 +38,7 @@ final class Flush {
             then.succeeded(0L); // Another thread is already starting a flush for the same reason.
             return;
         }
+        hasFailed = false;
         store.observer().flushStarted(reason);
         var sealed = seal();
         due.set(false);
@@ -59,6 +63,10 @@ final class Flush {
     private boolean syncLog(CommitLogPosition upTo) throws IOException {
         context.log().sync(upTo);
         return true;
+    }
+
+    boolean hasFailed() {
+        return hasFailed;
     }
 
     void flushNow() throws IOException {
@@ -91,6 +99,7 @@ final class Flush {
             return writeAll(sealed);
         } catch (IOException failed) {
             Probe.FLUSH_FAILED.reach();
+            hasFailed = true;
             context.work().failed(failed);
             throw failed;
         }

@@ -242,6 +242,11 @@ public final class TableStore {
         return view().memtables().size() > 1;
     }
 
+    /** Returns true if a failed flush has left a sealed memtable, and no other flush has started since. */
+    public boolean needsFlushRetry() {
+        return flush.hasFailed() && hasSealed();
+    }
+
     SecondaryIndexes indexes() {
         return indexes;
     }
