@@ -102,6 +102,9 @@ final class Flush {
             hasFailed = true;
             context.work().failed(failed);
             throw failed;
+        } catch (RuntimeException failed) {
+            hasFailed = true;
+            throw failed;
         }
     }
 
