@@ -62,7 +62,7 @@ public sealed interface ComparatorType extends Comparator<Bytes>
      * @throws IllegalArgumentException if the type is unknown; the message lists the known types
      */
     static ComparatorType named(String name) {
-        return TypeClassName.parse(name).comparator();
+        return TypeClassName.parse(name, TypeClassName.COMPARATOR_DEPTH_MAX).comparator();
     }
 
     /** {@return the type of a frozen list} */

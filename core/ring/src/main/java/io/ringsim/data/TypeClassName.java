@@ -13,8 +13,11 @@ import java.util.List;
 public record TypeClassName(String name, List<String> parameters) {
     public static final String PACKAGE = "org.apache.cassandra.db.marshal.";
 
-    /** The maximum nesting of parameters, which callers parse recursively. */
-    private static final int MAX_DEPTH = 30;
+    /**
+     * The maximum nesting of a comparator's name. An SSTable stores the name, so the limit must admit every schema that
+     * hosts can exchange: 64 levels, of which a frozen type needs two pairs of parentheses each.
+     */
+    static final int COMPARATOR_DEPTH_MAX = 2 * 64;
 
     public TypeClassName {
         parameters = List.copyOf(parameters);
@@ -23,17 +26,18 @@ public record TypeClassName(String name, List<String> parameters) {
     /**
      * Splits a type name into its class name and its parameters.
      *
+     * @param depthMax the maximum nesting within the parameters, which callers parse recursively
      * @throws IllegalArgumentException if the parentheses are unbalanced or nested too deeply
      */
-    public static TypeClassName parse(String text) {
+    public static TypeClassName parse(String text, int depthMax) {
         var type = text.strip().startsWith(PACKAGE) ? text.strip().substring(PACKAGE.length()) : text.strip();
         int open = type.indexOf('(');
         return open < 0
                 ? new TypeClassName(type, List.of())
-                : new TypeClassName(type.substring(0, open).strip(), parameters(type, open));
+                : new TypeClassName(type.substring(0, open).strip(), parameters(type, open, depthMax));
     }
 
-    private static List<String> parameters(String type, int open) {
+    private static List<String> parameters(String type, int open, int depthMax) {
         var parameters = new ArrayList<String>();
         int depth = 0;
         int start = open + 1;
@@ -44,7 +48,7 @@ public record TypeClassName(String name, List<String> parameters) {
                 start = i + 1;
             }
             depth += next == '(' ? 1 : next == ')' ? -1 : 0;
-            if (depth > MAX_DEPTH) {
+            if (depth > depthMax) {
                 throw new IllegalArgumentException("the type is nested too deeply");
             } else if (depth < 0 && start < type.length()) {
                 throw new IllegalArgumentException(

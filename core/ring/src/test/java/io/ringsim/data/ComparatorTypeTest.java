@@ -73,6 +73,17 @@ class ComparatorTypeTest {
     }
 
     @Test
+    void theNameOfADeeplyNestedClusteringTypeCanBeReadBack() {
+        var nested = ComparatorType.INT32;
+        for (int level = 0; level < 62; level++) {
+            nested = ComparatorType.list(nested);
+        }
+        var comparator = new CompositeType(List.of(nested.descending()));
+
+        assertThat(ComparatorType.named(comparator.className()).className()).isEqualTo(comparator.className());
+    }
+
+    @Test
     void aHostNameOfHexadecimalDigitsIsNoAddress() {
         assertThatThrownBy(() -> ComparatorType.INET.parse("cafe.de"))
                 .hasRootCauseMessage("cafe.de is not a numeric IP address");

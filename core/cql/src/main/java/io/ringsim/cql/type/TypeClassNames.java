@@ -12,6 +12,8 @@ import java.util.stream.Stream;
 
 /** Converts between CQL types and the class names of Cassandra's {@code TypeParser}. */
 public final class TypeClassNames {
+    /** The maximum nesting of parameters, which are parsed recursively. */
+    private static final int MAX_DEPTH = 30;
 
     private TypeClassNames() {}
 
@@ -79,7 +81,7 @@ public final class TypeClassNames {
     /** Splits a name into its class and parameters, and reports a failure as Cassandra's syntax error. */
     private static TypeClassName split(String text) {
         try {
-            return TypeClassName.parse(text);
+            return TypeClassName.parse(text, MAX_DEPTH);
         } catch (IllegalArgumentException malformed) {
             throw error(text, String.valueOf(malformed.getMessage()));
         }
