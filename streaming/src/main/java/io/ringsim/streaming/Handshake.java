@@ -5,6 +5,7 @@ import io.ringsim.ring.KeyspaceRanges;
 import io.ringsim.storage.StreamableFile;
 import io.ringsim.streaming.StreamMessage.Summary;
 import java.util.List;
+import java.util.function.Function;
 
 /** Negotiates which files each end of a session will send. There is one implementation per {@link StreamProtocol}. */
 sealed interface Handshake permits InitiateHandshake, PrepareHandshake, SynAckHandshake {
@@ -22,4 +23,31 @@ sealed interface Handshake permits InitiateHandshake, PrepareHandshake, SynAckHa
 
     /** Starts the handshake on the follower, which the session's first message has just created. */
     Behavior<StreamSession.Command> follow();
+
+    StreamSession.Setup setup();
+
+    SessionLifecycle lifecycle();
+
+    Session session();
+
+    /**
+     * Waits for the store to select the files that the peer has requested. Fails the session if this node does not own the ranges.
+     *
+     * @param state the name of the waiting state, for the report of an unexpected message
+     */
+    default Behavior<StreamSession.Command> selecting(
+            List<KeyspaceRanges> requests,
+            String state,
+            Function<List<StreamableFile>, Behavior<StreamSession.Command>> next) {
+        var unowned = setup().unowned(requests);
+        if (!unowned.isEmpty()) {
+            return lifecycle().rejectUnowned("a stream request", unowned, SessionCounters.ZERO);
+        }
+        session().select(requests);
+        return lifecycle()
+                .negotiating()
+                .onMessage(StreamSession.FilesSelected.class, chosen -> next.apply(chosen.files()))
+                .onAnyMessage(message -> lifecycle().unexpected(message, state, SessionCounters.ZERO))
+                .build();
+    }
 }

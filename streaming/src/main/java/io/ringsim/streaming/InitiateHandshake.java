@@ -1,8 +1,6 @@
 package io.ringsim.streaming;
 
 import akka.actor.typed.Behavior;
-import akka.actor.typed.javadsl.BehaviorBuilder;
-import akka.actor.typed.javadsl.Behaviors;
 import io.ringsim.ring.KeyspaceRanges;
 import io.ringsim.storage.StreamableFile;
 import io.ringsim.streaming.StreamMessage.StreamInitiate;
@@ -10,7 +8,6 @@ import io.ringsim.streaming.StreamMessage.StreamInitiateDone;
 import io.ringsim.streaming.StreamMessage.StreamRequest;
 import io.ringsim.streaming.StreamMessage.Summary;
 import io.ringsim.streaming.StreamSession.Command;
-import io.ringsim.streaming.StreamSession.FilesSelected;
 import java.util.List;
 
 /**
@@ -25,7 +22,9 @@ record InitiateHandshake(StreamSession.Setup setup, SessionLifecycle lifecycle, 
         }
         setup.wire().send(new StreamRequest(setup.id(), setup.operation(), requests, OpenTasks.summaries(files)));
         lifecycle.enter(SessionStep.Type.PREPARING);
-        return state().onMessage(StreamInitiate.class, lifecycle.fromPeer(initiate -> accept(files, initiate)))
+        return lifecycle
+                .negotiating()
+                .onMessage(StreamInitiate.class, lifecycle.fromPeer(initiate -> accept(files, initiate)))
                 .onAnyMessage(message -> lifecycle.unexpected(message, "waiting for files", SessionCounters.ZERO))
                 .build();
     }
@@ -40,7 +39,9 @@ record InitiateHandshake(StreamSession.Setup setup, SessionLifecycle lifecycle, 
     private Behavior<Command> announce(List<StreamableFile> files, List<Summary> incoming) {
         setup.wire().send(new StreamInitiate(setup.id(), setup.operation(), OpenTasks.summaries(files)));
         lifecycle.enter(SessionStep.Type.PREPARING);
-        return state().onMessage(StreamInitiateDone.class, lifecycle.fromPeer(ready -> session.stream(files, incoming)))
+        return lifecycle
+                .negotiating()
+                .onMessage(StreamInitiateDone.class, lifecycle.fromPeer(ready -> session.stream(files, incoming)))
                 .onAnyMessage(message -> lifecycle.unexpected(message, "announcing files", SessionCounters.ZERO))
                 .build();
     }
@@ -48,7 +49,9 @@ record InitiateHandshake(StreamSession.Setup setup, SessionLifecycle lifecycle, 
     /** Waits for the session's opening message: StreamRequest or StreamInitiate. */
     @Override
     public Behavior<Command> follow() {
-        return state().onMessage(StreamRequest.class, lifecycle.fromPeer(this::onRequest))
+        return lifecycle
+                .negotiating()
+                .onMessage(StreamRequest.class, lifecycle.fromPeer(this::onRequest))
                 .onMessage(StreamInitiate.class, lifecycle.fromPeer(initiate -> accept(List.of(), initiate)))
                 .onAnyMessage(message -> lifecycle.unexpected(message, "initialized", SessionCounters.ZERO))
                 .build();
@@ -56,22 +59,6 @@ record InitiateHandshake(StreamSession.Setup setup, SessionLifecycle lifecycle, 
 
     private Behavior<Command> onRequest(StreamRequest request) {
         lifecycle.enter(SessionStep.Type.PREPARING);
-        var unowned = setup.unowned(request.requests());
-        if (!unowned.isEmpty()) {
-            return lifecycle.rejectUnowned("a stream request", unowned, SessionCounters.ZERO);
-        }
-        session.select(request.requests());
-        return selecting(request.summaries());
-    }
-
-    /** Waits for the store to select the requested files, then announces them. */
-    private Behavior<Command> selecting(List<Summary> incoming) {
-        return state().onMessage(FilesSelected.class, chosen -> announce(chosen.files(), incoming))
-                .onAnyMessage(message -> lifecycle.unexpected(message, "selecting files", SessionCounters.ZERO))
-                .build();
-    }
-
-    private BehaviorBuilder<Command> state() {
-        return lifecycle.withCommonHandlers(Behaviors.receive(Command.class), SessionCounters.ZERO);
+        return selecting(request.requests(), "selecting files", files -> announce(files, request.summaries()));
     }
 }

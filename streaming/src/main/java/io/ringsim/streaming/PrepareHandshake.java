@@ -1,15 +1,11 @@
 package io.ringsim.streaming;
 
 import akka.actor.typed.Behavior;
-import akka.actor.typed.javadsl.BehaviorBuilder;
-import akka.actor.typed.javadsl.Behaviors;
 import io.ringsim.ring.KeyspaceRanges;
 import io.ringsim.storage.StreamableFile;
 import io.ringsim.streaming.StreamMessage.Prepare;
 import io.ringsim.streaming.StreamMessage.StreamInit;
-import io.ringsim.streaming.StreamMessage.Summary;
 import io.ringsim.streaming.StreamSession.Command;
-import io.ringsim.streaming.StreamSession.FilesSelected;
 import java.util.List;
 
 /**
@@ -29,8 +25,9 @@ record PrepareHandshake(StreamSession.Setup setup, SessionLifecycle lifecycle, S
 
     /** Waits for the follower's Prepare, which lists the files that the follower will send. */
     private Behavior<Command> awaitingPrepare(List<StreamableFile> files) {
-        return state().onMessage(
-                        Prepare.class, lifecycle.fromPeer(incoming -> session.stream(files, incoming.summaries())))
+        return lifecycle
+                .negotiating()
+                .onMessage(Prepare.class, lifecycle.fromPeer(incoming -> session.stream(files, incoming.summaries())))
                 .onAnyMessage(message -> lifecycle.unexpected(message, "preparing", SessionCounters.ZERO))
                 .build();
     }
@@ -42,7 +39,9 @@ record PrepareHandshake(StreamSession.Setup setup, SessionLifecycle lifecycle, S
 
     /** Waits for the second StreamInit and for the initiator's Prepare. */
     private Behavior<Command> initialized(boolean connected) {
-        return state().onMessage(
+        return lifecycle
+                .negotiating()
+                .onMessage(
                         StreamInit.class,
                         init -> !connected && !init.forOutgoing(),
                         lifecycle.fromPeer(init -> initialized(true)))
@@ -56,25 +55,9 @@ record PrepareHandshake(StreamSession.Setup setup, SessionLifecycle lifecycle, S
         if (prepare.requests().isEmpty()) {
             return session.stream(List.of(), prepare.summaries());
         }
-        var unowned = setup.unowned(prepare.requests());
-        if (!unowned.isEmpty()) {
-            return lifecycle.rejectUnowned("a stream request", unowned, SessionCounters.ZERO);
-        }
-        session.select(prepare.requests());
-        return preparing(prepare.summaries());
-    }
-
-    /** Waits for the store to select the requested files, then replies with Prepare. */
-    private Behavior<Command> preparing(List<Summary> incoming) {
-        return state().onMessage(FilesSelected.class, chosen -> {
-                    setup.wire().send(new Prepare(setup.id(), List.of(), OpenTasks.summaries(chosen.files())));
-                    return session.stream(chosen.files(), incoming);
-                })
-                .onAnyMessage(message -> lifecycle.unexpected(message, "preparing", SessionCounters.ZERO))
-                .build();
-    }
-
-    private BehaviorBuilder<Command> state() {
-        return lifecycle.withCommonHandlers(Behaviors.receive(Command.class), SessionCounters.ZERO);
+        return selecting(prepare.requests(), "preparing", files -> {
+            setup.wire().send(new Prepare(setup.id(), List.of(), OpenTasks.summaries(files)));
+            return session.stream(files, prepare.summaries());
+        });
     }
 }

@@ -102,6 +102,11 @@ final class SessionLifecycle {
         return withCommonHandlers(builder, SessionCounters.ZERO);
     }
 
+    /** Starts a state of the handshake, in which nothing has been transferred yet. */
+    BehaviorBuilder<Command> negotiating() {
+        return withCommonHandlers(Behaviors.receive(Command.class), SessionCounters.ZERO);
+    }
+
     private Behavior<Command> onTick(SessionCounters tally) {
         var timedOut = timeouts.timeoutReason(content.usesDataChannel());
         if (!timedOut.isEmpty()) {

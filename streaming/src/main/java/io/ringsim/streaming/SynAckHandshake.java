@@ -1,8 +1,6 @@
 package io.ringsim.streaming;
 
 import akka.actor.typed.Behavior;
-import akka.actor.typed.javadsl.BehaviorBuilder;
-import akka.actor.typed.javadsl.Behaviors;
 import io.ringsim.ring.KeyspaceRanges;
 import io.ringsim.storage.StreamableFile;
 import io.ringsim.streaming.StreamMessage.PrepareAck;
@@ -11,7 +9,6 @@ import io.ringsim.streaming.StreamMessage.PrepareSynAck;
 import io.ringsim.streaming.StreamMessage.StreamInit;
 import io.ringsim.streaming.StreamMessage.Summary;
 import io.ringsim.streaming.StreamSession.Command;
-import io.ringsim.streaming.StreamSession.FilesSelected;
 import java.util.List;
 
 /**
@@ -30,7 +27,9 @@ record SynAckHandshake(StreamSession.Setup setup, SessionLifecycle lifecycle, Se
 
     /** Waits for PrepareSynAck, which lists the files that the follower will send. */
     private Behavior<Command> awaitingSynAck(List<StreamableFile> files) {
-        return state().onMessage(PrepareSynAck.class, lifecycle.fromPeer(incoming -> {
+        return lifecycle
+                .negotiating()
+                .onMessage(PrepareSynAck.class, lifecycle.fromPeer(incoming -> {
                     if (!incoming.summaries().isEmpty()) {
                         setup.wire().send(new PrepareAck(setup.id()));
                     }
@@ -43,7 +42,9 @@ record SynAckHandshake(StreamSession.Setup setup, SessionLifecycle lifecycle, Se
     /** Waits for the initiator's PrepareSyn. */
     @Override
     public Behavior<Command> follow() {
-        return state().onMessage(PrepareSyn.class, lifecycle.fromPeer(this::onSyn))
+        return lifecycle
+                .negotiating()
+                .onMessage(PrepareSyn.class, lifecycle.fromPeer(this::onSyn))
                 .onAnyMessage(message -> lifecycle.unexpected(message, "initialized", SessionCounters.ZERO))
                 .build();
     }
@@ -53,19 +54,7 @@ record SynAckHandshake(StreamSession.Setup setup, SessionLifecycle lifecycle, Se
         if (syn.requests().isEmpty()) {
             return sendSynAck(List.of(), syn.summaries());
         }
-        var unowned = setup.unowned(syn.requests());
-        if (!unowned.isEmpty()) {
-            return lifecycle.rejectUnowned("a stream request", unowned, SessionCounters.ZERO);
-        }
-        session.select(syn.requests());
-        return preparing(syn.summaries());
-    }
-
-    /** Waits for the store to select the requested files, then replies with PrepareSynAck. */
-    private Behavior<Command> preparing(List<Summary> incoming) {
-        return state().onMessage(FilesSelected.class, chosen -> sendSynAck(chosen.files(), incoming))
-                .onAnyMessage(message -> lifecycle.unexpected(message, "preparing", SessionCounters.ZERO))
-                .build();
+        return selecting(syn.requests(), "preparing", files -> sendSynAck(files, syn.summaries()));
     }
 
     private Behavior<Command> sendSynAck(List<StreamableFile> files, List<Summary> incoming) {
@@ -75,12 +64,10 @@ record SynAckHandshake(StreamSession.Setup setup, SessionLifecycle lifecycle, Se
 
     /** Waits for PrepareAck, which allows the follower to send its files. */
     private Behavior<Command> prepared(List<StreamableFile> files, List<Summary> incoming) {
-        return state().onMessage(PrepareAck.class, lifecycle.fromPeer(ack -> session.stream(files, incoming)))
+        return lifecycle
+                .negotiating()
+                .onMessage(PrepareAck.class, lifecycle.fromPeer(ack -> session.stream(files, incoming)))
                 .onAnyMessage(message -> lifecycle.unexpected(message, "preparing", SessionCounters.ZERO))
                 .build();
-    }
-
-    private BehaviorBuilder<Command> state() {
-        return lifecycle.withCommonHandlers(Behaviors.receive(Command.class), SessionCounters.ZERO);
     }
 }
