@@ -7,7 +7,6 @@ import io.ringsim.input.Units;
 import io.ringsim.ring.NodeId;
 import io.ringsim.scenario.Fault;
 import io.ringsim.scenario.FaultContext;
-import io.ringsim.scenario.FaultTarget;
 import io.ringsim.scenario.Impact;
 import io.ringsim.scenario.syntax.Form;
 import io.ringsim.scenario.syntax.Key;
@@ -24,7 +23,7 @@ import java.util.Optional;
  *
  * @param ahead the offset from the other nodes' clocks; negative if the clock is behind
  */
-public record ClockSkew(NodeId node, Duration ahead, Optional<Duration> duration) implements Fault {
+public record ClockSkew(NodeId node, Duration ahead, Optional<Duration> duration) implements NodeFault {
     static final String NAME = "wrong-clock";
     private static final String REMEDY = "use ahead: 5s or behind: 5s";
     private static final KeyType<Duration> AMOUNT =
@@ -69,11 +68,6 @@ public record ClockSkew(NodeId node, Duration ahead, Optional<Duration> duration
     @Override
     public String name() {
         return NAME;
-    }
-
-    @Override
-    public FaultTarget target() {
-        return FaultTarget.of(node);
     }
 
     @Override

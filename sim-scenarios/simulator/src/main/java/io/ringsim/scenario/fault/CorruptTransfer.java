@@ -4,9 +4,7 @@ import static io.ringsim.scenario.fault.FaultKeys.COUNT_MAX;
 import static io.ringsim.scenario.fault.FaultKeys.NODE;
 
 import io.ringsim.ring.NodeId;
-import io.ringsim.scenario.Fault;
 import io.ringsim.scenario.FaultContext;
-import io.ringsim.scenario.FaultTarget;
 import io.ringsim.scenario.Impact;
 import io.ringsim.scenario.syntax.Form;
 import io.ringsim.scenario.syntax.Key;
@@ -17,7 +15,7 @@ import java.util.Optional;
  * Corrupts {@code files} files of a node. With size-only tables, the next files that it streams arrive corrupt, once
  * each. With rows, bits flip in SSTables on its disk, and the damage stays.
  */
-public record CorruptTransfer(NodeId node, int files) implements Fault {
+public record CorruptTransfer(NodeId node, int files) implements NodeFault {
     static final String NAME = "corrupt-file";
     static final FaultKind<CorruptTransfer> KIND = new FaultKind<>(
             NAME,
@@ -36,11 +34,6 @@ public record CorruptTransfer(NodeId node, int files) implements Fault {
     @Override
     public String name() {
         return NAME;
-    }
-
-    @Override
-    public FaultTarget target() {
-        return FaultTarget.of(node);
     }
 
     @Override

@@ -6,7 +6,6 @@ import static io.ringsim.scenario.fault.FaultKeys.NODE;
 import io.ringsim.ring.NodeId;
 import io.ringsim.scenario.Fault;
 import io.ringsim.scenario.FaultContext;
-import io.ringsim.scenario.FaultTarget;
 import io.ringsim.scenario.Impact;
 import io.ringsim.scenario.syntax.Form;
 import java.time.Duration;
@@ -14,7 +13,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Makes writes to the node's disk fail as if the disk were full. */
-public record DiskFull(NodeId node, Optional<Duration> duration) implements Fault {
+public record DiskFull(NodeId node, Optional<Duration> duration) implements NodeFault {
     static final String NAME = "disk-full";
     static final FaultKind<DiskFull> KIND = new FaultKind<>(
             NAME,
@@ -29,11 +28,6 @@ public record DiskFull(NodeId node, Optional<Duration> duration) implements Faul
     @Override
     public String name() {
         return NAME;
-    }
-
-    @Override
-    public FaultTarget target() {
-        return FaultTarget.of(node);
     }
 
     @Override

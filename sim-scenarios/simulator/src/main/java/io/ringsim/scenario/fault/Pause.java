@@ -7,7 +7,6 @@ import io.ringsim.ring.NodeId;
 import io.ringsim.runtime.Injection;
 import io.ringsim.scenario.Fault;
 import io.ringsim.scenario.FaultContext;
-import io.ringsim.scenario.FaultTarget;
 import io.ringsim.scenario.Impact;
 import io.ringsim.scenario.syntax.Form;
 import java.time.Duration;
@@ -18,7 +17,7 @@ import java.util.Optional;
  * Pauses the node's process, as a long GC pause does. When the node resumes, it processes everything that was queued
  * meanwhile.
  */
-public record Pause(NodeId node, Optional<Duration> duration) implements Fault {
+public record Pause(NodeId node, Optional<Duration> duration) implements NodeFault {
     static final String NAME = "pause";
     static final FaultKind<Pause> KIND = new FaultKind<>(
             NAME,
@@ -34,11 +33,6 @@ public record Pause(NodeId node, Optional<Duration> duration) implements Fault {
     @Override
     public String name() {
         return NAME;
-    }
-
-    @Override
-    public FaultTarget target() {
-        return FaultTarget.of(node);
     }
 
     @Override

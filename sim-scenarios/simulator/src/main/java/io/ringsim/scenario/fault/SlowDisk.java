@@ -7,7 +7,6 @@ import io.ringsim.input.MalformedText;
 import io.ringsim.ring.NodeId;
 import io.ringsim.scenario.Fault;
 import io.ringsim.scenario.FaultContext;
-import io.ringsim.scenario.FaultTarget;
 import io.ringsim.scenario.Impact;
 import io.ringsim.scenario.Rate;
 import io.ringsim.scenario.syntax.Form;
@@ -20,7 +19,7 @@ import java.util.Locale;
 import java.util.Optional;
 
 /** Limits the read and write rates of the node's disk. */
-public record SlowDisk(NodeId node, Rate read, Rate write, Optional<Duration> duration) implements Fault {
+public record SlowDisk(NodeId node, Rate read, Rate write, Optional<Duration> duration) implements NodeFault {
     static final String NAME = "slow-disk";
     private static final String FACTOR = "{ \"type\": \"number\", \"exclusiveMinimum\": 1 }";
     private static final String WAYS = """
@@ -98,11 +97,6 @@ public record SlowDisk(NodeId node, Rate read, Rate write, Optional<Duration> du
     @Override
     public String name() {
         return NAME;
-    }
-
-    @Override
-    public FaultTarget target() {
-        return FaultTarget.of(node);
     }
 
     @Override

@@ -5,14 +5,13 @@ import static io.ringsim.scenario.fault.FaultKeys.NODE;
 import io.ringsim.ring.NodeId;
 import io.ringsim.scenario.Fault;
 import io.ringsim.scenario.FaultContext;
-import io.ringsim.scenario.FaultTarget;
 import io.ringsim.scenario.Impact;
 import io.ringsim.scenario.Step;
 import java.util.List;
 import java.util.Optional;
 
 /** Starts the process of a node that has crashed or stopped, or of a host for the first time. */
-public record Start(NodeId node) implements Fault {
+public record Start(NodeId node) implements NodeFault {
     static final String NAME = "start";
     static final FaultKind<Start> KIND =
             new FaultKind<>(NAME, Start.class, NODE.map(Start::new, Start::node), null, Faults.Scope.PROCESS);
@@ -20,11 +19,6 @@ public record Start(NodeId node) implements Fault {
     @Override
     public String name() {
         return NAME;
-    }
-
-    @Override
-    public FaultTarget target() {
-        return FaultTarget.of(node);
     }
 
     @Override

@@ -6,7 +6,6 @@ import static io.ringsim.scenario.fault.FaultKeys.NODE;
 import io.ringsim.ring.NodeId;
 import io.ringsim.scenario.Fault;
 import io.ringsim.scenario.FaultContext;
-import io.ringsim.scenario.FaultTarget;
 import io.ringsim.scenario.Impact;
 import io.ringsim.scenario.syntax.Form;
 import io.ringsim.scenario.syntax.Key;
@@ -15,7 +14,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Stalls all I/O on the node's disk for the given duration. {@link Heal} does not clear this fault. */
-public record StuckDisk(NodeId node, Duration duration) implements Fault {
+public record StuckDisk(NodeId node, Duration duration) implements NodeFault {
     static final String NAME = "stuck-disk";
     private static final Key<Duration> TIME =
             Key.required("for", DURATION, "use for: 20s, after which the disk resumes");
@@ -32,11 +31,6 @@ public record StuckDisk(NodeId node, Duration duration) implements Fault {
     @Override
     public String name() {
         return NAME;
-    }
-
-    @Override
-    public FaultTarget target() {
-        return FaultTarget.of(node);
     }
 
     @Override

@@ -7,7 +7,6 @@ import static io.ringsim.scenario.fault.FaultKeys.NODE;
 import io.ringsim.ring.NodeId;
 import io.ringsim.scenario.Fault;
 import io.ringsim.scenario.FaultContext;
-import io.ringsim.scenario.FaultTarget;
 import io.ringsim.scenario.Impact;
 import io.ringsim.scenario.syntax.Form;
 import io.ringsim.scenario.syntax.Key;
@@ -25,7 +24,7 @@ import java.util.Optional;
  *     disk freezes
  * @param duration the time until the reset
  */
-public record StuckDiskCrash(NodeId node, int changes, Duration duration) implements Fault {
+public record StuckDiskCrash(NodeId node, int changes, Duration duration) implements NodeFault {
     static final String NAME = "stuck-disk-crash";
     static final FaultKind<StuckDiskCrash> KIND = new FaultKind<>(
             NAME,
@@ -54,11 +53,6 @@ public record StuckDiskCrash(NodeId node, int changes, Duration duration) implem
     @Override
     public String name() {
         return NAME;
-    }
-
-    @Override
-    public FaultTarget target() {
-        return FaultTarget.of(node);
     }
 
     @Override
