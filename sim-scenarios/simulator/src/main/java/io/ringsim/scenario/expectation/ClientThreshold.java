@@ -11,7 +11,6 @@ import io.ringsim.scenario.syntax.KeyType;
 import io.ringsim.sim.RingClients;
 import io.ringsim.workload.MeasuredRequest;
 import io.ringsim.workload.RequestStats;
-import io.ringsim.yaml.Keys;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -82,11 +81,6 @@ public record ClientThreshold(Metric metric, Bounds bounds, RequestSelector sele
                     RequestSelector.FORM.from(ClientThreshold::selector));
             return new ExpectationKind<>(ClientThreshold.class, form, threshold -> threshold.metric == this);
         }
-    }
-
-    /** Returns whether an entry of {@code expect:} is a threshold. */
-    public static boolean isIn(Keys entry) {
-        return !entry.present(KINDS.stream().map(kind -> kind.key()).toList()).isEmpty();
     }
 
     private static void requireClients(Bounds bounds, ScenarioSymbols known) {

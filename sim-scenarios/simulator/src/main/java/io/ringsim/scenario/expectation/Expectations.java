@@ -24,8 +24,8 @@ public final class Expectations {
                         ReplicasAgree.KIND,
                         ViewsAgree.KIND,
                         SettlesWithin.KIND,
-                        BytesOut.KIND,
-                        BytesIn.KIND,
+                        StreamedBytes.OUT,
+                        StreamedBytes.IN,
                         Retries.KIND,
                         Skew.KIND,
                         WritesLost.KIND,
@@ -63,7 +63,8 @@ public final class Expectations {
     }
 
     private static List<Keys> perNode(Keys keys, ScenarioSymbols known) {
-        for (var key : keys.present(List.of(ReachesState.KEY, OperationEnds.KEY, BytesOut.KEY, BytesIn.KEY))) {
+        var nodeKeys = List.of(ReachesState.KEY, OperationEnds.KEY, StreamedBytes.OUT.key(), StreamedBytes.IN.key());
+        for (var key : keys.present(nodeKeys)) {
             var text = keys.value(key).orElseThrow() instanceof Yaml.Scalar scalar
                     ? scalar.text().strip()
                     : "";

@@ -34,12 +34,11 @@ import io.ringsim.scenario.condition.InState;
 import io.ringsim.scenario.condition.Reaches;
 import io.ringsim.scenario.condition.Streams;
 import io.ringsim.scenario.expectation.Bounds;
-import io.ringsim.scenario.expectation.BytesIn;
-import io.ringsim.scenario.expectation.BytesOut;
 import io.ringsim.scenario.expectation.ReachesState;
 import io.ringsim.scenario.expectation.ReplicasAgree;
 import io.ringsim.scenario.expectation.Retries;
 import io.ringsim.scenario.expectation.Skew;
+import io.ringsim.scenario.expectation.StreamedBytes;
 import io.ringsim.scenario.expectation.ViewsAgree;
 import io.ringsim.scenario.fault.BandwidthLimit;
 import io.ringsim.scenario.fault.ClockSkew;
@@ -454,8 +453,8 @@ final class AnyScenario {
                 new ReachesState(node, random.pick(List.of(NodeState.NORMAL, NodeState.LEFT)), within),
                 new ReplicasAgree(),
                 new ViewsAgree(within),
-                new BytesOut(node, bounds),
-                new BytesIn(node, bounds),
+                new StreamedBytes(false, node, bounds),
+                new StreamedBytes(true, node, bounds),
                 new Retries(bounds),
                 new Skew("1e3", 1 + random.nextDouble())));
         random.shuffle(all);
