@@ -13,7 +13,7 @@ import java.util.function.UnaryOperator;
 import org.immutables.value.Value;
 
 /**
- * The settings of Cassandra's gossip protocol. Start from {@link #defaults} (Cassandra 2.1) or another profile.
+ * The settings of Cassandra's gossip protocol. Start from a profile, such as {@link #profile21}.
  * Immutable and thread-safe.
  *
  * @param seeds the nodes through which a starting node discovers the others; the same on all nodes
@@ -160,11 +160,6 @@ public record GossipSettings(
             throw new IllegalArgumentException("gossip needs a cluster name, a partitioner and an interval of at least"
                     + " 1ms: '" + clusterName + "', '" + partitioner + "', " + Amounts.duration(interval));
         }
-    }
-
-    /** {@return the default settings, which are those of Cassandra 2.1} */
-    public static GossipSettings defaults(List<NodeId> seeds) {
-        return profile21(seeds);
     }
 
     /** {@return the settings of Cassandra 0.6} */

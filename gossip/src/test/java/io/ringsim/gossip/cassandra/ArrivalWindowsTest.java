@@ -60,7 +60,7 @@ class ArrivalWindowsTest {
 
     @Test
     void rejectsAThresholdOutOfRange() {
-        assertThatThrownBy(() -> GossipSettings.defaults(List.of()).withThreshold(4.9))
+        assertThatThrownBy(() -> GossipSettings.profile21(List.of()).withThreshold(4.9))
                 .hasMessageContaining("between 5 and 16");
     }
 

@@ -170,7 +170,7 @@ class GossipRulesTest {
         }
 
         private PeerVersions view(int self) {
-            return new PeerVersions(self, GossipSettings.defaults(List.of()).failureDetection(), directory.capacity());
+            return new PeerVersions(self, GossipSettings.profile21(List.of()).failureDetection(), directory.capacity());
         }
 
         private Generation live(String name, int start) {

@@ -36,7 +36,7 @@ final class GossipWorld implements AutoCloseable {
     final SortedMap<String, GossipSettings> own = new TreeMap<>();
 
     GossipWorld(long seed) {
-        this(seed, GossipSettings.defaults(ids("n1", "n2")));
+        this(seed, GossipSettings.profile21(ids("n1", "n2")));
     }
 
     GossipWorld(long seed, GossipSettings settings) {

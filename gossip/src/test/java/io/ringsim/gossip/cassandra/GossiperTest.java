@@ -161,7 +161,7 @@ class GossiperTest {
     @Test
     void aNodeOfAnotherClusterIsRejectedInBothDirections() {
         try (var world = new GossipWorld(9).ring(3)) {
-            world.own.put("n4", GossipSettings.defaults(SEEDS).withClusterName("Other Cluster"));
+            world.own.put("n4", GossipSettings.profile21(SEEDS).withClusterName("Other Cluster"));
             world.start("n4");
             world.announce("n4", Status.NORMAL, 4);
             world.run(90);
@@ -175,7 +175,7 @@ class GossiperTest {
     void aNodeWithAnotherPartitionerIsRejectedFromProfile21On() {
         try (var world = new GossipWorld(10).ring(3);
                 var old = new GossipWorld(10, GossipSettings.profile06(SEEDS)).ring(3)) {
-            world.own.put("n4", GossipSettings.defaults(SEEDS).withPartitioner("RandomPartitioner"));
+            world.own.put("n4", GossipSettings.profile21(SEEDS).withPartitioner("RandomPartitioner"));
             old.own.put("n4", GossipSettings.profile06(SEEDS).withPartitioner("RandomPartitioner"));
             for (var ring : List.of(world, old)) {
                 ring.start("n4");
@@ -368,7 +368,7 @@ class GossiperTest {
     }
 
     private static GossipSettings withLeftExpiry(Duration expiry) {
-        var settings = GossipSettings.defaults(SEEDS);
+        var settings = GossipSettings.profile21(SEEDS);
         var timeouts = settings.timeouts();
         assertThat(timeouts.leftExpiry()).hasDays(3);
         return new GossipSettings(

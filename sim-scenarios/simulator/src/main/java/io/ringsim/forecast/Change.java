@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
@@ -107,21 +108,9 @@ public record Change(String name, Kind kind, Scenario scenario, int first) {
     Change on(TokenRing ring) {
         var tokens = new TreeMap<NodeId, List<Token>>();
         ring.members().forEach(member -> tokens.put(member.node(), member.tokens()));
-        return with(scenario.withRing(new RingSpec(
-                ring.partitioner(),
-                scenario.ring().datacenters().stream()
-                        .map(dc -> new RingSpec.Datacenter(
-                                dc.name(),
-                                dc.racks(),
-                                dc.numTokens(),
-                                dc.nodes().stream()
-                                        .map(node -> new RingSpec.Node(
-                                                node.node(),
-                                                node.location(),
-                                                node.numTokens(),
-                                                tokens.getOrDefault(node.node(), node.tokens())))
-                                        .toList()))
-                        .toList())));
+        UnaryOperator<RingSpec.Node> placed = node -> new RingSpec.Node(
+                node.node(), node.location(), node.numTokens(), tokens.getOrDefault(node.node(), node.tokens()));
+        return with(scenario.withRing(scenario.ring().mapNodes(ring.partitioner(), placed)));
     }
 
     public Change with(Scenario other) {

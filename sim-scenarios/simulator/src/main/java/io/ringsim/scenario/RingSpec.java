@@ -7,6 +7,7 @@ import io.ringsim.ring.Token;
 import io.ringsim.yaml.YamlText;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /**
  * The initial ring of a scenario. Without hosts, all its nodes start as running members that already hold their data.
@@ -53,6 +54,17 @@ public record RingSpec(Partitioner partitioner, List<Datacenter> datacenters, Op
                 .mapToInt(Datacenter::numTokens)
                 .findFirst()
                 .orElse(0);
+    }
+
+    /** Returns a ring without hosts that has the same datacenters, in which each node is replaced. */
+    public RingSpec mapNodes(Partitioner other, UnaryOperator<Node> change) {
+        var changed = datacenters.stream()
+                .map(dc -> new Datacenter(
+                        dc.name,
+                        dc.racks,
+                        dc.numTokens,
+                        dc.nodes.stream().map(change).toList()));
+        return new RingSpec(other, changed.toList());
     }
 
     /** Formats tokens as a YAML list at the given nesting depth. */

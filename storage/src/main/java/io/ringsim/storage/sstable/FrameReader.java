@@ -38,7 +38,7 @@ final class FrameReader {
             return false;
         }
         int end = count - Integer.BYTES;
-        if (SectionFormat.crc(bytes, end) != ByteBuffer.wrap(bytes).getInt(end)) {
+        if (SmallFile.crc(bytes, end) != ByteBuffer.wrap(bytes).getInt(end)) {
             throw new Malformed("the checksum of a frame does not match");
         }
         return true;

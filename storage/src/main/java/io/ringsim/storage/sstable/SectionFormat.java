@@ -9,7 +9,6 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
-import java.util.zip.CRC32C;
 
 /**
  * The wire format for streaming sections of an SSTable.
@@ -75,14 +74,8 @@ final class SectionFormat {
     static ByteBuffer frame(ByteBuffer body) {
         var frame = ByteBuffer.allocate(FRAME + body.remaining());
         frame.putInt(body.remaining()).put(body);
-        frame.putInt(crc(frame.array(), frame.position()));
+        frame.putInt(SmallFile.crc(frame.array(), frame.position()));
         return frame.flip();
-    }
-
-    static int crc(byte[] bytes, int end) {
-        var crc = new CRC32C();
-        crc.update(bytes, 0, end);
-        return (int) crc.getValue();
     }
 
     static ByteBuffer write(Preamble preamble) {
@@ -158,7 +151,7 @@ final class SectionFormat {
             throw new IllegalStateException(
                     "the entries of a run header do not have the precomputed size of " + entries.bytes() + " bytes");
         }
-        frame.putInt(crc(frame.array(), frame.position()));
+        frame.putInt(SmallFile.crc(frame.array(), frame.position()));
         return frame.flip();
     }
 

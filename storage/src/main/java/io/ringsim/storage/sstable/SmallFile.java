@@ -49,7 +49,8 @@ record SmallFile(ByteBuffer body, int check, long size) {
         return all.putInt(crc(all.array(), end)).flip();
     }
 
-    private static int crc(byte[] bytes, int end) {
+    /** Returns the CRC32C of the bytes before {@code end}. */
+    static int crc(byte[] bytes, int end) {
         var crc = new CRC32C();
         crc.update(bytes, 0, end);
         return (int) crc.getValue();

@@ -293,7 +293,7 @@ final class RingOptions {
         for (int i = 0; i < replications.size(); i++) {
             String name = keyspaces.isEmpty() ? ImportedCluster.DEFAULT_KEYSPACE : keyspaces.get(i);
             if (named.stream().anyMatch(keyspace -> keyspace.name().equals(name))) {
-                problems.add(argument("--keyspace", name + " is given twice", "specify each keyspace only once"));
+                problems.add(Problem.error("--keyspace", name + " is given twice", "specify each keyspace only once"));
                 continue;
             }
             keyspace(name, replications.get(i), nodes, problems).ifPresent(named::add);
@@ -309,10 +309,10 @@ final class RingOptions {
             ReplicationStrategy strategy = Replications.strategy(spec);
             tooFewNodes(strategy, nodes)
                     .ifPresent(what -> problems.add(
-                            argument("--replication " + replication, what, "lower the replication factor")));
+                            Problem.error("--replication " + replication, what, "lower the replication factor")));
             return Optional.of(new Keyspace(name, strategy));
         } catch (IllegalArgumentException invalid) {
-            problems.add(argument("--replication " + replication, String.valueOf(invalid.getMessage()), ""));
+            problems.add(Problem.error("--replication " + replication, String.valueOf(invalid.getMessage()), ""));
             return Optional.empty();
         }
     }
@@ -332,10 +332,6 @@ final class RingOptions {
             }
         }
         return Optional.empty();
-    }
-
-    private static Problem argument(String option, String what, String remedy) {
-        return new Problem(option, 0, 0, 0, false, what, remedy, "");
     }
 
     /** Throws {@link BadInput} if the ring has no known keyspace. */

@@ -35,26 +35,14 @@ public final class ScenarioLock {
         ScenarioRing ring = ScenarioRing.of(scenario, seed, progress);
         Map<NodeId, List<Token>> members = ring.design().members().stream()
                 .collect(Collectors.toMap(member -> member.node(), member -> member.tokens()));
-        var datacenters = scenario.ring().datacenters().stream()
-                .map(datacenter -> new RingSpec.Datacenter(
-                        datacenter.name(),
-                        datacenter.racks(),
-                        datacenter.numTokens(),
-                        datacenter.nodes().stream()
-                                .map(node -> new RingSpec.Node(
-                                        node.node(),
-                                        node.location(),
-                                        members.getOrDefault(node.node(), List.of())
-                                                .size(),
-                                        members.getOrDefault(node.node(), List.of())))
-                                .toList()))
-                .toList();
+        var placed = scenario.ring().mapNodes(scenario.ring().partitioner(), node -> {
+            var tokens = members.getOrDefault(node.node(), List.of());
+            return new RingSpec.Node(node.node(), node.location(), tokens.size(), tokens);
+        });
         var timeline = scenario.timeline().stream()
                 .map(step -> step.with(locked(step.action(), ring.configuredTokens(scenario))))
                 .toList();
-        return scenario.withSeed(seed)
-                .withRing(new RingSpec(scenario.ring().partitioner(), datacenters))
-                .withTimeline(timeline);
+        return scenario.withSeed(seed).withRing(placed).withTimeline(timeline);
     }
 
     private static Step.Action locked(Step.Action action, SortedMap<NodeId, List<Token>> assignedTokens) {
