@@ -25,6 +25,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.locks.StampedLock;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import scala.jdk.javaapi.CollectionConverters;
 
@@ -185,6 +186,13 @@ record ActorState(ActorCell actor, Object object, String field, boolean isDirect
         } catch (IllegalAccessException denied) {
             throw new IllegalStateException("cannot read " + field, denied);
         }
+    }
+
+    /** Returns the non-null field values of an object, if its class belongs to the application, Scala or Akka Typed. */
+    static List<Object> fieldValues(Object object) {
+        return FIELDS.get(object.getClass()).stream()
+                .flatMap(field -> Stream.ofNullable(value(field, object)))
+                .toList();
     }
 
     /** Returns the named class in which a lambda or an anonymous class is declared. */

@@ -5,5 +5,7 @@ package io.ringsim.runtime;
  *
  * @param party the owner of the code
  * @param isTimer whether the code is a one-shot timer, or a task that follows from one
+ * @param handlesTimer whether the code is an actor's turn that {@linkplain DelayedTurns#followsTimer follows such a
+ *     timer}, or a task that follows from that turn
  */
-record Cause(Party party, boolean isTimer) {}
+record Cause(Party party, boolean isTimer, boolean handlesTimer) {}

@@ -72,7 +72,7 @@ final class DelayedTurns implements ReadyTurns {
         this.ready = ready;
         this.budget = new DelayBudget(world.clock);
         this.jitter = new Jitter(world, timers, budget);
-        events.setCause(new Cause(test, false));
+        events.setCause(new Cause(test, false, false));
     }
 
     /** Suspends or resumes delays. They are suspended while actor systems start or terminate. */
@@ -121,9 +121,7 @@ final class DelayedTurns implements ReadyTurns {
                 if (sent != null) {
                     next.party.onReceived();
                 }
-                followsTimer = cause.isTimer();
-                events.setCause(
-                        new Cause(next.party, followsTimer && next.turn.origin().cell() == null));
+                begin(next.turn, next.party, cause);
                 return next.turn;
             }
         }
@@ -140,9 +138,21 @@ final class DelayedTurns implements ReadyTurns {
         return !delayed.isEmpty();
     }
 
-    /** Returns whether the running turn handles the message of a one-shot timer, such as the timeout of an ask. */
+    /**
+     * Returns whether the running turn handles the message of a one-shot timer, such as the timeout of an ask, or an
+     * exception that such a turn has passed on, such as an error reply.
+     */
     boolean followsTimer() {
         return followsTimer;
+    }
+
+    /** Derives the cause of a turn that is about to run from the cause of its message or task. */
+    private void begin(Turn turn, Party party, Cause sender) {
+        followsTimer = sender.isTimer()
+                || (sender.handlesTimer()
+                        && !CarriedExceptions.in(turn.nextMessage()).isEmpty());
+        boolean isTask = turn.origin().cell() == null;
+        events.setCause(new Cause(party, isTask && sender.isTimer(), isTask ? sender.handlesTimer() : followsTimer));
     }
 
     /** Delays the turn and returns true, or returns false if the turn is to run now. */
@@ -222,8 +232,7 @@ final class DelayedTurns implements ReadyTurns {
             party.onReceived();
         }
         boolean followedTimer = followsTimer;
-        followsTimer = cause.isTimer();
-        events.setCause(new Cause(party, followsTimer && turn.cell() == null));
+        begin(turn, party, cause);
         try {
             return world.change(() -> {
                 world.loop.runNested(turn);
@@ -283,7 +292,7 @@ final class DelayedTurns implements ReadyTurns {
     /** Tracks a timer that the running code has set, unless it is one of Akka's internal timers. */
     void onTimerSet(EventQueue.Event event, long nanos) {
         var owner = events.cause().party();
-        event.cause = new Cause(owner, event.interval() == 0);
+        event.cause = new Cause(owner, event.interval() == 0, false);
         if (owner.kind() == Party.Kind.INTERNAL || (suspended && owner == test)) {
             return;
         }
@@ -329,7 +338,7 @@ final class DelayedTurns implements ReadyTurns {
             return body.get();
         } finally {
             isWaiting = false;
-            events.setCause(new Cause(test, false));
+            events.setCause(new Cause(test, false, false));
         }
     }
 

@@ -3,6 +3,7 @@ package io.ringsim.runtime;
 import akka.actor.ActorCell;
 import akka.actor.ActorRef;
 import akka.actor.AllDeadLetters;
+import akka.actor.Cell;
 import akka.actor.Dropped;
 import akka.actor.SuppressedDeadLetter;
 import akka.actor.Terminated;
@@ -408,6 +409,10 @@ final class MessageObserver {
 
     // ---- lifecycle
 
+    void created(ActorId id, Cell actor) {
+        recorder.named(id, StableNames.of(actor));
+    }
+
     void systemMessage(ActorCell receiver, SystemMessage message) {
         var process = ActorNames.process(name(receiver));
         if (message instanceof DeathWatchNotification end
@@ -481,10 +486,6 @@ final class MessageObserver {
         if (name == null) {
             name = StableNames.of(actor);
             names.put(actor, name);
-            // Other actors have no ID, and assigning one here would change the IDs of their later siblings.
-            if (actor.dispatcher() instanceof VirtualDispatcher) {
-                recorder.named(ActorId.of(actor), name);
-            }
         }
         return name;
     }

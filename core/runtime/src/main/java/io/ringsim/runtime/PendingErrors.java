@@ -99,7 +99,10 @@ final class PendingErrors {
         allowed.add(type);
     }
 
-    /** Returns false if the running actor's exception is a timeout, an assertion, or the consequence of an earlier one. */
+    /**
+     * Returns false if the running actor's exception is a timeout, its reaction to a timeout, an assertion, or the
+     * consequence of an earlier exception.
+     */
     private boolean isDefect(Throwable cause) {
         var root = TestIdentity.rootCause(cause);
         if (root instanceof AssertionError
@@ -109,7 +112,14 @@ final class PendingErrors {
                                 || root.equals(TestIdentity.rootCause(unexpected.cause()))))) {
             return false;
         }
-        return TestIdentity.isProgrammingError(root) || world.delays == null || !world.delays.followsTimer();
+        return TestIdentity.isProgrammingError(root) || !isHandlingTimeout();
+    }
+
+    private boolean isHandlingTimeout() {
+        var actor = world.loop.actor();
+        return (world.delays != null && world.delays.followsTimer())
+                || (actor != null
+                        && CarriedExceptions.in(actor.currentMessage()).stream().anyMatch(Timeouts::isTimeout));
     }
 
     /** Returns whether the {@link #unexpected} failure fails a test even if it needs a long pause. */

@@ -10,6 +10,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -94,6 +96,8 @@ public final class Recorder implements Consumer<Trace.Event> {
 
     private static final int MAX_RETAINED = 200; // notable entries of each category that survive discarding
     private static final int MAX_MESSAGES = 20_000;
+    /** A word of a message that may be part of an actor's path. A plain number is more likely a value. */
+    private static final Pattern PATH_ELEMENT = Pattern.compile("(?!\\d+(?![\\w-]))[^\\s/,=()\\[\\]]+");
 
     private final List<Message> messages = new ArrayList<>();
     private final Map<String, Injection> injections = new LinkedHashMap<>();
@@ -126,7 +130,7 @@ public final class Recorder implements Consumer<Trace.Event> {
      * there is only one.
      */
     public List<Message> messages() {
-        return messages(names()::display);
+        return messages(names()::display, content -> content);
     }
 
     /** Returns the messages with the names that another run gives to the same actors, which a counter may have changed. */
@@ -135,18 +139,29 @@ public final class Recorder implements Consumer<Trace.Event> {
         var known = new LinkedHashSet<>(other.actors.values());
         actors.forEach(
                 (id, name) -> renamed.put(name, known.contains(name) ? name : other.actors.getOrDefault(id, name)));
+        var elements = new LinkedHashMap<String, String>(); // for the references inside messages
+        renamed.forEach((name, own) -> elements.put(lastElement(name), lastElement(own)));
         var names = other.names();
-        return messages(name -> names.display(renamed.getOrDefault(name, name)));
+        return messages(
+                name -> names.display(renamed.getOrDefault(name, name)),
+                content -> PATH_ELEMENT
+                        .matcher(content)
+                        .replaceAll(found ->
+                                Matcher.quoteReplacement(elements.getOrDefault(found.group(), found.group()))));
     }
 
-    private List<Message> messages(UnaryOperator<String> display) {
+    private static String lastElement(String name) {
+        return name.substring(name.lastIndexOf('/') + 1);
+    }
+
+    private List<Message> messages(UnaryOperator<String> display, UnaryOperator<String> content) {
         return messages.stream()
                 .map(message -> new Message(
                         message.sent,
                         message.received,
                         display.apply(message.from),
                         display.apply(message.to),
-                        message.content,
+                        content.apply(message.content),
                         message.mark,
                         message.remark))
                 .toList();

@@ -1,5 +1,6 @@
 package io.ringsim.sweeps;
 
+import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofMinutes;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -11,7 +12,11 @@ import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.SupervisorStrategy;
 import akka.actor.typed.javadsl.Adapter;
+import akka.actor.typed.javadsl.AskPattern;
 import akka.actor.typed.javadsl.Behaviors;
+import akka.pattern.StatusReply;
+import akka.stream.javadsl.Sink;
+import akka.stream.javadsl.Source;
 import akka.testkit.CallingThreadDispatcher;
 import akka.testkit.TestActors;
 import io.ringsim.runtime.Delays;
@@ -28,6 +33,7 @@ import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -147,6 +153,79 @@ class FindingsTest {
         assertThat(outcome.printed).containsSubsequence("order failed after", "no answer", "Then the test failed");
     }
 
+    /** Runs a client that asks a proxy, which asks the order. The client throws if the order's reply is an error. */
+    private static SimulationSweep.Body errorReplies(Function<String, StatusReply<String>> reply) {
+        return simulation -> {
+            var kit = ActorTestKit.create();
+            var orders = kit.spawn(Behaviors.<ActorRef<StatusReply<String>>>receive((self, replyTo) -> {
+                self.spawn(order("stock", answer -> replyTo.tell(reply.apply(answer))), "order");
+                return Behaviors.same();
+            }));
+            var proxy = kit.spawn(Behaviors.<ActorRef<StatusReply<String>>>receiveMessage(replyTo -> {
+                var relay = Behaviors.<StatusReply<String>>receiveMessage(status -> {
+                    replyTo.tell(status);
+                    return Behaviors.same();
+                });
+                return Behaviors.setup(self -> {
+                    orders.tell(self.spawn(relay, "relay"));
+                    return Behaviors.ignore();
+                });
+            }));
+            kit.spawn(Behaviors.<Boolean>setup(client -> {
+                client.askWithStatus(String.class, proxy, ofMinutes(1), self -> self, (answer, error) -> error == null);
+                return givingUp();
+            }));
+            simulation.runFor(ofMinutes(1));
+        };
+    }
+
+    private static Behavior<Boolean> givingUp() {
+        return Behaviors.receiveMessage(isConfirmed -> {
+            if (!isConfirmed) {
+                throw new IllegalStateException("giving up");
+            }
+            return Behaviors.same();
+        });
+    }
+
+    @Test
+    void anActorThatGivesUpAfterErrorRepliesHavePassedOnATimeoutIsAFinding() {
+        var outcome = run(
+                SWEEP,
+                errorReplies(answer ->
+                        answer.equals("rejected") ? StatusReply.error("no stock") : StatusReply.success(answer)));
+
+        assertThat(outcome.failure).isEmpty();
+        assertThat(outcome.printed).containsSubsequence("finding in", "giving up", "one pause");
+    }
+
+    @Test
+    void anActorThatGivesUpAfterAnErrorReplyThatNeedsNoPauseFails() {
+        var outcome = run(SWEEP, errorReplies(answer -> StatusReply.error("no stock")));
+
+        assertThat(outcome.failure).contains("giving up", "20 of 20 seeds failed");
+    }
+
+    @Test
+    void anActorThatGivesUpAfterAPipedStreamHasTimedOutIsAFinding() {
+        var outcome = run(SimulationSweep.seeds(60), simulation -> {
+            var kit = ActorTestKit.create();
+            var stock = kit.spawn(stock(), "stock");
+            kit.spawn(Behaviors.<Boolean>setup(client -> {
+                var answer = Source.lazyCompletionStage(() ->
+                        AskPattern.<ActorRef<String>, String>ask(stock, self -> self, ofMinutes(2), kit.scheduler()));
+                client.pipeToSelf(
+                        answer.idleTimeout(ofMillis(200)).runWith(Sink.head(), kit.system()),
+                        (value, error) -> error == null);
+                return givingUp();
+            }));
+            simulation.runFor(ofMinutes(1));
+        });
+
+        assertThat(outcome.failure).isEmpty();
+        assertThat(outcome.printed).containsSubsequence("finding in", "giving up");
+    }
+
     @Test
     void aProgrammingErrorFailsEvenIfItNeedsAPauseAndComesBeforeTheAssertion() {
         var outcome = run(SWEEP, onTimeout(() -> new ArrayList<String>().remove(0)));
@@ -210,6 +289,28 @@ class FindingsTest {
         assertThat(counted.failure.replaceAll("stock\\d+", "stock000"))
                 .isEqualTo(fixed.failure)
                 .contains("Diverges");
+    }
+
+    @Test
+    void aCounterInTheNameOfAReferenceInsideAMessageIsNoDivergence() {
+        var counter = new AtomicInteger();
+        var outcome = run(SWEEP, simulation -> {
+            var kit = ActorTestKit.create();
+            var received = new ArrayList<Object>();
+            var list = kit.spawn(
+                    Behaviors.receiveMessage(item -> {
+                        received.add(item);
+                        return Behaviors.same();
+                    }),
+                    "list");
+            list.tell(List.of(kit.spawn(Behaviors.empty(), "idle" + counter.incrementAndGet())));
+            simulation.run();
+            list.tell(List.of(simulation.randomness().fork("test").nextBoolean()));
+            simulation.run();
+            assertThat(received).endsWith(List.of(true));
+        });
+
+        assertThat(outcome.failure).contains("here: list receives [false]");
     }
 
     @Test
