@@ -2,7 +2,13 @@ package io.ringsim.storage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ringsim.data.Bytes;
+import io.ringsim.data.Cell;
+import io.ringsim.data.Mutation;
+import io.ringsim.data.Partition;
 import io.ringsim.data.PartitionQuery;
+import io.ringsim.data.Rejection;
+import io.ringsim.data.Row;
 import io.ringsim.spi.LocalStore;
 import io.ringsim.spi.Maintenance;
 import io.ringsim.storage.disk.SimulatedDisk;
@@ -15,6 +21,7 @@ import java.util.ArrayList;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -73,5 +80,29 @@ class ConcurrencyLimitsTest {
 
         world.simulation().runFor(Duration.ofMinutes(1));
         assertThat(answers).hasSize(REQUESTS).hasOnlyElementsOfType(LocalStore.Rows.class);
+    }
+
+    /** A simulation assumes a heap of 512 MiB, so two shares are a little more than 102 MiB. */
+    @Test
+    void writesAreRejectedWhileTooManyBytesWaitForTheDisk() {
+        var store =
+                world.rows(SimulatedDisk.empty(), limited(0, 1).withSync(new SyncMode.Group(Duration.ofSeconds(1))));
+        world.apply(store, 0, 1);
+        var listener = world.listener(answers);
+        // The commit log rejects such a write at once when its turn comes, which keeps the test fast.
+        var row = Row.of(Bytes.utf8("row"), Cell.live(Bytes.utf8("value"), 1, Bytes.wrap(new byte[20 << 20])));
+        var large = Mutation.of(StoreWorld.TABLE, Partition.of(StoreWorld.key(1), row));
+        var overloaded = new LocalStore.Refused(new Rejection.Overloaded("Too many writes wait for the disk"));
+
+        store.tell(new LocalStore.Apply(StoreWorld.write(0), listener));
+        for (int i = 0; i < 8; i++) {
+            store.tell(new LocalStore.Apply(large, listener));
+        }
+        world.simulation().runFor(Duration.ofMillis(100));
+        assertThat(answers).containsExactly(overloaded, overloaded);
+
+        world.simulation().runFor(Duration.ofSeconds(5));
+        assertThat(answers).hasSize(9);
+        world.apply(store, 1, 2);
     }
 }

@@ -107,9 +107,10 @@ public final class FakeStore {
             rejected.add(table);
         }
 
-        /** Ends all {@link #reject rejections}. */
+        /** Ends all {@link #reject rejections} and {@link #stall stalls}. */
         public void acceptAll() {
             rejected.clear();
+            stalled.clear();
         }
 
         /** Makes the store ignore the writes to a table, as if they waited for the disk. */

@@ -52,6 +52,11 @@ class DataChannelsTest {
 
     /** Returns a key pair with a self-signed certificate. The tests share it, because keytool starts a JVM. */
     private static Path keyStore(String name) throws Exception {
+        return keyStore(name, "-1d");
+    }
+
+    /** Returns a key pair whose certificate is valid for 90 days from the start date, in the notation of keytool. */
+    private static Path keyStore(String name, String startDate) throws Exception {
         var path = directory.resolve(name + ".p12");
         if (Files.exists(path)) {
             return path;
@@ -69,6 +74,8 @@ class DataChannelsTest {
                 "CN=localhost",
                 "-ext",
                 "san=dns:localhost",
+                "-startdate",
+                startDate,
                 "-keystore",
                 path.toString(),
                 "-storepass",
@@ -337,5 +344,20 @@ class DataChannelsTest {
             assertThat(sent.get(1, TimeUnit.MINUTES)).isInstanceOf(IOException.class);
             in.close();
         }
+    }
+
+    @Test
+    void anExpiredCertificateIsRejectedWithItsFile() throws Exception {
+        var store = keyStore("expired", "2020/01/01");
+        var certificate = pem(store, false);
+        var key = pem(store, true);
+
+        assertThatThrownBy(() -> Tls.ofPem(certificate, key, certificate))
+                .hasMessageContainingAll(certificate.toString(), "the certificate has expired");
+        assertThatThrownBy(() -> Tls.ofPem(certificate, key)).hasMessageContaining("the certificate has expired");
+        assertThatThrownBy(() -> Tls.ofKeyStore(store, PASSWORD))
+                .hasMessageContainingAll(store.toString(), "the certificate has expired");
+        assertThatThrownBy(() -> Tls.ofKeyStores(store, PASSWORD, store, PASSWORD))
+                .hasMessageContaining("the certificate has expired");
     }
 }
