@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import akka.actor.typed.ActorRef;
 import io.ringsim.data.Bytes;
 import io.ringsim.data.TableMetadata;
+import io.ringsim.network.wire.WireCodec;
 import io.ringsim.ring.Keyspace;
 import io.ringsim.ring.KeyspaceRanges;
 import io.ringsim.ring.NodeId;
@@ -197,5 +198,26 @@ class SnapshotsTest {
                 .singleElement()
                 .asString()
                 .contains("use the release of RingSim that took the snapshot");
+    }
+
+    /** The manifest of a later release. */
+    record LaterManifest(
+            Snapshots.Spec spec,
+            long createdMillis,
+            Duration ttl,
+            List<Snapshots.TableFiles> tables,
+            List<String> added) {}
+
+    @Test
+    void aManifestWithAnAddedFieldIsRead() throws IOException {
+        var body = new WireCodec(1 << 20).write(new LaterManifest(SPEC, 5, Duration.ZERO, List.of(), List.of("new")));
+        var content = ByteBuffer.allocate(Integer.BYTES + body.length)
+                .putInt(Bytes.wrap(body).crc32c())
+                .put(body);
+        WholeFiles.write(disk, "snapshots/monday/snapshot-manifest", content.array());
+
+        assertThat(new SnapshotFiles(disk).find(Optional.empty()).snapshots())
+                .extracting(Snapshots.Stored::manifest)
+                .containsExactly(new Snapshots.Manifest(SPEC, 5, Duration.ZERO, List.of()));
     }
 }

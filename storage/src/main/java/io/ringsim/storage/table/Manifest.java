@@ -73,7 +73,8 @@ record Manifest(List<SSTableId> sstables, CommitLogPosition flushed, long nextGe
             var flushed = lines.get(1).split(" ", -1);
             var next = lines.get(2).split(" ", -1);
             var ids = lines.subList(3, lines.size()).stream()
-                    .map(line -> new SSTableId(Long.parseLong(line)))
+                    .filter(line -> !Character.isLetter(line.charAt(0))) // a field that a later release has added
+                    .map(line -> new SSTableId(Long.parseLong(line.split(" ", -1)[0])))
                     .toList();
             return new Manifest(
                     ids,
