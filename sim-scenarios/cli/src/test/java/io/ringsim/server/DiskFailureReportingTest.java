@@ -105,6 +105,21 @@ class DiskFailureReportingTest {
     }
 
     @Test
+    void aFullDiskIsNoProblemAsSoonAsItHasSpaceAgain() {
+        try (var hosts = three(21)) {
+            hosts.disk(1, NODE).faults().noSpaceFrom(0);
+            new AcknowledgedWrites(hosts).write(3, 1);
+            hosts.runFor(Duration.ofSeconds(5));
+            assertThat(problem(hosts)).contains("the disk rejects writes, 0 B free");
+
+            hosts.disk(1, NODE).faults().clearNoSpace();
+            hosts.runFor(Duration.ofSeconds(5));
+
+            assertThat(problem(hosts)).isEmpty();
+        }
+    }
+
+    @Test
     void aSlowDiskIsLoggedOnce() {
         try (var hosts = three(22)) {
             hosts.disk(1, NODE).faults().slowDown(50_000);

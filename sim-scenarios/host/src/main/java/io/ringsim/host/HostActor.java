@@ -190,7 +190,7 @@ final class HostActor extends AbstractBehavior<Command> {
         this.wiring = new HostWiring(settings, parts, layer, links);
         this.nodes = new HostedNodes(starts.nodes(), supervisor.isPresent());
         this.readiness = context.spawn(
-                ReadinessLogger.create(context.getSelf(), settings, supervisor.isPresent(), layer.hosts()),
+                ReadinessLogger.create(context.getSelf(), settings, disks, supervisor.isPresent(), layer.hosts()),
                 "readiness");
         this.following = supervisor.flatMap(any -> Following.of(system));
         this.follower = following.map(rules -> context.spawn(
@@ -493,7 +493,7 @@ final class HostActor extends AbstractBehavior<Command> {
     private Behavior<Command> onGetState(GetState command) {
         var metrics = wiring.metrics(
                 streams.metrics(), listeners.map(CqlListeners::clients).orElseGet(TreeMap::new));
-        var all = nodes.all(StoreProblems.of(metrics.stores(), settings));
+        var all = nodes.all(StoreProblems.of(metrics.stores(), settings, disks));
         command.replyTo().tell(new State(phase, all, layer.endpoints(), streams.netstats(), metrics));
         return this;
     }

@@ -39,6 +39,7 @@ final class ReadinessLogger extends AbstractBehavior<ReadinessLogger.Command> {
 
     private final ActorRef<RingHost.Command> host;
     private final HostSettings settings;
+    private final HostDisks disks;
     private final Hosts hosts;
 
     /** An embedded host has its own definition of readiness, which its {@link RingGateway} logs. */
@@ -50,9 +51,9 @@ final class ReadinessLogger extends AbstractBehavior<ReadinessLogger.Command> {
     private Optional<Node.State> checked = Optional.empty();
 
     static Behavior<Command> create(
-            ActorRef<RingHost.Command> host, HostSettings settings, boolean isEmbedded, Hosts hosts) {
+            ActorRef<RingHost.Command> host, HostSettings settings, HostDisks disks, boolean isEmbedded, Hosts hosts) {
         return Behaviors.setup(context -> Behaviors.withTimers(
-                timers -> new ReadinessLogger(context, timers, host, settings, isEmbedded, hosts)));
+                timers -> new ReadinessLogger(context, timers, host, settings, disks, isEmbedded, hosts)));
     }
 
     private ReadinessLogger(
@@ -60,6 +61,7 @@ final class ReadinessLogger extends AbstractBehavior<ReadinessLogger.Command> {
             TimerScheduler<Command> timers,
             ActorRef<RingHost.Command> host,
             HostSettings settings,
+            HostDisks disks,
             boolean isEmbedded,
             Hosts hosts) {
         super(context);
@@ -67,6 +69,7 @@ final class ReadinessLogger extends AbstractBehavior<ReadinessLogger.Command> {
         this.isEmbedded = isEmbedded;
         this.host = host;
         this.settings = settings;
+        this.disks = disks;
         context.setLoggerName(ReadinessLogger.class);
         timers.startTimerWithFixedDelay(Poll.INSTANCE, INTERVAL);
     }
@@ -87,7 +90,7 @@ final class ReadinessLogger extends AbstractBehavior<ReadinessLogger.Command> {
     }
 
     private Behavior<Command> onHost(RingHost.State state) {
-        var now = StoreProblems.of(state.metrics().stores(), settings);
+        var now = StoreProblems.of(state.metrics().stores(), settings, disks);
         now.since(problems).forEach(change -> getContext().getLog().warn("{}", change));
         problems = now;
         var source = LiveRing.source(state);

@@ -39,21 +39,32 @@ record StoreProblems(SortedMap<Problem, String> found, SortedMap<NodeId, String>
     static final StoreProblems NONE = new StoreProblems(Collections.emptySortedMap(), Collections.emptySortedMap());
 
     /** Returns the problems that the stores' metrics show. */
-    static StoreProblems of(SortedMap<NodeId, HostMetrics.Store> stores, HostSettings settings) {
+    static StoreProblems of(SortedMap<NodeId, HostMetrics.Store> stores, HostSettings settings, HostDisks disks) {
+        var separateLog = disks.roots(settings.directory()).stream()
+                .skip(1)
+                .filter(HostDisks.Root::hasCommitLog)
+                .findFirst();
         var problems = new StoreProblems(new TreeMap<>(), new TreeMap<>());
         stores.forEach((node, store) -> {
-            var free = Amounts.bytes(store.freeBytes()) + " free in "
-                    + settings.directory().resolve(node.value());
+            // The free space is that of the fuller of the two directories.
+            var place = "in " + settings.directory().resolve(node.value())
+                    + separateLog
+                            .map(log -> " or " + log.path().resolve(node.value()))
+                            .orElse("");
+            var free = Amounts.bytes(store.freeBytes()) + " free " + place;
             problems.space.put(node, free);
-            problems.inspect(node, store, free, settings.warnings());
+            problems.inspect(node, store, place, free, settings.warnings());
         });
         return problems;
     }
 
-    private void inspect(NodeId node, HostMetrics.Store store, String free, HostSettings.DiskWarnings warnings) {
+    private void inspect(
+            NodeId node, HostMetrics.Store store, String place, String free, HostSettings.DiskWarnings warnings) {
         if (rejectsWrites(store)) {
             var reason = store.diskError().map(refusal -> ": " + refusal).orElse("");
-            add(node, "disk full or broken", "the disk rejects writes, " + free + reason);
+            // The free space is sampled, so it can be older than the error. It is shown only if it explains the error.
+            var detail = store.freeBytes() < Reserve.FREE_MIN ? ", " + free : " " + place;
+            add(node, "disk full or broken", "the disk rejects writes" + detail + reason);
         } else if (store.freeBytes() < warnings.freeBytes()) {
             add(node, "disk nearly full", "the disk is nearly full, " + free);
         }

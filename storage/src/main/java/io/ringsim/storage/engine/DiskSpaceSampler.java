@@ -33,6 +33,9 @@ final class DiskSpaceSampler {
     void measure() {
         try {
             long free = disk.freeBytes();
+            if (space.isFull() && free >= Reserve.FREE_MIN) {
+                work.recovered();
+            }
             space = new Space(free, log.usage(), free < Reserve.FREE_MIN && Reserve.exists(disk));
         } catch (IOException failed) {
             work.failed(failed);

@@ -21,7 +21,7 @@ public final class DiskWorkMetrics {
      * @param syncs the number of scheduled commit log fsyncs; {@code syncTime} is their total duration
      * @param slowestSync the longest fsync of the last minute, including a running fsync
      * @param failures the number of failed disk operations
-     * @param refusal the message of the latest failure, if it occurred within the last minute
+     * @param refusal the message of the latest failure, if it occurred within the last minute and the disk has not {@linkplain #recovered recovered}
      */
     public record Totals(
             long flushes,
@@ -94,6 +94,11 @@ public final class DiskWorkMetrics {
             failures.incrementAndGet();
             refusal = new Timestamped<>(String.valueOf(reason.getMessage()), clock.nanos());
         }
+    }
+
+    /** Forgets the latest failure, because a full disk has space again. A disk that still fails reports that anew. */
+    public void recovered() {
+        refusal = null;
     }
 
     private static <T> Optional<T> recent(@Nullable Timestamped<T> sample, long now) {
