@@ -127,7 +127,7 @@ final class HostJoin {
     /** Adds the host's setting to Cassandra's message about a name that is taken. */
     private static String withRemedy(Operation.Outcome outcome, NodeId node) {
         return outcome.cause() == Operation.Cause.NAME_TAKEN
-                ? outcome.reason() + " If " + node
+                ? outcome.reason() + " Check that the data volume is mounted. If " + node
                         + " has lost its directory, restart this host with ringsim.host.replace { " + node + " = "
                         + node + " }"
                 : outcome.reason();
