@@ -1,8 +1,13 @@
 package io.ringsim.operation;
 
 import akka.actor.typed.Behavior;
+import io.ringsim.ring.Keyspace;
 import io.ringsim.ring.NodeId;
+import io.ringsim.ring.TokenRing;
+import io.ringsim.ring.movement.MissingData;
+import io.ringsim.spi.Snapshots;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.apiguardian.api.API;
@@ -24,6 +29,28 @@ public record LoadSnapshot(NodeId node, SnapshotScope scope, Optional<Path> dire
     @Override
     public OperationKind kind() {
         return OperationKind.LOAD_SNAPSHOT;
+    }
+
+    /**
+     * Returns the ranges of each replica that are not restored after several nodes have each loaded their own snapshot.
+     *
+     * @param found the snapshots of the nodes, of any name
+     * @param skipped the nodes without the snapshot. Their ranges count as restored if the snapshot is an automatic one,
+     *     because a node takes none of a table without rows
+     * @param live the keyspaces of the ring after the loads
+     */
+    public List<MissingData> missing(
+            List<Snapshots.Stored> found, List<NodeId> skipped, List<Keyspace> live, TokenRing ring) {
+        var set = SnapshotSet.of(found, scope);
+        var keyspaces = live.stream()
+                .filter(each -> set.schema().keyspace(each.name()).isPresent())
+                .toList();
+        var loaded = new ArrayList<>(set.specs());
+        if (scope.name().startsWith(Snapshots.AUTOMATIC_PREFIX)) {
+            skipped.forEach(
+                    empty -> loaded.add(Snapshots.Spec.of(scope.name(), empty, ring, set.schema(), any -> true)));
+        }
+        return SnapshotSet.missing(loaded, keyspaces, ring);
     }
 
     @Override

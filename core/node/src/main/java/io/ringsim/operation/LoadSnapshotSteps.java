@@ -241,9 +241,10 @@ final class LoadSnapshotSteps {
 
     /** A node that has begun to gain ranges may have streamed them before the rows arrived. */
     private Behavior<Command> finish(SnapshotSet set, List<Keyspace> keyspaces, RingKnowledge now) {
-        // Without a directory, the other nodes load their own ranges.
+        // Without a directory, other nodes load their own ranges, and the caller checks the sum with
+        // LoadSnapshot#missing.
         List<MissingData> missing = request.directory().isPresent()
-                ? set.missing(keyspaces, start.view().ring())
+                ? SnapshotSet.missing(set.specs(), keyspaces, start.view().ring())
                 : List.of();
         boolean isUnchanged = now.view().futureRings().isEmpty()
                 && now.view().ring().equals(start.view().ring())

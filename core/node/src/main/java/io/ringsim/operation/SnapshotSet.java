@@ -138,14 +138,14 @@ record SnapshotSet(List<Snapshots.Stored> snapshots, Schema schema) {
         return all;
     }
 
-    /** Returns the ranges of each replica that none of the snapshots has. */
-    List<MissingData> missing(List<Keyspace> keyspaces, TokenRing ring) {
+    /** Returns the ranges of each replica that none of the given snapshots has. */
+    static List<MissingData> missing(List<Snapshots.Spec> loaded, List<Keyspace> keyspaces, TokenRing ring) {
         var reason = "no snapshot of this load has these ranges; load those of the other nodes too";
         var missing = new ArrayList<MissingData>();
         for (var replica : ring.nodes().stream().sorted().toList()) {
             for (var own : KeyspaceRanges.owned(keyspaces, ring, replica)) {
-                var covered = snapshots.stream()
-                        .flatMap(each -> each.spec().covered(own.keyspace(), own.ranges()).stream())
+                var covered = loaded.stream()
+                        .flatMap(each -> each.covered(own.keyspace(), own.ranges()).stream())
                         .toList();
                 var lacking = own.ranges().stream()
                         .flatMap(range -> range.subtract(covered).stream())
@@ -156,6 +156,10 @@ record SnapshotSet(List<Snapshots.Stored> snapshots, Schema schema) {
             }
         }
         return missing;
+    }
+
+    List<Snapshots.Spec> specs() {
+        return snapshots.stream().map(Snapshots.Stored::spec).toList();
     }
 
     /** Returns the tables to load of which some snapshots have an earlier incarnation. */

@@ -10,7 +10,6 @@ import io.ringsim.operation.Decommission;
 import io.ringsim.operation.FormValues;
 import io.ringsim.operation.LoadSnapshot;
 import io.ringsim.operation.Operation;
-import io.ringsim.operation.RemoveNode;
 import io.ringsim.operation.Request;
 import io.ringsim.operation.RequestForm;
 import io.ringsim.operation.RequestForms;
@@ -102,7 +101,7 @@ final class AdminOperations {
             response.sendText(400, "force completes whichever removal this host coordinates; omit the node");
             return;
         } else if (operationName.equals("remove") && force) {
-            stream(response, host.run(RemoveNode.class::isInstance, RingHost.ForceRemoval::new)::follow);
+            outcome(response, Outcomes.json(host.forceRemoval().join()));
             return;
         } else if (operationName.equals("drain") && !arguments.containsKey("node")) {
             drain(response);
@@ -143,8 +142,7 @@ final class AdminOperations {
         }
         try {
             if (RequestForms.SNAPSHOTS.contains(form.get())) {
-                var requests = snapshotRequests(form.get(), arguments);
-                stream(response, steps -> inTurn(requests, request -> operateNamingNode(request, steps)));
+                snapshots(response, form.get(), arguments);
             } else {
                 stream(response, host.operate(read(form.get(), node, arguments))::follow);
             }
@@ -174,22 +172,38 @@ final class AdminOperations {
                 || ring.lines().stream().anyMatch(line -> line.node().equals(node.node()));
     }
 
-    /** Returns one request for each node that the operation concerns, and at least one. */
-    private List<Request> snapshotRequests(RequestForm form, Map<String, String> arguments) {
+    /** Takes, clears or loads a snapshot on each node that the operation concerns. */
+    private void snapshots(HttpResponder response, RequestForm form, Map<String, String> arguments) throws IOException {
         var nodes = nodes(arguments);
         var requests = nodes.stream().map(node -> read(form, node, arguments)).toList();
         if (requests.get(0) instanceof TakeSnapshot) {
-            return requests;
+            stream(response, steps -> operateInTurn(requests, steps));
+            return;
         } else if (requests.get(0) instanceof LoadSnapshot load && arguments.containsKey("directory")) {
-            return List.of(
-                    new LoadSnapshot(load.node(), load.scope(), Optional.of(Path.of(arguments.get("directory")))));
+            var fromDirectory =
+                    new LoadSnapshot(load.node(), load.scope(), Optional.of(Path.of(arguments.get("directory"))));
+            stream(response, steps -> operateNamingNode(fromDirectory, steps));
+            return;
         }
         // A node has no automatic snapshot of a table without local data.
         var listed = HostSnapshots.of(host, nodes);
         var holders = requests.stream()
                 .filter(each -> !listed.lacks(each.node(), arguments.getOrDefault("tag", "")))
                 .toList();
-        return holders.isEmpty() ? requests : holders;
+        if (!holders.isEmpty() && holders.get(0) instanceof LoadSnapshot load) {
+            stream(
+                    response,
+                    steps -> operateInTurn(holders, steps)
+                            .thenCompose(outcome -> outcome instanceof Operation.Completed
+                                    ? host.ring().thenApply(ring -> listed.outcomeOf(load, ring, steps))
+                                    : CompletableFuture.completedFuture(outcome)));
+        } else {
+            stream(response, steps -> operateInTurn(holders.isEmpty() ? requests : holders, steps));
+        }
+    }
+
+    private CompletableFuture<Operation.Outcome> operateInTurn(List<Request> requests, Consumer<Node.Event> steps) {
+        return inTurn(requests, request -> operateNamingNode(request, steps));
     }
 
     private Request read(RequestForm form, NodeId node, Map<String, String> arguments) {
@@ -241,7 +255,7 @@ final class AdminOperations {
     }
 
     private List<HostedNode> hostedNodes() {
-        return host.state().toCompletableFuture().join().nodes();
+        return host.hostedNodes().join();
     }
 
     /** Returns the running nodes that are not members yet, in the order in which they join. */

@@ -1,6 +1,10 @@
 package io.ringsim.server;
 
+import io.ringsim.host.LiveRing;
 import io.ringsim.host.RingHost;
+import io.ringsim.node.Node;
+import io.ringsim.operation.LoadSnapshot;
+import io.ringsim.operation.Operation;
 import io.ringsim.ring.NodeId;
 import io.ringsim.spi.Maintenance;
 import io.ringsim.spi.Snapshots;
@@ -11,6 +15,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 
 /**
  * The snapshots of some nodes of a host, for the admin operations.
@@ -48,6 +53,23 @@ record HostSnapshots(SortedMap<NodeId, Snapshots.Found> byNode, List<String> pro
         return own != null
                 && own.problems().isEmpty()
                 && own.snapshots().stream().noneMatch(each -> each.spec().name().equals(name));
+    }
+
+    /**
+     * Returns the outcome after the nodes have loaded their own snapshots, which names the ranges that none of them has.
+     *
+     * @param steps receives a warning for each node that has no such snapshot
+     */
+    Operation.Outcome outcomeOf(LoadSnapshot load, LiveRing ring, Consumer<Node.Event> steps) {
+        var name = load.scope().name();
+        var skipped = byNode.keySet().stream().filter(node -> lacks(node, name)).toList();
+        var warning = new Operation.Step("Warning: this node has no snapshot " + name
+                + "; if it had rows, load the snapshots of their other replicas");
+        skipped.forEach(node -> steps.accept(new Node.OperationProgressed(node, load, warning)));
+        var found = byNode.values().stream()
+                .flatMap(own -> own.snapshots().stream())
+                .toList();
+        return new Operation.Completed(List.of(), load.missing(found, skipped, ring.keyspaces(), ring.members()));
     }
 
     /** Returns the outcome of the operation {@code snapshots}, as one line of JSON. */

@@ -138,6 +138,29 @@ class SnapshotRestoreTest {
     }
 
     @Test
+    void aLoadOfTheNodesOwnSnapshotsReportsTheRangesThatTheyLack() throws IOException {
+        var ring = start("a", 2, 1);
+        ring.execute("CREATE TABLE shop.notes (id int PRIMARY KEY)");
+        ring.execute("INSERT INTO shop.notes (id) VALUES (1)");
+        ring.completes("snapshot --tag whole");
+        ring.completes("snapshot --tag part --node a-1");
+        ring.execute("TRUNCATE shop.notes");
+
+        var partial = ring.admin("load-snapshot --tag part");
+
+        assertThat(partial.exitCode()).isEqualTo(1);
+        assertThat(partial.out() + partial.err())
+                .contains("incomplete", "a-2 is missing", "this node has no snapshot part")
+                .doesNotContain("a-1 is missing");
+        assertThat(ring.admin("load-snapshot --tag whole --node a-2").exitCode())
+                .isEqualTo(1);
+        assertThat(ring.completes("load-snapshot --tag whole").err()).doesNotContain("Warning");
+        assertThat(ring.completes("load-snapshot --tag auto-shop-notes-1.0").err())
+                .as("only one node had a row")
+                .contains("this node has no snapshot auto-shop-notes-1.0");
+    }
+
+    @Test
     void aLoadedCounterAddsToTheIncrementsSinceTheDropOrTruncation() throws IOException {
         var ring = start("a", 1, 1);
         var create = "CREATE TABLE shop.hits (id int PRIMARY KEY, n counter)";

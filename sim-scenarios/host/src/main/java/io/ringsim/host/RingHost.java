@@ -401,6 +401,18 @@ public final class RingHost {
                         .orElseGet(() -> CompletableFuture.completedFuture(Optional.empty())));
     }
 
+    /** {@return the host's nodes, in name order} The future fails if the host does not respond within five seconds. */
+    @API(status = API.Status.INTERNAL)
+    public CompletableFuture<List<HostedNode>> hostedNodes() {
+        return this.<State>ask(GetState::new, MONITORING_TIMEOUT).thenApply(State::nodes);
+    }
+
+    /** Sends {@link ForceRemoval}. The future fails if the host does not respond within five seconds. */
+    @API(status = API.Status.INTERNAL)
+    public CompletableFuture<Operation.Outcome> forceRemoval() {
+        return ask(ForceRemoval::new, MONITORING_TIMEOUT);
+    }
+
     /** Flushes and stops all nodes, as {@link Drain} does. */
     @API(status = API.Status.INTERNAL)
     public CompletableFuture<Drained> drain() {
