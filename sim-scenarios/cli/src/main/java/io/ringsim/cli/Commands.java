@@ -46,6 +46,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -126,6 +127,17 @@ public final class Commands {
     private static final List<Class<?>> ALL =
             GROUPS.stream().flatMap(group -> group.commands().stream()).toList();
 
+    /** The names of the available commands, for shell completion. */
+    static final class Names implements Iterable<String> {
+        @Override
+        public Iterator<String> iterator() {
+            return ALL.stream()
+                    .filter(Commands::isAvailable)
+                    .map(Commands::name)
+                    .iterator();
+        }
+    }
+
     private Commands() {}
 
     /** Runs a command line and returns its exit code. */
@@ -194,6 +206,7 @@ public final class Commands {
                 .put(
                         UsageMessageSpec.SECTION_KEY_COMMAND_LIST,
                         help -> help.commandSpec().parent() == null ? groupedCommands(help) : plainList.render(help));
+        listCommandsBeforeOptions(line);
         HelpText.wrapAt(Math.min(120, Math.max(60, shell.terminal().columns())), line);
         return line;
     }
@@ -215,6 +228,15 @@ public final class Commands {
             }
         }
         return text.toString();
+    }
+
+    private static void listCommandsBeforeOptions(CommandLine line) {
+        var commands =
+                List.of(UsageMessageSpec.SECTION_KEY_COMMAND_LIST_HEADING, UsageMessageSpec.SECTION_KEY_COMMAND_LIST);
+        var sections = new ArrayList<>(line.getHelpSectionKeys());
+        sections.removeAll(commands);
+        sections.addAll(sections.indexOf(UsageMessageSpec.SECTION_KEY_OPTION_LIST_HEADING), commands);
+        line.setHelpSectionKeys(sections);
     }
 
     /** Accepts {@code --plugin} before and after the name of any command. Only the top-level help lists it. */
@@ -251,6 +273,9 @@ public final class Commands {
     private static void addHelp(CommandLine line) {
         line.getCommandSpec().mixinStandardHelpOptions(true);
         line.getCommandSpec().versionProvider(new VersionCommand.Provider());
+        if (!line.getSubcommands().isEmpty()) {
+            line.getCommandSpec().usageMessage().optionListHeading("%nOptions:%n");
+        }
         line.getSubcommands().values().forEach(Commands::addHelp);
     }
 

@@ -19,7 +19,10 @@ final class HelpCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec = CommandSpec.create();
 
-    @Parameters(paramLabel = "COMMAND", description = "A command, optionally followed by its subcommand.")
+    @Parameters(
+            paramLabel = "COMMAND",
+            completionCandidates = Commands.Names.class,
+            description = "A command, optionally followed by its subcommand.")
     private List<String> path = new ArrayList<>();
 
     @Override

@@ -16,6 +16,7 @@ import io.ringsim.operation.RequestForms;
 import io.ringsim.operation.TakeSnapshot;
 import io.ringsim.ring.Keyspace;
 import io.ringsim.ring.NodeId;
+import io.ringsim.spi.Maintenance;
 import java.io.IOException;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
@@ -116,8 +117,8 @@ final class AdminOperations {
                 stream(response, noSteps -> cancelJoins(nodes));
             }
             case "resume" -> stream(response, host.node(node.value()).resumeJoin()::follow);
-            case "flush" -> maintain(response, node, RingHost.MaintenanceTask.FLUSH);
-            case "compact" -> maintain(response, node, RingHost.MaintenanceTask.COMPACT);
+            case "flush" -> maintain(response, nodes(arguments), RingHost.MaintenanceTask.FLUSH);
+            case "compact" -> maintain(response, nodes(arguments), RingHost.MaintenanceTask.COMPACT);
             case "snapshots" ->
                 outcome(response, HostSnapshots.of(host, nodes(arguments)).json());
             case "stop" -> {
@@ -232,12 +233,18 @@ final class AdminOperations {
     }
 
     private void drain(HttpResponder response) throws IOException {
-        var problems = String.join("; ", host.drain().join().problems());
-        outcome(response, Outcomes.json(problems.isEmpty() ? "completed" : "failed", problems));
+        outcome(response, Outcomes.json(host.drain().join().problems()));
     }
 
-    private void maintain(HttpResponder response, NodeId node, RingHost.MaintenanceTask task) throws IOException {
-        outcome(response, Outcomes.json(host.node(node.value()).maintain(task).join()));
+    private void maintain(HttpResponder response, List<NodeId> nodes, RingHost.MaintenanceTask task)
+            throws IOException {
+        var problems = new ArrayList<String>();
+        for (var node : nodes) {
+            if (host.node(node.value()).maintain(task).join() instanceof Maintenance.Failed failed) {
+                problems.add(node + ": " + failed.reason());
+            }
+        }
+        outcome(response, Outcomes.json(problems));
     }
 
     private static void outcome(HttpResponder response, String json) throws IOException {

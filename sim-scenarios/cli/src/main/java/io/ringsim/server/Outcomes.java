@@ -3,9 +3,9 @@ package io.ringsim.server;
 import io.ringsim.operation.Operation;
 import io.ringsim.report.Json;
 import io.ringsim.scenario.Expectation;
-import io.ringsim.spi.Maintenance;
 import java.util.Collections;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 
 /** Formats the outcome of an operation for the admin API. */
@@ -16,8 +16,9 @@ final class Outcomes {
         return json(Expectation.Outcome.of(outcome).word(), outcome.reason());
     }
 
-    static String json(Maintenance.Result result) {
-        return result instanceof Maintenance.Failed failed ? json("failed", failed.reason()) : json("completed", "");
+    /** Returns the outcome of an operation on several nodes, which has failed if there is a problem. */
+    static String json(List<String> problems) {
+        return json(problems.isEmpty() ? "completed" : "failed", String.join("; ", problems));
     }
 
     /** Returns the outcome as one line of JSON. */

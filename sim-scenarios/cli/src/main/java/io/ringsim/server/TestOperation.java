@@ -52,7 +52,8 @@ public enum TestOperation {
         return switch (this) {
             case STOP ->
                 hasNode ? Optional.of("stop applies to the whole of a deployed host; omit the node") : Optional.empty();
-            case RESUME, DECOMMISSION, FLUSH, COMPACT ->
+            case FLUSH, COMPACT -> Optional.empty();
+            case RESUME, DECOMMISSION ->
                 hasNode ? Optional.empty() : Optional.of("no node was given; specify the node to " + this);
             default -> Optional.of(this + " is for tests, and this is a deployed host; use it on a ring of ringsim up");
         };

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringsim.cli.terminal.Shell;
 import io.ringsim.cli.terminal.Terminal;
+import io.ringsim.server.AdminParameters;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -107,6 +108,27 @@ class CommandsTest {
         assertThat(CommandResult.with("help", "plan", "add")).isEqualTo(CommandResult.with("plan", "add", "--help"));
     }
 
+    @Test
+    void theHelpOfPlanListsItsOperationsBeforeItsOptions() {
+        assertThat(CommandResult.with("plan", "--help").out().split("\nOptions:\n", -1))
+                .satisfiesExactly(
+                        first -> assertThat(first).contains("  decommission ").doesNotContain("--"),
+                        second -> assertThat(second).contains("--profile"));
+    }
+
+    @Test
+    void theHelpOfAdminDescribesEveryOperation() {
+        var operations = CommandResult.with("admin", "--help")
+                .out()
+                .lines()
+                .dropWhile(line -> !line.startsWith("Operations on"))
+                .takeWhile(line -> !line.startsWith("Examples"))
+                .filter(line -> line.matches("  \\w.*"))
+                .flatMap(line -> Stream.of(line.strip().replaceFirst("  .*", "").split(",? ")));
+
+        assertThat(operations).containsAll(AdminParameters.byOperation().keySet());
+    }
+
     @ParameterizedTest
     @CsvSource({
         "rnu, run",
@@ -162,7 +184,8 @@ class CommandsTest {
 
         assertThat(CommandResult.with("run", file, "--out", folder.toString()).out())
                 .startsWith("my-first-ring, seed 42: passed")
-                .containsPattern("\\b([\\d,]+) of \\1 requests succeeded");
+                .containsPattern("\\b([\\d,]+) of \\1 requests succeeded")
+                .containsPattern("during bootstrap n5 +\\d{2,} ");
     }
 
     @Test
@@ -262,7 +285,9 @@ class CommandsTest {
                         "${positionals} $( compgen -f",
                         "NAME_pos_param_args=(\"bootstrap\"",
                         "FORMAT_option_args=(\"text\" \"json\"",
-                        "STYLE_option_args=(\"auto\"")
+                        "STYLE_option_args=(\"auto\"",
+                        "COMMAND_pos_param_args=(\"init\" \"run\"",
+                        "VERSION_option_args=(\"ringsim\" \"0.6\"")
                 .doesNotContain("\"JSON\"");
     }
 }

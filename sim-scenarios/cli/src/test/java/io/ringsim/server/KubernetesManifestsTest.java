@@ -192,7 +192,7 @@ class KubernetesManifestsTest {
             StandInNetwork.assertUses(session, addresses(pods));
         }
         pods.get(3).main().allowExit();
-        assertThat(exec(pods.get(3), 3)).contains("\"completed\"");
+        assertThat(exec(pods.get(3), 3)).contains("leave completed");
         assertThat(pods.remove(3).main().awaitExit()).isZero();
         StandInMachine.awaitUp(pods);
         StandInNetwork.assertUses(session, addresses(pods));
@@ -295,7 +295,7 @@ class KubernetesManifestsTest {
     /** Deletes a pod as the kubelet does. Afterwards its name does not resolve. */
     private void delete(StandInNetwork network, StandInMachine machine) throws Exception {
         assertThat(machine.run(container.texts("lifecycle", "preStop", "exec", "command")))
-                .contains("\"completed\"");
+                .contains("drain completed");
         assertThat(probe(machine, "readinessProbe")).isEqualTo(503);
         assertThat(probe(machine, "livenessProbe")).isEqualTo(200);
         assertThat(machine.main().terminate()).isZero();

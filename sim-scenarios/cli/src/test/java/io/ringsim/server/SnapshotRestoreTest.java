@@ -119,7 +119,7 @@ class SnapshotRestoreTest {
         ring.execute("CREATE TABLE shop.notes (id int PRIMARY KEY, v text)");
         IntStream.range(0, 30).forEach(id -> ring.execute("INSERT INTO shop.notes (id) VALUES (" + id + ")"));
         ring.execute("DROP TABLE shop.notes");
-        var listed = ring.completes("snapshots").json().get("snapshots");
+        var listed = ring.completes("snapshots --format json").json().get("snapshots");
         assertThat(listed.findValuesAsText("name")).containsExactly("auto-shop-notes-1.0", "auto-shop-notes-1.0");
         assertThat(listed.findValuesAsText("expires")).hasSize(2);
 
@@ -133,7 +133,8 @@ class SnapshotRestoreTest {
 
         assertThat(ring.ids("SELECT id FROM shop.notes")).hasSize(30);
         ring.completes("clear-snapshot --tag auto-shop-notes-1.0");
-        assertThat(ring.completes("snapshots").json().get("snapshots")).isEmpty();
+        assertThat(ring.completes("snapshots --format json").json().get("snapshots"))
+                .isEmpty();
         assertThat(ring.admin("clear-snapshot --tag ../data").err()).contains("not a valid name");
     }
 
@@ -207,7 +208,7 @@ class SnapshotRestoreTest {
         Files.writeString(backup.resolve("a-1/snapshot-manifest"), "damaged");
         assertThat(ring.admin(load).err()).contains("refused: a-1: " + backup.resolve("a-1/snapshot-manifest"));
 
-        var partial = ring.admin(load + "/a-2");
+        var partial = ring.admin(load + "/a-2 --format json");
         assertThat(partial.exitCode()).isEqualTo(1);
         assertThat(partial.out()).contains("\"outcome\":\"incomplete\"", "no snapshot of this load has these ranges");
         assertThat(ring.ids("SELECT id FROM shop.notes")).hasSizeBetween(1, 59);

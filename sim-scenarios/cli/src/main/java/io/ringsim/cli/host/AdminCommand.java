@@ -1,10 +1,12 @@
 package io.ringsim.cli.host;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import io.ringsim.cli.plan.PlanFormCommand;
 import io.ringsim.cli.terminal.ExitCode;
+import io.ringsim.cli.terminal.Format;
 import io.ringsim.cli.terminal.HostAdminClient;
+import io.ringsim.cli.terminal.OutputOptions;
 import io.ringsim.cli.terminal.Shell;
 import io.ringsim.cli.terminal.TrustOption;
 import io.ringsim.input.BadInput;
@@ -21,15 +23,12 @@ import java.net.HttpURLConnection;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.StringJoiner;
-import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -45,25 +44,39 @@ import picocli.CommandLine.Spec;
 /** The {@code admin} command, which runs an operation through the admin server of a running host. */
 @Command(
         name = "admin",
-        description = "Runs an admin operation on a running host.",
+        description = "Runs an admin operation on a deployed host or on a ring of ringsim up.",
         footer = {
             "",
-            "Operations on one node, selected with --node: flush, compact, decommission, move, rebuild, repair, cleanup, alter and drain. Operations on a dead NODE, which a node of the host coordinates: remove and"
-                    + " assassinate. Operations on the whole host: init, leave, drain and"
-                    + " stop. init founds a new ring with the hosts that have met. leave decommissions all nodes of the host one at a time, and"
-                    + " then the process exits. Progress is printed to standard error, and the outcome as JSON to"
-                    + " standard output. The exit code is 1 if the operation failed, was rejected or is incomplete.",
+            "Operations on a deployed host, which need --token-file:",
+            "  init                      Founds a new ring with the hosts that have met.",
+            "  leave                     Decommissions all nodes of the host, one at a time. The process then exits.",
+            "  stop                      Stops the host.",
+            "  drain [NODE]              Drains the node, or all nodes of the host.",
+            "  move NODE                 Moves a single-token node to --token.",
+            "  alter NODE                Changes a replication factor through this node.",
+            "  cancel [NODE]             Stops the bootstrap or replacement of the node, or of all joining nodes.",
+            "  resume NODE               Starts a cancelled join again.",
+            "  remove, assassinate NODE  Takes a dead node of another host out of the ring.",
+            "  unsafe-recover NODE       Lets a ring that has lost a majority of its hosts for good change its schema and remove nodes again. Needs --force.",
             "",
-            "cancel stops the bootstrap or replacement of --node, or of all joining nodes of the host. resume starts the join of --node again.",
+            "Operations on a ring of ringsim up, where NODES is for example n2 or n2,n3:",
+            "  stop, crash, start NODES      Stops or starts the nodes.",
+            "  pause, slow, resume NODES     Holds back, delays or releases the nodes' messages.",
+            "  partition NODES, heal         Separates the nodes from all others, or ends the partition.",
+            "  recover                       Heals the partition, and resumes and starts all nodes.",
+            "  add                           Bootstraps a node.",
+            "  add-rule, rules, clear-rules  Injects errors into statements. clear-rules fails if a rule never fired.",
+            "  requests, clear-requests      Lists or discards the statements that clients sent.",
+            "  truncate-all                  Empties all tables.",
+            "  clock                         Shows or advances the ring's clock.",
             "",
-            "snapshot, snapshots, clear-snapshot and load-snapshot take, list, delete and restore the snapshots of all nodes of the host, or of --node.",
+            "Operations on both:",
+            "  decommission, rebuild, repair, cleanup NODE  Runs the operation as nodetool does.",
+            "  flush, compact [NODE]                        Applies to the node, or to all nodes of the host.",
+            "  snapshot, snapshots [NODE]                   Takes or lists the snapshots of the node, or of all nodes.",
+            "  clear-snapshot, load-snapshot [NODE]         Deletes or restores a snapshot.",
             "",
-            "unsafe-recover lets a ring change its schema and remove nodes again, after it has lost a majority of its hosts for good. It needs --node and --force.",
-            "",
-            "Operations on a ring of ringsim up: stop, crash, start, pause, slow, resume and partition take nodes, such as n2 or n2,n3."
-                    + " decommission, repair, cleanup and rebuild take one node. heal, recover, add, truncate-all, flush, compact and clock"
-                    + " apply to the ring. add-rule, rules and clear-rules inject errors into statements; clear-rules exits with 1 if a rule"
-                    + " never fired. requests lists the statements that clients sent, and clear-requests discards them.",
+            "Progress is printed to standard error, and the outcome to standard output, as text or json. The exit code is 1 if the operation failed, was rejected or is incomplete.",
             "",
             "Examples:",
             "  ringsim admin partition n2,n3 --live 127.0.0.1:7180",
@@ -105,7 +118,9 @@ public final class AdminCommand implements Callable<Integer> {
 
     private static final int FIRST_ERROR_STATUS = 400;
 
-    /** The names of all operations, for the help and for shell completion. */
+    private final ObjectMapper mapper = new ObjectMapper();
+
+    /** The names of all operations, for shell completion. */
     static final class Operations implements Iterable<String> {
 
         @Override
@@ -123,7 +138,7 @@ public final class AdminCommand implements Callable<Integer> {
             index = "0",
             paramLabel = "OPERATION",
             completionCandidates = Operations.class,
-            description = "One of: ${COMPLETION-CANDIDATES}.")
+            description = "One of the operations below.")
     private String operation = "";
 
     @Parameters(
@@ -155,38 +170,49 @@ public final class AdminCommand implements Callable<Integer> {
     @Mixin
     private TrustOption trust = new TrustOption();
 
+    @Mixin
+    private OutputOptions output = new OutputOptions();
+
     AdminCommand(Shell shell) {
         this.shell = shell;
     }
 
     @Override
     public Integer call() {
+        HostAdminClient.requireTextOrJson(output.format());
         var response = trust.client(live).operate(operation, query(), token());
-        var lines = new ArrayList<String>();
+        var last = "";
         for (Iterator<String> each = response.body().iterator(); each.hasNext(); ) {
-            var line = each.next();
-            lines.add(line);
+            last = each.next();
             if (response.statusCode() < FIRST_ERROR_STATUS) {
-                var stringFields = stringFields(line);
-                if (stringFields.containsKey("step")) {
-                    shell.printErr(stringFields.get("node") + ": " + stringFields.get("step"));
+                var event = parse(last);
+                if (event.hasNonNull("step")) {
+                    shell.printErr(event.path("node").asText() + ": "
+                            + event.path("step").asText());
                 }
             }
         }
-        var last = lines.isEmpty() ? "" : lines.get(lines.size() - 1);
         if (response.statusCode() >= FIRST_ERROR_STATUS) {
             shell.printErr(live + ": " + last);
             boolean isBadInput = response.statusCode() == HttpURLConnection.HTTP_BAD_REQUEST
                     && TestOperation.named(operation).isPresent();
             return isBadInput ? ExitCode.BAD_INPUT : ExitCode.FAILED;
         }
-        shell.out().println(last);
-        var outcome = stringFields(last);
-        if (!"completed".equals(outcome.get("outcome"))) {
-            shell.printErr(operation + " " + outcome.get("outcome") + ": " + outcome.get("reason"));
-            return ExitCode.FAILED;
+        var result = parse(last);
+        var outcome = result.path("outcome").asText("ended without an outcome");
+        var reason = result.path("reason").asText();
+        var summary = operation + " " + outcome + (reason.isEmpty() ? "" : ": " + reason);
+        boolean isCompleted = outcome.equals("completed");
+        var text = result.has("outcome") ? AdminResults.text(result) : "";
+        if (output.format() == Format.JSON) {
+            shell.out().println(last);
+        } else {
+            shell.out().print(isCompleted && text.isEmpty() ? summary + "\n" : text);
         }
-        return ExitCode.OK;
+        if (!isCompleted) {
+            shell.printErr(summary);
+        }
+        return isCompleted ? ExitCode.OK : ExitCode.FAILED;
     }
 
     /** Adds an option for each distinct field of the {@link RequestForms}, and for each other parameter. */
@@ -286,19 +312,12 @@ public final class AdminCommand implements Callable<Integer> {
         }
     }
 
-    /** Returns the top-level string-valued fields of a JSON object. */
-    private static Map<String, String> stringFields(String line) {
-        var stringFields = new TreeMap<String, String>();
-        try (var json = new JsonFactory().createParser(line)) {
-            while (json.nextToken() != null) {
-                if (json.currentToken() == JsonToken.VALUE_STRING
-                        && json.getParsingContext().getParent().inRoot()) {
-                    stringFields.put(String.valueOf(json.currentName()), json.getText());
-                }
-            }
+    /** Parses one line of the response. */
+    private JsonNode parse(String line) {
+        try {
+            return mapper.readTree(line);
         } catch (IOException malformed) {
             throw new UncheckedIOException(new IOException("the host's response is truncated: " + line, malformed));
         }
-        return stringFields;
     }
 }

@@ -79,6 +79,8 @@ public abstract class LiveCommand implements Callable<Integer> {
             description = "Shows the nodes of the ring as seen by a running host, or by a node of a stored run.",
             footer = {
                 "",
+                "The text has the format of nodetool status, so ringsim plan and ringsim import can read it. The column Address has the node's name, because the nodes of a host share an address.",
+                "",
                 REPLAY,
                 "",
                 "Examples:",

@@ -34,6 +34,7 @@ import picocli.CommandLine.Spec;
         description =
                 "Predicts whether a topology change will work, what it streams and how long it takes, and writes a runbook.",
         synopsisSubcommandLabel = "[OPERATION]",
+        abbreviateSynopsis = true,
         footer = {
             "",
             "OPERATION is one of the commands above; ringsim plan OPERATION --help shows its options. Give either an operation or a scenario.",

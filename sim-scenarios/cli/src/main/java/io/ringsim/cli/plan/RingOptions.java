@@ -29,6 +29,7 @@ import io.ringsim.scenario.generate.ScenarioRing;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -50,6 +51,7 @@ final class RingOptions {
     @Option(
             names = "--profile",
             paramLabel = "VERSION",
+            completionCandidates = Profiles.class,
             description =
                     "The Cassandra version: 0.6, 2.1, 3.11, 4.0, 4.1 or 5.0, or ringsim (default: the version that the input shows, otherwise 5.0).")
     private String profile = "";
@@ -353,5 +355,13 @@ final class RingOptions {
             shell.printErr("Assumed: " + String.join("; ", ring.assumptions()) + ".");
         }
         ring.warnings().forEach(warning -> shell.printErr("Warning: " + warning));
+    }
+
+    /** The values of {@code --profile}, for shell completion. */
+    static final class Profiles implements Iterable<String> {
+        @Override
+        public Iterator<String> iterator() {
+            return Stream.of(Profile.values()).map(Profile::toString).iterator();
+        }
     }
 }

@@ -44,6 +44,7 @@ public final class InitCommand implements Callable<Integer> {
                 replication: { class: NetworkTopologyStrategy, dc1: 3 }
                 tables:
                   orders: { rows: 500, row: 1KiB } # sizes, rates and times need a unit
+                  archive: { data_per_node: 2GiB } # only a size, which gives the bootstrap data to stream
 
             # Try ALL instead of QUORUM: requests then fail while n2 is down.
             workload:

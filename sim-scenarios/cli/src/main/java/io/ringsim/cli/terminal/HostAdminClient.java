@@ -59,11 +59,16 @@ public final class HostAdminClient {
         return Integer.parseInt(address.substring(address.indexOf(':') + 1));
     }
 
-    /** Fetches a status page from the host, prints it unchanged, and returns the exit code. */
-    public int show(String page, Format format, Shell shell) {
+    /** Throws {@link BadInput} unless a running host supports the format. */
+    public static void requireTextOrJson(Format format) {
         if (format.hasOnlyRows()) {
             throw BadInput.in("--format", "a running host supports only text and json", "use --format json");
         }
+    }
+
+    /** Fetches a status page from the host, prints it unchanged, and returns the exit code. */
+    public int show(String page, Format format, Shell shell) {
+        requireTextOrJson(format);
         var connection = connect("/" + page + (format == Format.TEXT ? "?format=text" : ""));
         connection.setReadTimeout((int) TIMEOUT.toMillis());
         try (var body = body(connection)) {

@@ -42,6 +42,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Queries and operates a running host through the commands and over HTTP. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
@@ -229,7 +230,7 @@ class HostAdminClientTest {
     @Test
     @Order(2)
     void maintenanceRunsAndInvalidOperationsAreRejectedWithAReason() {
-        assertThat(admin("token", "flush", "--node", "h1-1")
+        assertThat(admin("token", "flush", "--node", "h1-1", "--format", "json")
                         .json()
                         .get("outcome")
                         .asText())
@@ -239,6 +240,20 @@ class HostAdminClientTest {
         assertThat(unknown.exitCode()).isEqualTo(1);
         assertThat(unknown.err()).contains("this host has no node h9-9; it has [h1-1, h1-2]");
         assertThat(admin("token", "explode").exitCode()).isEqualTo(2);
+    }
+
+    @ParameterizedTest
+    @Order(2)
+    @ValueSource(strings = {"flush", "compact"})
+    void maintenanceWithoutANodeAppliesToTheHost(String operation) {
+        assertThat(admin("token", operation).out()).isEqualTo(operation + " completed\n");
+    }
+
+    @Test
+    @Order(2)
+    void anUnsupportedFormatIsRejectedBeforeTheOperationRuns() throws IOException {
+        assertThat(admin("token", "stop", "--format", "csv").exitCode()).isEqualTo(2);
+        assertThat(get("/alive").statusCode()).isEqualTo(200);
     }
 
     @Test
@@ -285,7 +300,7 @@ class HostAdminClientTest {
 
         assertThat(crash.err()).contains("crash is for tests, and this is a deployed host");
         assertThat(crash.exitCode()).isEqualTo(2);
-        assertThat(admin("token", "flush").err()).contains("no node was given");
+        assertThat(admin("token", "decommission").err()).contains("no node was given");
     }
 
     @Test
@@ -326,7 +341,7 @@ class HostAdminClientTest {
 
             assertThat(done.exitCode()).as(done.err()).isZero();
             assertThat(done.err()).contains("h1-2: LEAVING: streaming data to other nodes", "DECOMMISSIONED");
-            assertThat(done.json().get("outcome").asText()).isEqualTo("completed");
+            assertThat(done.out()).startsWith("decommission completed");
             var received = new StringBuilder();
             while (!received.toString().contains("\"event\":\"ended\"")) {
                 int next = stream.read();

@@ -119,7 +119,7 @@ class UpAdminTest {
     void theClockExpiresARowWhoseWriteWasRecorded() {
         assertThat(cql("INSERT INTO k.t (id) VALUES (1) USING TTL 86400").err()).isEmpty();
 
-        admin("clock --advance 1d");
+        assertThat(admin("clock --advance 1d")).matches("now: \\S+Z\n");
         admin("compact");
 
         assertThat(cql("SELECT * FROM k.t").out()).contains("(0 rows)");
@@ -131,7 +131,8 @@ class UpAdminTest {
         admin("add-rule --statements DELETE --effect timeout");
         admin("add-rule --statements UPDATE --effect overloaded");
         assertThat(cql("DELETE FROM k.t WHERE id = 1").exitCode()).isEqualTo(ExitCode.FAILED);
-        assertThat(admin("rules")).contains("\"fired\":1", "\"fired\":0");
+        assertThat(admin("rules")).containsPattern("statements +effect .* fired\nDELETE +timeout .* 1\n");
+        assertThat(admin("rules --format json")).contains("\"fired\":1", "\"fired\":0");
 
         var cleared = run("admin clear-rules");
 

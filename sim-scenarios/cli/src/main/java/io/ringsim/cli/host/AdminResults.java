@@ -1,0 +1,45 @@
+package io.ringsim.cli.host;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.ringsim.cli.terminal.TextTable;
+import io.ringsim.report.DataTable;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/** Formats the results that an admin operation returns beside its outcome. A list is a table, with the names of the JSON fields as headings. */
+final class AdminResults {
+    private static final List<String> OUTCOME_FIELDS = List.of("schema", "outcome", "reason");
+
+    private AdminResults() {}
+
+    /** Returns the lines of text, or an empty string if the operation has no results. */
+    static String text(JsonNode outcome) {
+        return outcome.propertyStream()
+                .filter(field -> !OUTCOME_FIELDS.contains(field.getKey()))
+                .map(field -> text(field.getKey(), field.getValue()))
+                .collect(Collectors.joining());
+    }
+
+    private static String text(String name, JsonNode result) {
+        if (result.isEmpty()) { // a single value, or an empty list
+            return name + ": " + result.asText() + (result.isArray() ? "none\n" : "\n");
+        }
+        var table = DataTable.of(result.valueStream().toList());
+        var fields = result.valueStream().flatMap(JsonNode::propertyStream);
+        for (var heading : fields.map(Map.Entry::getKey).distinct().toList()) {
+            table = table.text(heading, row -> cell(row.path(heading)));
+        }
+        return TextTable.of(table);
+    }
+
+    /** Formats a cell. The only objects in cells are the bound values of a request. */
+    private static String cell(JsonNode value) {
+        if (value.isArray()) {
+            return value.valueStream().map(AdminResults::cell).collect(Collectors.joining(", "));
+        }
+        return value.isObject()
+                ? value.path("name").asText() + "=" + value.path("value")
+                : value.asText("").replaceAll("\\s*\\R\\s*", " ");
+    }
+}
