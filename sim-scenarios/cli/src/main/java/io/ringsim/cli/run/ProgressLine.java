@@ -16,8 +16,8 @@ import java.util.function.LongFunction;
 import java.util.function.Supplier;
 
 /**
- * A listener that prints a run's progress to standard error: the completed fraction of the run, the event rate,
- * the remaining wall time, and the remaining virtual time of the current operation. It stops the run on an interrupt.
+ * A listener that prints a run's progress to standard error: the completed fraction of the run, the current operation,
+ * the remaining wall time and the event rate. It stops the run on an interrupt.
  */
 @RealWorld("progress is shown in wall-clock time and does not affect the run")
 final class ProgressLine implements RunListener, AutoCloseable {
@@ -152,12 +152,7 @@ final class ProgressLine implements RunListener, AutoCloseable {
             }
         });
         text.append(remaining(fraction(progress), now));
-        operation.ifPresent(first -> {
-            text.append(first.phase().isEmpty() ? "" : "; " + first.phase());
-            if (!first.remaining().isZero()) {
-                text.append(", ").append(Amounts.duration(first.remaining())).append(" virtual time remaining");
-            }
-        });
+        operation.ifPresent(first -> text.append(first.phase().isEmpty() ? "" : "; " + first.phase()));
         return text + "; " + Amounts.count(Math.round(progress.events() / seconds)) + " events/s";
     }
 

@@ -103,7 +103,6 @@ public interface RunListener {
      *
      * @param phase the current step, such as {@code waiting for ring delay} or {@code streaming}
      * @param total the bytes to transfer; 0 until known
-     * @param remaining the estimated virtual time left at the current rate; zero until known
      */
-    record Underway(String operation, NodeId node, String phase, long bytes, long total, Duration remaining) {}
+    record Underway(String operation, NodeId node, String phase, long bytes, long total) {}
 }

@@ -67,10 +67,6 @@ final class RunProgress {
     private RunListener.Underway underway(RunningOperation operation) {
         long bytes = operation.progress().bytes();
         long total = operation.progress().total();
-        var elapsed = ring.now().minus(operation.progress().began().orElse(ring.now()));
-        var remaining = bytes == 0 || total == 0
-                ? Duration.ZERO
-                : Duration.ofNanos((long) (elapsed.toNanos() * ((double) (total - bytes) / bytes)));
-        return new RunListener.Underway(operation.name(), operation.node(), operation.step(), bytes, total, remaining);
+        return new RunListener.Underway(operation.name(), operation.node(), operation.step(), bytes, total);
     }
 }
