@@ -26,6 +26,8 @@ final class SweepPrinter {
     private static final int OTHER_SEEDS_SHOWN = 12;
     private static final int SEEDS_LISTED = 100;
     private static final int PROBES_SHOWN = 12;
+    private static final String REQUESTS_NOTE =
+            "Each retry counts here. clients.error_rate also counts the requests that found no node to connect to.\n\n";
 
     private final Shell shell;
     private final boolean isVerbose;
@@ -86,7 +88,7 @@ final class SweepPrinter {
     void printCoverage() {
         var text = new StringBuilder(unreached(sweep.unreached(), isVerbose));
         if (!sweep.requests().isEmpty()) {
-            text.append(requests(sweep)).append('\n');
+            text.append(requests(sweep)).append(REQUESTS_NOTE);
         }
         text.append(CheckTables.ofSweep(sweep.checks(), isVerbose));
         var table = TextTable.of(DataTable.of(sweep.metrics())
@@ -122,7 +124,7 @@ final class SweepPrinter {
     private static String requests(SweepResult sweep) {
         return TextTable.of(DataTable.of(sweep.requests())
                 .text("Request", RequestCounts::kind)
-                .count("Sent", RequestCounts::sent)
+                .count("Sent to a node", RequestCounts::sent)
                 .percentage("Succeeded", counts -> (double) counts.succeeded() / counts.sent())
                 .percentage("Had to succeed", counts -> (double) counts.required() / counts.sent())
                 .count("Overload", RequestCounts::overloaded)
