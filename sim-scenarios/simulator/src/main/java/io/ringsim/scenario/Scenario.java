@@ -88,12 +88,13 @@ public record Scenario(
     }
 
     private Scenario only(Alternative chosen) {
-        return withProfile(chosen.profile()).withMembership(chosen.membership()).with(chosen.model());
+        return withProfile(chosen.profile()).withMembership(chosen.membership()).withModel(chosen.model());
     }
 
     /** Returns the scenario with the given model and only its first profile, because each profile has its own model. */
-    public Scenario with(Model other) {
-        return withModel(other).withAlternatives(List.of());
+    @Override
+    public Scenario withModel(Model other) {
+        return WithScenario.super.withModel(other).withAlternatives(List.of());
     }
 
     /** Returns the scenario with these random operations and faults, which are generated from the seed. */

@@ -136,7 +136,7 @@ final class NewNodeOptions {
                     "pass the output of nodetool ring");
         }
         int factor = Math.max(1, ring.keyspaces().get(0).replication().replicationFactor(datacenter));
-        return base.with(base.model()
+        return base.withModel(base.model()
                 .withPlugins(base.model()
                         .plugins()
                         .allocatingFor(isEven ? OptionalInt.of(factor) : OptionalInt.empty(), Optional.empty())));

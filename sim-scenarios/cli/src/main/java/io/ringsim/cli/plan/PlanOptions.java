@@ -311,7 +311,7 @@ final class PlanOptions {
         Scenario scenario = ScenarioGenerator.of(withOverrides(ConfigurationGenerator.of(written, seed)), seed)
                 .withSeed(seed);
         return Change.withDown(
-                scenario.with(model(scenario.model())).withKeyspaces(keyspaces(loaded, scenario)),
+                scenario.withModel(model(scenario.model())).withKeyspaces(keyspaces(loaded, scenario)),
                 down.stream()
                         .map(name -> requireMember(loaded, "--down", Arguments.read("--down", name, NodeId::new)))
                         .toList());
@@ -336,7 +336,7 @@ final class PlanOptions {
             }
         }
         var source = Source.of("the scenario of the plan", ScenarioWriter.write(scenario));
-        return scenario.with(ScenarioReader.read(source, Path.of("."), overrides, new Problems())
+        return scenario.withModel(ScenarioReader.read(source, Path.of("."), overrides, new Problems())
                 .model());
     }
 
@@ -477,7 +477,7 @@ final class PlanOptions {
                     .map(given::get)
                     .ifPresent(bytes -> capacities.put(node, Math.max(1, cluster.load(node) + bytes)));
         }
-        return scenario.with(
+        return scenario.withModel(
                 scenario.model().withDisk(new Model.Disk(disk.read(), disk.write(), disk.capacity(), capacities)));
     }
 

@@ -93,7 +93,7 @@ public final class ConfigurationGenerator {
                 case REQUESTS -> withWorkloads(scenario, workload -> workload.with(subset(workload.mix(), own)));
                 case SCHEDULING ->
                     own.nextBoolean()
-                            ? scenario.with(scenario.model().withScheduling(SchedulingPolicy.PRIORITIES))
+                            ? scenario.withModel(scenario.model().withScheduling(SchedulingPolicy.PRIORITIES))
                             : scenario;
                 default -> own.withProbability(tunedShare) ? withSetting(scenario, key, own) : scenario;
             };
@@ -148,7 +148,7 @@ public final class ConfigurationGenerator {
                 && scenario.ring().datacenters().stream()
                         .anyMatch(any -> any.racks().size() > 1);
         return mayReject || random.nextBoolean()
-                ? scenario.with(
+                ? scenario.withModel(
                         scenario.model().withPlugins(plugins.allocatingFor(OptionalInt.empty(), Optional.empty())))
                 : scenario;
     }
@@ -217,7 +217,7 @@ public final class ConfigurationGenerator {
                     || scenario.workloads().stream()
                             .allMatch(any -> (long) Integer.highestOneBit(any.valueBytes()) << 6
                                     <= SettingTable.COMMITLOG_SEGMENT.get(tuning));
-            return fits ? scenario.with(scenario.model().withTuning(tuning)) : scenario;
+            return fits ? scenario.withModel(scenario.model().withTuning(tuning)) : scenario;
         } catch (Setting.NoEffect absent) {
             return scenario; // the profile lacks the feature
         }
