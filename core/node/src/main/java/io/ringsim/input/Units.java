@@ -119,7 +119,7 @@ public final class Units {
             Matcher matcher = matched(text, "duration", examples);
             throw wrongUnit(text, matcher.group(2), "duration", examples);
         }
-        return Duration.ofNanos(whole(text, nanos, "duration"));
+        return Duration.ofNanos(whole(text, nanos, "duration", "106751d, about 292 years"));
     }
 
     /** Parses a count such as {@code 60}, {@code 20k} or {@code 50M}. */
@@ -166,7 +166,7 @@ public final class Units {
             throw wrongUnit(text, matcher.group(2), kind, examples);
         }
         BigDecimal exact = number(matcher.group(1)).multiply(BigDecimal.valueOf(factor));
-        return whole(text, exact.divide(BigDecimal.valueOf(divisor)), kind);
+        return whole(text, exact.divide(BigDecimal.valueOf(divisor)), kind, "2^63");
     }
 
     private static Matcher matched(String text, String kind, String examples) {
@@ -199,9 +199,9 @@ public final class Units {
         return new BigDecimal(digits.replace("_", ""));
     }
 
-    private static long whole(String text, BigDecimal exact, String kind) {
+    private static long whole(String text, BigDecimal exact, String kind, String maximum) {
         if (exact.compareTo(LONG_MAX) > 0) {
-            throw new MalformedText("the " + kind + " '" + text + "' is too large", "the maximum is 2^63");
+            throw new MalformedText("the " + kind + " '" + text + "' is too large", "the maximum is " + maximum);
         }
         return exact.setScale(0, RoundingMode.HALF_UP).longValue();
     }

@@ -222,6 +222,13 @@ class CommandsTest {
                 .contains(": 1 error");
     }
 
+    @Test
+    void aSecondDocumentInAScenarioIsNamed() {
+        assertThat(CommandResult.piped("ringsim: 1\n---\nringsim: 1\n", "validate", "-")
+                        .err())
+                .contains(":3:1: a second YAML document begins here");
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"serve --port", "up --port", "up --port 0 --admin-port"})
     void aBusyPortIsOneSentenceThatNamesItsOption(String line) throws IOException {

@@ -64,7 +64,11 @@ public final class TestNode {
         ring.running().awaitSessions(number, true);
     }
 
-    /** Holds back all messages and client requests to and from the node, so that they time out. Peers do not mark it DOWN. */
+    /**
+     * Holds back all messages and client requests to and from the node, so that they time out. Peers do not mark it DOWN.
+     *
+     * @throws IllegalStateException if the node is not running
+     */
     public void pause() {
         ring.running().nodes.pause(number);
     }

@@ -92,6 +92,11 @@ public final class Risks {
                             + Amounts.percentage(balance.mean())));
         }
         for (String datacenter : after.ring().datacenters()) {
+            var old = racks(before, datacenter).keySet();
+            racks(after, datacenter).keySet().stream()
+                    .filter(rack -> !old.isEmpty() && !old.contains(rack))
+                    .forEach(rack ->
+                            warnings.add(rack + " is a new rack; " + datacenter + " has " + String.join(", ", old)));
             int racks = racks(after, datacenter).size();
             int factor = rackAwareFactor(after, datacenter);
             if (racks > 1 && racks < factor) {

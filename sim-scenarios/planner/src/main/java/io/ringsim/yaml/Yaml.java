@@ -77,12 +77,23 @@ public sealed interface Yaml {
                 .setCodePointLimit((int) Source.MAX_BYTES)
                 .build();
         try {
-            Optional<Node> root = new Composer(settings, new LimitedYamlParser(settings, source)).getSingleNode();
-            if (root.isEmpty()) {
+            var documents = new Composer(settings, new LimitedYamlParser(settings, source));
+            if (!documents.hasNext()) {
                 problems.error(source, "contains no YAML document", "add the missing content");
                 return Optional.empty();
             }
-            return Optional.of(new Reader(source, problems).convert(root.get(), 0));
+            Node root = documents.next();
+            if (!documents.hasNext()) {
+                return Optional.of(new Reader(source, problems).convert(root, 0));
+            }
+            int line = documents.next().getStartMark().orElseThrow().getLine() + 1;
+            problems.error(
+                    source,
+                    line,
+                    1,
+                    1,
+                    "a second YAML document begins here",
+                    "remove the line ---, or move the document to another file");
         } catch (BadInput tooLarge) {
             tooLarge.problems().forEach(problems::add);
         } catch (MarkedYamlEngineException invalid) {

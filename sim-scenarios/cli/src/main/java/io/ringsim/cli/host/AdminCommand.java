@@ -195,7 +195,7 @@ public final class AdminCommand implements Callable<Integer> {
         if (response.statusCode() >= FIRST_ERROR_STATUS) {
             shell.printErr(live + ": " + last);
             boolean isBadInput = response.statusCode() == HttpURLConnection.HTTP_BAD_REQUEST
-                    && TestOperation.named(operation).isPresent();
+                    || response.statusCode() == HttpURLConnection.HTTP_NOT_FOUND;
             return isBadInput ? ExitCode.BAD_INPUT : ExitCode.FAILED;
         }
         var result = parse(last);
@@ -295,11 +295,10 @@ public final class AdminCommand implements Callable<Integer> {
                 .filter(Matcher::matches)
                 .map(address -> LoopbackAdmin.generatedTokenFile(Integer.parseInt(address.group(1))))
                 .filter(file -> Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS))
-                .orElseThrow(
-                        () -> BadInput.in(
-                                "--token-file",
-                                "no file was given for the host at " + live,
-                                "specify the file that contains its admin token (ringsim.host.admin.token-file); only a running ringsim up needs none"));
+                .orElseThrow(() -> BadInput.in(
+                        "--live",
+                        "no ringsim up with a generated token has the admin address " + live,
+                        "check the address; for a deployed host, or if up has --token-file, specify --token-file"));
     }
 
     private String token() {

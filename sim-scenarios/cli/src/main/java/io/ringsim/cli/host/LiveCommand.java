@@ -79,7 +79,7 @@ public abstract class LiveCommand implements Callable<Integer> {
             description = "Shows the nodes of the ring as seen by a running host, or by a node of a stored run.",
             footer = {
                 "",
-                "The text has the format of nodetool status, so ringsim plan and ringsim import can read it. The column Address has the node's name, because the nodes of a host share an address.",
+                "The text has the format of nodetool status. Address is the node's name, because the nodes of a host share an address. Owns is the node's share of the tokens, without replicas. ringsim plan and ringsim import read this text; give them --replication.",
                 "",
                 REPLAY,
                 "",

@@ -318,8 +318,18 @@ final class PlanOptions {
     }
 
     private boolean setsThroughput() {
-        return !throughput.isEmpty()
-                || overrides.stream().anyMatch(set -> set.startsWith("model." + STREAM_THROUGHPUT.name() + "="));
+        return !throughput.isEmpty() || overrides(STREAM_THROUGHPUT.name());
+    }
+
+    private boolean overrides(String key) {
+        return overrides.stream().anyMatch(set -> set.startsWith("model." + key + "="));
+    }
+
+    /** Rejects an option that is a short form of a {@code --set} that was also given. */
+    private void requireNoOverride(String option, String key) {
+        if (overrides(key)) {
+            throw BadInput.in(option, "--set model." + key + " sets the same value", "omit one of them");
+        }
     }
 
     /** Applies {@code --set} with the reader of scenarios, so that a plan accepts and rejects the same values as a run. */
@@ -348,27 +358,35 @@ final class PlanOptions {
         tuning = withEntire(
                 tuning, ENTIRE_INTER_DC_THROUGHPUT, "--entire-sstable-inter-dc-throughput", entireInterDcThroughput);
         tuning = with(tuning, RING_DELAY, "--ring-delay", ringDelay);
-        tuning = CONSISTENT_RANGE_MOVEMENT.with(tuning, strict.orElse(CONSISTENT_RANGE_MOVEMENT.get(tuning)));
+        tuning = with(
+                tuning,
+                CONSISTENT_RANGE_MOVEMENT,
+                "--strict",
+                strict.map(String::valueOf).orElse(""));
         var network = model.network();
         var disk = model.disk();
         return model.withTuning(tuning)
                 .withNetwork(new Model.Network(
                         network.latency(),
                         network.interDcLatency(),
-                        rate("--bandwidth", bandwidth, network.bandwidth()),
+                        rate("--bandwidth", "network.bandwidth", bandwidth, network.bandwidth()),
                         network.loss()))
                 .withDisk(new Model.Disk(
-                        rate("--disk-read", diskRead, disk.read()),
-                        rate("--disk-write", diskWrite, disk.write()),
+                        rate("--disk-read", "disk.read", diskRead, disk.read()),
+                        rate("--disk-write", "disk.write", diskWrite, disk.write()),
                         disk.capacity(),
                         disk.capacities()));
     }
 
-    private static <T> Tuning with(Tuning tuning, Setting<T> setting, String option, String text) {
-        return text.isEmpty() ? tuning : setting.with(tuning, Arguments.read(option, text, setting::parse));
+    private <T> Tuning with(Tuning tuning, Setting<T> setting, String option, String text) {
+        if (text.isEmpty()) {
+            return tuning;
+        }
+        requireNoOverride(option, setting.name());
+        return setting.with(tuning, Arguments.read(option, text, setting::parse));
     }
 
-    private static Tuning withEntire(Tuning tuning, Setting<Optional<Long>> limit, String option, String text) {
+    private Tuning withEntire(Tuning tuning, Setting<Optional<Long>> limit, String option, String text) {
         if (text.isEmpty()) {
             return tuning;
         }
@@ -378,11 +396,16 @@ final class PlanOptions {
                     "entire SSTables have no limit of their own in this profile",
                     "use --throughput, or --profile 4.1 or 5.0");
         }
+        requireNoOverride(option, limit.name());
         return limit.with(tuning, Optional.of(Arguments.read(option, text, Units::rate)));
     }
 
-    private static Rate rate(String option, String text, Rate fallback) {
-        return text.isEmpty() ? fallback : new Rate(Arguments.read(option, text, Units::rate));
+    private Rate rate(String option, String key, String text, Rate fallback) {
+        if (text.isEmpty()) {
+            return fallback;
+        }
+        requireNoOverride(option, key);
+        return new Rate(Arguments.read(option, text, Units::rate));
     }
 
     /** Returns the selected keyspaces and the system keyspaces, with the sizes and compaction that the options give. */

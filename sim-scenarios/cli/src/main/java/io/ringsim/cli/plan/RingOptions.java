@@ -94,11 +94,11 @@ final class RingOptions {
         return partitioner.isEmpty() ? Optional.empty() : Optional.of(Arguments.partitioner(partitioner));
     }
 
-    /** Returns the profile that {@code --profile} selects. */
+    /** Returns the profile that {@code --profile} selects. A release such as 4.1.3 selects 4.1. */
     Optional<Profile> profile() {
         return profile.isEmpty()
                 ? Optional.empty()
-                : Optional.of(Profile.of(profile)
+                : Optional.of(Profile.of(profile.replaceFirst("^(\\d+\\.\\d+)\\.\\d+$", "$1"))
                         .orElseThrow(() ->
                                 BadInput.in("--profile", "'" + profile + "' is not known", "use " + Profile.names())));
     }

@@ -42,8 +42,8 @@ final class CheckTables {
         return text + summary + "\n";
     }
 
-    /** Returns the table of the number of seeds in which each check ran, and if asked why it was skipped. */
-    static String ofSweep(List<CheckCoverage> checks, boolean isVerbose) {
+    /** Returns the table of the number of seeds in which each check ran, and why it was skipped. */
+    static String ofSweep(List<CheckCoverage> checks) {
         if (checks.isEmpty()) {
             return "";
         }
@@ -64,6 +64,6 @@ final class CheckTables {
                     .forEach((reason, seeds) -> reasons.append(
                             "  " + check.name() + ", " + Amounts.count(seeds, "seed") + ": " + reason + "\n"));
         }
-        return table + "\n" + (isVerbose && reasons.length() > 0 ? "Skipped checks\n" + reasons + "\n" : "");
+        return table + "\n" + (reasons.length() > 0 ? "Skipped checks\n" + reasons + "\n" : "");
     }
 }

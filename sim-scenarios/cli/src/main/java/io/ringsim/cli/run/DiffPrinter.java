@@ -48,7 +48,8 @@ final class DiffPrinter {
 
     private String text(RunDiff diff) {
         if (diff.first().isEmpty()) {
-            return shell.terminal().paint(Color.GREEN, "Equal") + ": " + Amounts.count(diff.events(), "event") + ".\n";
+            return shell.terminal().paint(Color.GREEN, "Equal") + ": " + Amounts.count(diff.events(), "logged event")
+                    + ".\n";
         }
         var text = new StringBuilder(text(diff.first().get()));
         if (diff.story().isEmpty()) {

@@ -50,14 +50,17 @@ final class SweepPrinter {
 
     /** Prints the outcomes with one line of coverage, and the failures last, so that they stay on the screen. */
     void printBriefly() {
+        shell.out().print(headline() + checksLine() + failures());
+    }
+
+    private String checksLine() {
         var checks = sweep.checks();
         long everywhere =
                 checks.stream().filter(check -> check.ran() == sweep.seeds()).count();
         long nowhere = checks.stream().filter(check -> check.ran() == 0).count();
-        shell.out()
-                .print(headline() + "Checks: " + everywhere + " ran in every seed, "
-                        + (checks.size() - everywhere - nowhere) + " in some, " + nowhere
-                        + " did not run; --verbose lists checks, probes and metrics\n\n" + failures());
+        return "Checks: " + everywhere + " ran in every seed, "
+                + (checks.size() - everywhere - nowhere) + " in some, " + nowhere
+                + " did not run; --verbose lists checks, probes and metrics\n\n";
     }
 
     private String headline() {
@@ -90,7 +93,7 @@ final class SweepPrinter {
         if (!sweep.requests().isEmpty()) {
             text.append(requests(sweep)).append(REQUESTS_NOTE);
         }
-        text.append(CheckTables.ofSweep(sweep.checks(), isVerbose));
+        text.append(isVerbose ? CheckTables.ofSweep(sweep.checks()) : checksLine());
         var table = TextTable.of(DataTable.of(sweep.metrics())
                 .text("", SweepResult.Metric::name)
                 .number("p50", metric -> formatPercentile(metric, 50))

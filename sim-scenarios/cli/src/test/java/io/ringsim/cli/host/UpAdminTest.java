@@ -91,6 +91,7 @@ class UpAdminTest {
     void theStatusShowsAStoppedNodeAtOnce() {
         admin("stop n2");
         assertThat(run("status").out()).containsPattern("DN +n2");
+        assertThat(run("admin pause n2").err()).contains("n2 is not running");
         admin("start n2");
         assertThat(run("status").out()).containsPattern("UN +n2");
         assertThat(run("admin start n2").exitCode()).isEqualTo(ExitCode.FAILED);
@@ -146,13 +147,21 @@ class UpAdminTest {
         "crash n9, no node n9",
         "heal n1, does not have this option",
         "clock --advance 3, 30s",
-        "pause n1 --delay 1s, --delay"
+        "pause n1 --delay 1s, --delay",
+        "repair n1 --keyspace kk, not a known keyspace",
+        "drain n1, ringsim up has no operation drain"
     })
     void badInputIsRejected(String arguments, String message) {
         var ran = run("admin " + arguments);
 
         assertThat(ran.exitCode()).isEqualTo(ExitCode.BAD_INPUT);
         assertThat(ran.err()).contains(message);
+    }
+
+    @Test
+    void anAddressWithoutARingIsNamedBeforeTheMissingToken() {
+        assertThat(CommandResult.with("admin", "heal", "--live", "127.0.0.1:1").err())
+                .contains("no ringsim up with a generated token has the admin address 127.0.0.1:1");
     }
 
     @ParameterizedTest

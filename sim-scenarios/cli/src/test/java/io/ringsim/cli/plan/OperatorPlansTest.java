@@ -136,6 +136,12 @@ class OperatorPlansTest {
     }
 
     @Test
+    void aPlanWarnsOfANewRack() {
+        assertThat(plan("add --rack eu-centrl-1a" + ZONES).out()).contains("! eu-centrl-1a is a new rack; ");
+        assertThat(plan("add --rack eu-central-1a" + ZONES).out()).doesNotContain("new rack");
+    }
+
+    @Test
     void aDeadDatacenterWithHalfOfTheNodesCanBeRemoved(@TempDir Path folder) throws IOException {
         var status = new StringBuilder();
         for (int i = 0; i < 6; i++) {

@@ -28,6 +28,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Every entry of the table of settings is read from every source, and reaches the settings of the nodes. */
@@ -170,6 +171,34 @@ class SettingSourcesTest {
                         .err())
                 .contains("--set model.ring_dealy=7s:1:1", "did you mean ring_delay?");
         assertThat(CommandResult.with(with(plan, ring, "--set=seed=7")).err()).contains("only the keys of model");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "--throughput=5MiB/s, stream_throughput_outbound=9MiB/s",
+        "--entire-sstable-throughput=5MiB/s, entire_sstable_stream_throughput_outbound=9MiB/s",
+        "--no-strict, consistent_range_movement=true",
+        "--bandwidth=5MiB/s, network.bandwidth=9MiB/s",
+        "--disk-read=5MiB/s, disk.read=9MiB/s",
+        "--disk-write=5MiB/s, disk.write=9MiB/s"
+    })
+    void anOptionAndAnOverrideOfTheSameValueAreRejected(String option, String override) {
+        var ring = CommandResult.captured("ring-after.txt");
+
+        var ran = CommandResult.with(
+                "plan", "add", "--replication=SimpleStrategy:2", "--ring", ring, option, "--set=model." + override);
+
+        assertThat(ran.err()).contains("sets the same value");
+        assertThat(ran.exitCode()).isEqualTo(2);
+    }
+
+    @Test
+    void aReleaseSelectsTheProfileOfItsVersion() {
+        var ring = CommandResult.captured("ring-after.txt");
+
+        assertThat(writtenBy("import", "ring", ring, "--replication=SimpleStrategy:2", "--profile=4.1.3")
+                        .profile())
+                .hasToString("4.1");
     }
 
     private static String[] with(String[] command, String... more) {

@@ -38,7 +38,7 @@ class ReplayCommandTest {
         CommandResult ran = CommandResult.with("replay", run(1).toString());
 
         assertThat(ran.exitCode()).as(ran.out() + ran.err()).isZero();
-        assertThat(ran.out()).matches("Equal: \\d+ events\\.\n");
+        assertThat(ran.out()).matches("Equal: \\d+ logged events\\.\n");
     }
 
     @Test

@@ -522,8 +522,15 @@ public final class EmbeddedRing implements AutoCloseable {
         }
     }
 
-    /** Holds back all messages and client requests to and from a node until it resumes. Its peers do not mark it DOWN. */
+    /**
+     * Holds back all messages and client requests to and from a node until it resumes. Its peers do not mark it DOWN.
+     *
+     * @throws IllegalStateException if the node is not running
+     */
     public void pause(int number) {
+        if (!running.containsKey(node(number))) {
+            throw new IllegalStateException(node(number) + " is not running; start the node before you pause it");
+        }
         faults.delays().pause(node(number));
     }
 

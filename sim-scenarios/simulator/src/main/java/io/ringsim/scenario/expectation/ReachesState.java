@@ -77,8 +77,10 @@ public record ReachesState(NodeId node, NodeState state, Optional<Duration> with
                     .since(within.filter(late -> late.compareTo(run.ring().now()) < 0));
         }
         boolean isInTime = !TimeLimits.isLate(last.at(), within);
-        return new Finding(name, isInTime, isInTime, "since " + TimeLimits.format(last.at()))
-                .since(isInTime ? Optional.of(last.at()) : within);
+        var detail = isInTime
+                ? "since " + TimeLimits.format(last.at())
+                : "only since " + TimeLimits.format(last.at()) + "; within counts from the start of the run";
+        return new Finding(name, isInTime, isInTime, detail).since(isInTime ? Optional.of(last.at()) : within);
     }
 
     @Override

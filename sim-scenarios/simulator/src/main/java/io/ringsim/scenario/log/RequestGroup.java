@@ -180,7 +180,7 @@ public record RequestGroup(Dimension by, String name, RequestStats stats, List<O
                 .count();
         return label() + " failed intermittently for " + seconds(until.minus(from)) + ", from " + seconds(from) + " to "
                 + seconds(until) + " (" + Amounts.percentage((double) failed.size() / meanwhile)
-                + " of its requests, longest outage " + seconds(longest.length()) + ")";
+                + " of its requests in that time, longest outage " + seconds(longest.length()) + ")";
     }
 
     private static String seconds(Duration time) {

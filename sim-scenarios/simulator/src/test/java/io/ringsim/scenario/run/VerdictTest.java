@@ -138,6 +138,16 @@ class VerdictTest {
     }
 
     @Test
+    void aStateThatIsReachedLateSaysFromWhenTheDeadlineCounts() {
+        var late = run("""
+            timeline: [{ at: 10s, do: bootstrap, node: n6 }]
+            expect: [{ node: n6, state: NORMAL, within: 2s }]
+            """);
+
+        assertThat(late.reason()).matches("n6 is NORMAL within 2s: only since .*from the start of the run");
+    }
+
+    @Test
     void aSlowOperationThatReachesALimitIsUndecided() {
         var open = run(SLOW + """
             expect:
