@@ -48,7 +48,8 @@ public record Repair(NodeId node, RepairOptions options) implements Request {
                             "end_token",
                             Kind.TOKEN,
                             "end of the range to repair; the range must lie within one range of the node",
-                            "42")),
+                            "42"),
+                    Field.flag("incremental", "not supported: every repair is a full repair")),
             Repair::read);
 
     private static Request read(Arguments values) {
@@ -65,7 +66,8 @@ public record Repair(NodeId node, RepairOptions options) implements Request {
                         values.flag("preview"),
                         values.nodes("hosts"),
                         values.tokens("start_token"),
-                        values.tokens("end_token")));
+                        values.tokens("end_token"),
+                        values.flag("incremental")));
     }
 
     @Override

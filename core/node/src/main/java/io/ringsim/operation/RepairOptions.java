@@ -9,7 +9,7 @@ import java.util.Optional;
 import org.apiguardian.api.API;
 
 /**
- * The options of a repair, corresponding to those of {@code nodetool repair}. Every repair is a full repair. Immutable.
+ * The options of a repair, corresponding to those of {@code nodetool repair}. Immutable.
  *
  * @param keyspaces the keyspaces to repair; empty for all
  * @param datacenters the datacenters whose replicas take part; empty for all
@@ -20,6 +20,7 @@ import org.apiguardian.api.API;
  * @param start the exclusive start token of the range to repair ({@code -st}), as a single element; empty for all
  *     ranges
  * @param end the inclusive end token of the range to repair ({@code -et}), as a single element; empty for all ranges
+ * @param isIncremental whether to repair only unrepaired data; not supported, so such a request is rejected
  */
 @API(status = API.Status.EXPERIMENTAL)
 public record RepairOptions(
@@ -30,7 +31,8 @@ public record RepairOptions(
         boolean isPreview,
         List<NodeId> hosts,
         List<Token> start,
-        List<Token> end) {
+        List<Token> end,
+        boolean isIncremental) {
     /** Determines how many replicas of a range build their Merkle trees at the same time. */
     public enum Parallelism {
         /** All replicas at once. */
@@ -43,7 +45,7 @@ public record RepairOptions(
 
     /** A full, parallel repair of all keyspaces and ranges of the node. */
     public static final RepairOptions ALL = new RepairOptions(
-            List.of(), List.of(), false, Parallelism.PARALLEL, false, List.of(), List.of(), List.of());
+            List.of(), List.of(), false, Parallelism.PARALLEL, false, List.of(), List.of(), List.of(), false);
 
     /** Creates the options with unmodifiable copies of the lists. */
     public RepairOptions {
@@ -61,24 +63,30 @@ public record RepairOptions(
 
     /** {@return a copy with the given parallelism} */
     public RepairOptions with(Parallelism other) {
-        return new RepairOptions(keyspaces, datacenters, isPrimaryOnly, other, isPreview, hosts, start, end);
+        return new RepairOptions(
+                keyspaces, datacenters, isPrimaryOnly, other, isPreview, hosts, start, end, isIncremental);
     }
 
     /** {@return a copy that only reports mismatches, without streaming} */
     public RepairOptions asPreview() {
-        return new RepairOptions(keyspaces, datacenters, isPrimaryOnly, parallelism, true, hosts, start, end);
+        return new RepairOptions(
+                keyspaces, datacenters, isPrimaryOnly, parallelism, true, hosts, start, end, isIncremental);
     }
 
     /** {@return a copy that repairs only the given keyspaces, or all if the list is empty} */
     public RepairOptions ofKeyspaces(List<String> names) {
-        return new RepairOptions(names, datacenters, isPrimaryOnly, parallelism, isPreview, hosts, start, end);
+        return new RepairOptions(
+                names, datacenters, isPrimaryOnly, parallelism, isPreview, hosts, start, end, isIncremental);
     }
 
     /**
-     * Returns the reason why the options are invalid, or empty if the repair can
+     * Returns the reason why the options are invalid in Cassandra or unsupported in RingSim, or empty if the repair can
      * start.
      */
     Optional<String> rejectionReason(NodeId node, Location location, List<TokenRange> owned) {
+        if (isIncremental) {
+            return Optional.of("incremental repair is not supported; omit incremental to run a full repair");
+        }
         if (!datacenters.isEmpty() && !hosts.isEmpty()) {
             return Optional.of("Cannot combine -dc and -hosts options.");
         }

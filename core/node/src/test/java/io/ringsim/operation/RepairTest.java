@@ -123,6 +123,11 @@ class RepairTest {
                     .containsExactly(new Operation.Refused("Cannot combine -dc and -hosts options."));
             assertThat(ring.operate("n1", filled(Map.of("start_token", "7", "end_token", "7"))))
                     .containsExactly(new Operation.Refused("Start and end tokens must be different."));
+            assertThat(ring.operate("n1", filled(Map.of("incremental", "true"))))
+                    .singleElement()
+                    .extracting(Operation.Outcome::reason)
+                    .asString()
+                    .startsWith("incremental repair is not supported");
         }
     }
 

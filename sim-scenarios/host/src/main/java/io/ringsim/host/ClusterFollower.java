@@ -84,7 +84,15 @@ final class ClusterFollower {
 
     private static final Duration REPAIR_RETRY = Duration.ofMinutes(1);
     private static final RepairOptions PRIMARY_RANGES = new RepairOptions(
-            List.of(), List.of(), true, RepairOptions.Parallelism.PARALLEL, false, List.of(), List.of(), List.of());
+            List.of(),
+            List.of(),
+            true,
+            RepairOptions.Parallelism.PARALLEL,
+            false,
+            List.of(),
+            List.of(),
+            List.of(),
+            false);
 
     private final ActorContext<Command> context;
     private final ActorRef<RingHost.Command> host;

@@ -109,7 +109,8 @@ final class RequestSteps {
                 entry("primary_range", flag(options.isPrimaryOnly())),
                 entry("sequential", flag(options.parallelism() == RepairOptions.Parallelism.SEQUENTIAL)),
                 entry("dc_parallel", flag(options.parallelism() == RepairOptions.Parallelism.DATACENTER_PARALLEL)),
-                entry("preview", flag(options.isPreview())));
+                entry("preview", flag(options.isPreview())),
+                entry("incremental", flag(options.isIncremental())));
     }
 
     private static String flag(boolean isSet) {
