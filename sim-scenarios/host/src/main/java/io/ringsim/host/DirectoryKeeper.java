@@ -6,6 +6,8 @@ import akka.actor.typed.javadsl.Behaviors;
 import io.ringsim.ring.NodeId;
 import io.ringsim.runtime.Clock;
 import io.ringsim.runtime.Randomness;
+import io.ringsim.storage.commitlog.CommitLog;
+import io.ringsim.storage.disk.Disk;
 import io.ringsim.storage.disk.Reserve;
 import java.io.IOException;
 import java.time.Duration;
@@ -56,6 +58,32 @@ final class DirectoryKeeper {
                 return Behaviors.same();
             });
         });
+    }
+
+    /**
+     * Fsyncs the commit logs that the previous process has left. A killed process leaves acknowledged writes in the page cache,
+     * and the nodes replay them only after the host has joined its cluster, which can take indefinitely.
+     */
+    void syncCommitLogs() throws IOException {
+        for (var root : disks.roots(settings.directory())) {
+            for (var node : DirectoryIdentities.nodes(settings, disks)) {
+                try {
+                    syncSegments(root.disks().of(node).disk());
+                } catch (IOException failed) {
+                    LOG.warn("{} cannot fsync its commit log before the replay: {}", node, failed.getMessage());
+                }
+            }
+        }
+    }
+
+    private static void syncSegments(Disk disk) throws IOException {
+        for (var name : disk.list("commitlog")) {
+            if (CommitLog.isSegment(name)) {
+                try (var segment = disk.open("commitlog/" + name)) {
+                    segment.force(true);
+                }
+            }
+        }
     }
 
     /**

@@ -181,6 +181,7 @@ final class HostActor extends AbstractBehavior<Command> {
         this.supervisor = supervisor;
         this.disks = parts.disks();
         this.directories = new DirectoryKeeper(settings, disks, system);
+        directories.syncCommitLogs();
         this.hooks = parts.nodes();
         this.starts = new NodeStartup(settings, disks, system);
         this.layer = ClusterLayer.create(

@@ -87,6 +87,26 @@ class HostsSuiteTest {
         assertThat(check(run, check).status()).isEqualTo(CheckResult.Status.PASSED);
     }
 
+    /** Found by seed 18 of the suite: the host waited for its peers, and had not yet replayed the commit log. */
+    @Tag("full")
+    @Test
+    void aPowerLossSoonAfterTheRestartOfAKilledHostLosesNoOldWrites() {
+        var run = run(parse("""
+            ringsim: 1
+            hosts: { count: 3, seeds: 3, nodes: 1, num_tokens: 4 }
+            keyspaces:
+              shop: { replication: { class: NetworkTopologyStrategy, dc1: 3 }, tables: { orders: { rows: 10, row: 10B } } }
+            model: { commitlog_sync: periodic(10s) }
+            workload: { transport: cql, clients: 2, rate: 8/s, for: 1m30s }
+            timeline:
+              - { at: 29s, fault: kill, node: host1, restart_after: 20s }
+              - { at: 29s, fault: kill, node: [host2, host3], restart_after: 30s }
+              - { at: 50s, fault: crash, node: host1, restart_after: 1s }
+            """), 42);
+
+        assertThat(run.outcome()).as(run.reason()).isEqualTo(RunResult.Verdict.PASSED);
+    }
+
     @Tag("full")
     @ParameterizedTest
     @ValueSource(strings = {"replacement-misses-writes", "removal-misses-writes"})
