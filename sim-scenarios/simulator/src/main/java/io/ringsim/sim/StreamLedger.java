@@ -30,8 +30,8 @@ public final class StreamLedger {
 
     private final List<Entry> entries = new ArrayList<>();
 
-    /** The sessions that are prepared and have not ended, for each node. */
-    private final SortedMap<NodeId, SortedSet<String>> open = new TreeMap<>();
+    /** The sessions that are prepared and have not ended, for each node. A plan can have several with one peer. */
+    private final SortedMap<NodeId, List<String>> open = new TreeMap<>();
 
     /** The sessions that one end never reported, because its process stopped first. */
     private final SortedSet<String> interrupted = new TreeSet<>();
@@ -54,8 +54,8 @@ public final class StreamLedger {
         interrupted.add(session(prepared.plan(), node, prepared.peer()));
     }
 
-    private SortedSet<String> openAt(NodeId node) {
-        return open.computeIfAbsent(node, any -> new TreeSet<>());
+    private List<String> openAt(NodeId node) {
+        return open.computeIfAbsent(node, any -> new ArrayList<>());
     }
 
     private static String session(String plan, NodeId node, NodeId peer) {
