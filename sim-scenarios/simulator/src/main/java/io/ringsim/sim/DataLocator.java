@@ -12,6 +12,7 @@ import io.ringsim.ring.Token;
 import io.ringsim.ring.TokenRange;
 import io.ringsim.ring.TokenRing;
 import io.ringsim.storage.Coverage;
+import io.ringsim.workload.Attempt;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -60,6 +61,16 @@ record DataLocator(SimulatedRing ring, TokenRing members, ReplicationStrategy re
         }
         var current = replication.replicas(members, token);
         return current.size() > 1 ? current : first;
+    }
+
+    /** Returns whether a replica should have got a write from its coordinator, and not by a later stream. */
+    boolean isDueFromCoordinator(Attempt write, NodeId replica) {
+        return write.wasKnownReplica(replica)
+                && ring.operations().stream()
+                        .noneMatch(operation -> operation.is(Replace.class)
+                                && operation.isBegun()
+                                && operation.node().equals(replica)
+                                && operation.started().compareTo(write.began()) > 0);
     }
 
     /** Returns the violation for the initial data that a node lacks in its ranges, if there is any. */

@@ -317,14 +317,10 @@ final class ReplicaData {
     private DataLocation locate(TokenRing members, Attempt write, NodeId replica) {
         var table = clients.table();
         var key = table.keys().get(write.request().key());
-        boolean isReplaced = ring.operations().stream()
-                .anyMatch(operation -> operation.is(Replace.class)
-                        && operation.isBegun()
-                        && operation.node().equals(replica)
-                        && operation.started().compareTo(write.began()) > 0);
-        var senders = write.wasKnownReplica(replica) && !isReplaced
+        var locator = new DataLocator(ring, members, table.replication(), table.table());
+        var senders = locator.isDueFromCoordinator(write, replica)
                 ? List.of(write.coordinator())
-                : new DataLocator(ring, members, table.replication(), table.table()).sources(key.token(), replica);
+                : locator.sources(key.token(), replica);
         return locate(members, write.request().key()).sentBy(senders, replica);
     }
 

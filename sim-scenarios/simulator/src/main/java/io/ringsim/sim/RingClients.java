@@ -175,7 +175,8 @@ public final class RingClients {
     /** Records the location of an anomaly, and returns the anomaly with the location in its message. */
     Anomaly locate(Anomaly anomaly, DataLocation location) {
         var message = Violation.at(location, anomaly.message()).message();
-        var located = new Anomaly(anomaly.kind(), anomaly.at(), anomaly.key(), message, anomaly.toleranceReason());
+        var located = new Anomaly(
+                anomaly.kind(), anomaly.at(), anomaly.key(), message, anomaly.toleranceReason(), anomaly.missed());
         locations.put(located, location);
         return located;
     }

@@ -1,6 +1,5 @@
 package io.ringsim.sim;
 
-import io.ringsim.check.DataLocation;
 import io.ringsim.data.Amounts;
 import io.ringsim.data.Key;
 import io.ringsim.data.Partition;
@@ -171,10 +170,14 @@ final class Workloads {
                 .filter(any -> Clients.name(any).equals(anomaly.key()))
                 .findFirst()
                 .orElseThrow();
-        var replicas = table.replication().replicas(views.latest(), key.token());
-        var location = DataLocation.of(tableOf(clients, key), key, views.latest(), replicas);
-        for (var replica : replicas) {
-            location = location.sentBy(ring.streams().sources(table.table().keyspace(), key.token(), replica), replica);
+        var locator = new DataLocator(ring, views.latest(), table.replication(), tableOf(clients, key));
+        var location = locator.of(key);
+        for (var replica : location.replicas()) {
+            // The message already says which replicas the coordinator did not reach.
+            if (anomaly.missed().stream().noneMatch(write -> locator.isDueFromCoordinator(write, replica))) {
+                location = location.sentBy(
+                        ring.streams().sources(table.table().keyspace(), key.token(), replica), replica);
+            }
         }
         return new Clients.AnomalyDetected(clients.locate(anomaly, location));
     }

@@ -1,6 +1,7 @@
 package io.ringsim.workload;
 
 import java.time.Duration;
+import java.util.Optional;
 
 /**
  * A response that contradicts earlier responses or the requested consistency level. Immutable.
@@ -9,8 +10,15 @@ import java.time.Duration;
  * @param key the key's name, as in {@link History#keys}
  * @param message a description of the requests involved: clients, values, times, coordinators and responding replicas
  * @param toleranceReason the reason why the settings permit this anomaly; empty if they do not
+ * @param missed the acknowledged write that a read should have seen, if there is one
  */
-public record Anomaly(Kind kind, Duration at, String key, String message, String toleranceReason) {
+public record Anomaly(
+        Kind kind, Duration at, String key, String message, String toleranceReason, Optional<Attempt> missed) {
+    /** Creates an anomaly that is not about one missed write. */
+    Anomaly(Kind kind, Duration at, String key, String message, String toleranceReason) {
+        this(kind, at, key, message, toleranceReason, Optional.empty());
+    }
+
     /** The kinds of anomalies. */
     public enum Kind {
         /** A read returned an older value or nothing, although it was guaranteed to see a write. */

@@ -3,6 +3,7 @@ package io.ringsim.workload;
 import io.ringsim.workload.Attempt.Found;
 import io.ringsim.workload.Register.Contradiction;
 import io.ringsim.workload.Register.Floor;
+import io.ringsim.workload.Register.Guaranteed;
 import io.ringsim.workload.WorkloadRequest.Read;
 import io.ringsim.workload.WorkloadRequest.Write;
 import java.util.ArrayList;
@@ -23,6 +24,10 @@ final class ConsistencyChecker {
     private final List<Register> registers = new ArrayList<>();
     private final Map<Long, Attempt> open = new TreeMap<>();
     private final Map<Long, Floor> floors = new TreeMap<>();
+
+    /** The losses that have occurred during each open attempt. */
+    private final Map<Long, List<Register.Loss>> losses = new TreeMap<>();
+
     private final List<Attempt> attempts = new ArrayList<>();
     private final List<Anomaly> anomalies = new ArrayList<>();
     private final List<String> unread = new ArrayList<>();
@@ -42,7 +47,7 @@ final class ConsistencyChecker {
     void began(Attempt attempt) {
         open.put(attempt.request().number(), attempt);
         if (attempt.request() instanceof Write write) {
-            register(attempt).write(write.version(), attempt);
+            register(attempt).write(write.version(), attempt, List.of());
         } else {
             floors.put(attempt.request().number(), register(attempt).floor(attempt, overlap));
         }
@@ -52,8 +57,9 @@ final class ConsistencyChecker {
     Optional<Anomaly> ended(Attempt attempt) {
         open.remove(attempt.request().number());
         attempts.add(attempt);
+        var lost = Objects.requireNonNullElse(losses.remove(attempt.request().number()), List.<Register.Loss>of());
         if (attempt.request() instanceof Write write) {
-            register(attempt).write(write.version(), attempt);
+            register(attempt).write(write.version(), attempt, lost);
             return Optional.empty();
         }
         var floor = Objects.requireNonNullElse(floors.remove(attempt.request().number()), NO_FLOOR);
@@ -61,7 +67,7 @@ final class ConsistencyChecker {
             return Optional.empty();
         }
         var anomaly = register(attempt)
-                .read(attempt, found, floor)
+                .read(attempt, found, floor, lost)
                 .map(contradiction -> anomaly(attempt, found, contradiction));
         anomaly.ifPresent(anomalies::add);
         return anomaly;
@@ -98,7 +104,10 @@ final class ConsistencyChecker {
                 key,
                 (readsLast ? "in the final read after the workload, " : "")
                         + AnomalyMessages.of(read, found, key, contradiction),
-                contradiction.toleranceReason());
+                contradiction.toleranceReason(),
+                Optional.ofNullable(contradiction.missing())
+                        .map(Guaranteed::proof)
+                        .filter(proof -> proof.request() instanceof Write));
     }
 
     /** Records that the workload has ended, so that all further reads are final reads. */
@@ -117,6 +126,7 @@ final class ConsistencyChecker {
         open.forEach((number, attempt) -> {
             if (attempt.request().key() == key) {
                 floors.computeIfPresent(number, (any, floor) -> floor.after(loss));
+                losses.computeIfAbsent(number, any -> new ArrayList<>()).add(loss);
             }
         });
     }

@@ -7,6 +7,7 @@ import io.ringsim.workload.Attempt.Indeterminate;
 import io.ringsim.workload.Attempt.Refused;
 import io.ringsim.workload.ReplicaOverlap.Reach;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Optional;
@@ -53,6 +54,10 @@ final class Register {
         /** After a loss that spared the quorums, the guarantee also rests on replicas that are not in its proof. */
         private boolean affects(Guaranteed known) {
             return isAffected.test(known.proof()) || known.possibleLosses() > known.quorumLosses();
+        }
+
+        private Guaranteed applyTo(Guaranteed known) {
+            return affects(known) ? known.after(this) : known;
         }
     }
 
@@ -109,8 +114,12 @@ final class Register {
     private final Map<Reach, Guaranteed> guaranteed = new LinkedHashMap<>();
     private final NavigableSet<Version> missed = new TreeSet<>();
 
-    /** Records the start or end of a write. Its value may be read as soon as the write has started. */
-    void write(Version version, Attempt attempt) {
+    /**
+     * Records the start or end of a write. Its value may be read as soon as the write has started.
+     *
+     * @param losses the losses that occurred while the attempt was open
+     */
+    void write(Version version, Attempt attempt, List<Loss> losses) {
         var all = written.computeIfAbsent(version.number(), any -> new Written(version, attempt));
         all.take(attempt);
         if (version.isDeletion() && all.mayBeRead()) {
@@ -119,15 +128,20 @@ final class Register {
             deletions.remove(version);
         }
         if (attempt.result() instanceof Acknowledged) {
-            know(version, attempt);
+            know(version, attempt, losses);
         }
     }
 
-    private void know(Version version, Attempt proof) {
+    /** A replica can respond and then lose its copy before the response reaches the client. */
+    private void know(Version version, Attempt proof, List<Loss> losses) {
         var reach = reach(proof);
         var before = guaranteed.get(reach);
         if (before == null || before.possibleLosses() > 0 || version.compareTo(before.version()) > 0) {
-            guaranteed.put(reach, new Guaranteed(version, proof, 0, 0, ""));
+            var known = new Guaranteed(version, proof, 0, 0, "");
+            for (var loss : losses) {
+                known = loss.applyTo(known);
+            }
+            guaranteed.put(reach, known);
         }
     }
 
@@ -183,13 +197,13 @@ final class Register {
 
     /** Tolerates the loss of the guaranteed versions whose proof is affected. */
     void tolerate(Loss loss) {
-        guaranteed.replaceAll((reach, known) -> loss.affects(known) ? known.after(loss) : known);
+        guaranteed.replaceAll((reach, known) -> loss.applyTo(known));
     }
 
     /**
      * Checks that a finished read returned its floor or a newer version. Each missing version is reported only once.
      */
-    Optional<Contradiction> read(Attempt read, Found found, Floor floor) {
+    Optional<Contradiction> read(Attempt read, Found found, Floor floor, List<Loss> losses) {
         var source = written.get(found.value());
         if (source == null && found.value() != Found.NOTHING) {
             return Optional.of(new Contradiction(Anomaly.Kind.NOT_WRITTEN, null, null, ""));
@@ -199,7 +213,7 @@ final class Register {
         }
         var seen = source == null ? null : source.version;
         if (seen != null) {
-            know(seen, read);
+            know(seen, read, losses);
         }
         boolean isFirm = isMissing(floor.firm(), seen);
         var missing = isFirm ? floor.firm() : isMissing(floor.weak(), seen) ? floor.weak() : null;

@@ -197,6 +197,21 @@ class ConsistencyCheckerTest {
     }
 
     @Test
+    void aReplicaCanLoseAWriteWhileItsAcknowledgementIsOnTheWayToTheClient() {
+        var first = begin(1, value(1, 1, ConsistencyLevel.QUORUM));
+        checker.tolerateLoss(0, lossOn("n1", false));
+        end(first, DONE);
+        assertThat(quorumFinds(Found.NOTHING)).contains(Kind.LOST);
+        assertThat(history().anomalies()).singleElement().matches(Anomaly::isTolerated);
+
+        var second = begin(1, value(2, 2, ConsistencyLevel.QUORUM));
+        checker.tolerateLoss(0, lossOn("n3", false));
+        end(second, DONE);
+        assertThat(quorumFinds(1)).contains(Kind.LOST);
+        assertThat(history().anomalies()).hasSize(2).last().matches(anomaly -> !anomaly.isTolerated());
+    }
+
+    @Test
     void aLossThatSparesTheQuorumsIsToleratedOnlyAfterASecondLoss() {
         write(1, DONE);
         checker.tolerateLoss(0, lossOn("n1", true));

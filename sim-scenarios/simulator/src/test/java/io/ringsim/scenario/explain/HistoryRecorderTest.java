@@ -227,4 +227,18 @@ class HistoryRecorderTest {
         var codec = new WireCodec(1 << 20);
         assertThat(codec.read(RunResult.class, codec.write(run.result()))).isEqualTo(run.result());
     }
+
+    @Test
+    void aStaleReadDoesNotBlameAnEarlierStreamForAWriteThatANodeMissed() {
+        var run = Run.of(RING.replace("nodes: 3", "nodes: 4") + """
+                model: { max_hint_window: 0s, ring_delay: 5s, storage: { gc_grace: 1s } }
+                workload: { clients: 1, rate: 2/s, mix: { writes: 30%, deletes: 30% }, keys: { count: 30 } }
+                timeline:
+                  - { at: 1s, do: decommission, node: n4 }
+                  - { at: 60s, fault: crash, node: n3, restart_after: 60s }
+                  - { at: 3m, do: flush, node: n1 }
+                """);
+
+        assertThat(run.result().reason()).contains("had deleted it").matches(".*, replicas n\\d, n\\d, n\\d]");
+    }
 }
