@@ -110,7 +110,7 @@ public sealed class TestRing implements AutoCloseable permits JupiterRing {
         int nodes = definition.datacenters.size();
         if (distinct("datacenters", List.of(names)).size() > nodes) {
             throw new IllegalArgumentException(
-                    "a ring of " + nodes + " nodes needs 1 to " + nodes + " datacenters, not " + List.of(names));
+                    "each datacenter needs a node; found nodes = " + nodes + " and datacenters = " + List.of(names));
         }
         return with(copy -> copy.datacenters = IntStream.range(0, nodes)
                 .mapToObj(index -> names[index % names.length])

@@ -88,7 +88,7 @@ class DatacentersTest {
     @Test
     void aLayoutWithAnEmptyDatacenterOrWithoutTokensIsRejected() {
         assertThatThrownBy(() -> TestRing.ofNodes(1).datacenters("east", "west"))
-                .hasMessageContaining("needs 1 to 1 datacenters");
+                .hasMessageContaining("each datacenter needs a node; found nodes = 1");
         assertThatThrownBy(() -> TestRing.ofNodes(2).datacenters("east", "east"))
                 .hasMessageContaining("distinct");
         assertThatThrownBy(() -> TestRing.ofNodes(2).vnodes(0)).hasMessageContaining("vnodes (0)");

@@ -172,7 +172,7 @@ final class ScenarioSweep {
         }
         if (outdated > 0) {
             log("not reusing " + Amounts.count(outdated, "result")
-                    + ": the scenario, a plug-in or the build has changed");
+                    + " from an earlier sweep: the scenario, a plug-in or the build has changed");
         }
         if (damaged > 0) {
             log("not reusing " + Amounts.count(damaged, "result") + ": the saved file is damaged");

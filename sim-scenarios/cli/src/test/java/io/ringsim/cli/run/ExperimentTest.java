@@ -283,7 +283,7 @@ class ExperimentTest {
         Files.writeString(file, SCENARIO.replace("8MiB", "9MiB"));
 
         assertThat(run("--seeds=1..3", "--keep=1").err())
-                .contains("not reusing 3 results: the scenario")
+                .contains("not reusing 3 results from an earlier sweep: the scenario")
                 .doesNotContain("damaged");
         assertThat(runs).hasValue(3);
         assertThat(links("grow/experiment.html")).containsExactly(folder.resolve("grow/1/report.html"));

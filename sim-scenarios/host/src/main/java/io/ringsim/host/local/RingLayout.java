@@ -40,7 +40,8 @@ public record RingLayout(int nodes, List<String> sequence, List<String> racks, i
         }
         if (sequence.isEmpty() || sequence.size() > nodes) {
             throw new IllegalArgumentException(
-                    "a ring of " + nodes + " nodes needs 1 to " + nodes + " datacenters, not " + sequence);
+                    "a ring needs at least one datacenter, and a node in each; found nodes = " + nodes
+                            + " and datacenters = " + sequence);
         }
         checkNames("racks", racks);
     }

@@ -238,6 +238,7 @@ public final class ScenarioReader {
         modelKeys.ifPresent(
                 map -> ModelReader.checkAllocator(map, model, known.ring().partitioner()));
         timelineReader.check(timeline, workloads);
+        timelineReader.checkTimes(limits.virtual());
         timelineReader.checkNeeds(
                 membership, !(keys.value("profile").orElse(null) instanceof Yaml.Sequence) || keys.has("membership"));
         return new Scenario(

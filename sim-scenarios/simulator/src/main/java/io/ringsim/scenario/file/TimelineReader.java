@@ -1,5 +1,6 @@
 package io.ringsim.scenario.file;
 
+import io.ringsim.data.Amounts;
 import io.ringsim.input.MalformedText;
 import io.ringsim.input.SourceSpan;
 import io.ringsim.input.Suggestion;
@@ -394,7 +395,7 @@ final class TimelineReader {
                     known.problems(),
                     step.place(),
                     kinds.isEmpty() ? "the step has neither do nor fault" : "the step has both do and fault",
-                    "use do: bootstrap or fault: crash");
+                    kinds.isEmpty() ? "use do: bootstrap or fault: crash" : "split it into two steps");
             step.forEach((key, value) -> {});
             return Optional.empty();
         }
@@ -548,6 +549,22 @@ final class TimelineReader {
                         known.problems().warning(place, problem, need.remedy());
                     }
                 });
+            }
+        });
+    }
+
+    /** Warns about each item whose time is later than the limit of virtual time. */
+    void checkTimes(Duration limit) {
+        entries.forEach((place, steps) -> {
+            if (steps.stream()
+                    .anyMatch(step ->
+                            step.start() instanceof Step.At at && at.time().compareTo(limit) > 0)) {
+                known.problems()
+                        .warning(
+                                place,
+                                "the run ends at its limit of " + Amounts.duration(limit)
+                                        + " before it reaches this step",
+                                "use an earlier time, or raise limits.virtual");
             }
         });
     }

@@ -86,6 +86,13 @@ class RunbookLanguageTest {
     }
 
     @Test
+    void aStepAfterTheLimitOfVirtualTimeGetsAWarning() {
+        read("timeline: [{ at: 30d, do: flush, node: n1 }, { at: 400d, do: decommission, node: n2 }]");
+
+        assertThat(problems.warnings()).singleElement().asString().contains("limit of 30d", "raise limits.virtual");
+    }
+
+    @Test
     void aRunbookWithANewDatacenterRuns() {
         var scenario = read("""
             timeline:
