@@ -9,6 +9,7 @@ import io.ringsim.runtime.Randomness;
 import io.ringsim.storage.NodeRecordFile;
 import io.ringsim.storage.commitlog.CommitLog;
 import io.ringsim.storage.disk.Disk;
+import io.ringsim.storage.engine.StorageEngine;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -114,7 +115,8 @@ public final class DirectoryIdentities {
                 var path = root.path().resolve(node.value());
                 var disk = root.disks().of(node);
                 places.add(new Place(node.value(), path.resolve("data"), disk, "data/", root.hasData()));
-                places.add(new Place(node.value(), path.resolve("commitlog"), disk, LOG, root.hasCommitLog()));
+                places.add(new Place(
+                        node.value(), path.resolve(StorageEngine.LOG_DIRECTORY), disk, LOG, root.hasCommitLog()));
             }
         }
         for (var place : places) {

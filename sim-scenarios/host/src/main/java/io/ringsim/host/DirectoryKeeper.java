@@ -9,6 +9,7 @@ import io.ringsim.runtime.Randomness;
 import io.ringsim.storage.commitlog.CommitLog;
 import io.ringsim.storage.disk.Disk;
 import io.ringsim.storage.disk.Reserve;
+import io.ringsim.storage.engine.StorageEngine;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
@@ -77,9 +78,9 @@ final class DirectoryKeeper {
     }
 
     private static void syncSegments(Disk disk) throws IOException {
-        for (var name : disk.list("commitlog")) {
+        for (var name : disk.list(StorageEngine.LOG_DIRECTORY)) {
             if (CommitLog.isSegment(name)) {
-                try (var segment = disk.open("commitlog/" + name)) {
+                try (var segment = disk.open(StorageEngine.LOG_DIRECTORY + "/" + name)) {
                     segment.force(true);
                 }
             }

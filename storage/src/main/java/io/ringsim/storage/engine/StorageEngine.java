@@ -46,7 +46,9 @@ import java.util.function.Consumer;
  * all durable writes.
  */
 public final class StorageEngine implements Closeable {
-    static final String LOG_DIRECTORY = "commitlog";
+    /** The directory of the commit log on the engine's disk. */
+    public static final String LOG_DIRECTORY = "commitlog";
+
     private static final Duration CHECK_INTERVAL = Duration.ofSeconds(1);
 
     /** The key and row caches of all tables share half as much as the memtables may use, and at least this many bytes. */
