@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -20,34 +21,31 @@ class PagesTest {
 
     @Test
     void theReadmeQuotesTheBenchmarks() {
-        var benchmarks = Repository.read("docs/benchmarks.md");
-        // An empty first cell continues the case of the row above.
-        var cases = Pattern.compile("(?m)^\\| ([^|]+) \\|.*(\n\\| \\|.*)*");
+        var quoted = results("README.md", "Measured results");
 
-        assertThat(results("README.md")).hasSizeGreaterThan(2).allSatisfy(result -> {
-            var rows = cases.matcher(benchmarks)
-                    .results()
-                    .filter(found -> found.group(1).equals(result.name()))
-                    .flatMap(found -> found.group().lines());
-            boolean baselineIsInTable = benchmarks.contains("| " + result.baseline() + " |");
-
-            assertThat(benchmarks).contains(result.baseline());
-            assertThat(rows)
-                    .filteredOn(row -> !baselineIsInTable || row.contains(result.baseline()))
-                    .anyMatch(row -> row.contains("| " + result.ratio() + " |"));
-        });
-        assertThat(results("docs/zh/README.md"))
-                .map(result -> result.ratio().replace("至", "to"))
-                .isEqualTo(results("README.md").stream().map(Result::ratio).toList());
+        assertThat(quoted).hasSizeGreaterThan(4).isEqualTo(results("docs/benchmarks.md", "Summary"));
+        assertThat(numbers(results("docs/zh/README.md", "实测结果"))).isEqualTo(numbers(quoted));
     }
 
-    private record Result(String name, String baseline, String ratio) {}
+    /** Returns the rows of the table in a section. */
+    private static List<String> results(String page, String heading) {
+        return Repository.read(page)
+                .lines()
+                .dropWhile(line -> !line.equals("## " + heading))
+                .dropWhile(line -> !line.startsWith("|"))
+                .takeWhile(line -> line.startsWith("|"))
+                .toList();
+    }
 
-    private static List<Result> results(String page) {
-        return Pattern.compile("(?m)^\\| `\\w+` \\| (.*) \\| (.*) \\| (.*) \\|$")
-                .matcher(Repository.read(page))
-                .results()
-                .map(row -> new Result(row.group(1), row.group(2), row.group(3)))
+    /** Returns the numbers in each row, sorted because a translation may change their order. */
+    private static List<List<String>> numbers(List<String> rows) {
+        var number = Pattern.compile("\\d+([.,]\\d+)*");
+        return rows.stream()
+                .map(row -> number.matcher(row)
+                        .results()
+                        .map(MatchResult::group)
+                        .sorted()
+                        .toList())
                 .toList();
     }
 

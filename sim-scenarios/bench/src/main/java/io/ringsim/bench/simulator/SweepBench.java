@@ -33,7 +33,6 @@ public final class SweepBench implements Bench {
     private static final String SCENARIO = """
         ringsim: 1
         name: sweep
-        profile: "2.1"
         ring: { datacenters: { dc1: { racks: [r1, r2, r3], nodes: 5, num_tokens: 8 } } }
         keyspaces:
           shop:
