@@ -159,9 +159,7 @@ final class OpenStore {
 
     /** Rejects a read of a non-local table if this node is not a replica yet. Returns true if the read was rejected. */
     private boolean rejectIfNotReplica(TableId table, ActorRef<? super LocalStore.Refused> replyTo) {
-        var rejection = record.readRejectionReason()
-                .filter(any -> LocalStore.SYSTEM_TABLES.stream()
-                        .noneMatch(own -> own.id().equals(table)));
+        var rejection = record.readRejectionReason().filter(any -> !LocalStore.isSystemTable(table));
         rejection.ifPresent(reason -> replyTo.tell(new LocalStore.Refused(reason)));
         return rejection.isPresent();
     }
@@ -186,11 +184,15 @@ final class OpenStore {
         if (rejectIfNotReplica(read.query().table(), read.replyTo())) {
             return Behaviors.same();
         }
-        read(
-                executor,
-                () -> engine.read(read.query(), read.tracing().on(Tracing.Stage.READ)),
-                Io.Outcome.of(page -> read.replyTo().tell(new LocalStore.Page(page)), refusing(read.replyTo())));
+        read(executor, () -> readPage(read), Io.Outcome.of(read.replyTo()::tell, refusing(read.replyTo())));
         return Behaviors.same();
+    }
+
+    private LocalStore.Page readPage(LocalStore.ReadRange read) throws IOException {
+        var table = read.query().table();
+        return LocalStore.isSystemTable(table) && engine.tables().find(table).isEmpty()
+                ? LocalStore.Page.EMPTY
+                : new LocalStore.Page(engine.read(read.query(), read.tracing().on(Tracing.Stage.READ)));
     }
 
     private Behavior<LocalStore.Command> onDefine(LocalStore.DefineTables define) {

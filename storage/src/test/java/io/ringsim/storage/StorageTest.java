@@ -11,6 +11,7 @@ import io.ringsim.data.Partition;
 import io.ringsim.data.PartitionQuery;
 import io.ringsim.data.RangeQuery;
 import io.ringsim.data.Rejection;
+import io.ringsim.data.TableId;
 import io.ringsim.data.TableMetadata;
 import io.ringsim.metadata.Founding;
 import io.ringsim.metadata.SavedMetadata;
@@ -71,6 +72,18 @@ class StorageTest {
         assertThat(world.has(store, ROWS)).isFalse();
         assertThat(world.ask(store, LocalStore.GetLoad::new))
                 .isEqualTo(new LocalStore.Load(world.engine().bytes()));
+    }
+
+    @Test
+    void aSystemTableThatWasNeverCreatedIsEmptyButAnotherTableIsUnknown() {
+        var store = world.rows(disk, PERIODIC);
+        var hints = RangeQuery.all(LocalStore.HINTS.id(), Partitioner.MURMUR3, ROWS);
+        var other = RangeQuery.all(new TableId("shop", "other"), Partitioner.MURMUR3, ROWS);
+
+        assertThat(world.ask(store, replyTo -> new LocalStore.ReadRange(hints, replyTo)))
+                .isEqualTo(LocalStore.Page.EMPTY);
+        assertThat(world.ask(store, replyTo -> new LocalStore.ReadRange(other, replyTo)))
+                .isInstanceOf(LocalStore.Refused.class);
     }
 
     @Test

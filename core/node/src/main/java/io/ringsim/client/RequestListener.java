@@ -73,7 +73,10 @@ public interface RequestListener {
     /** Called just before the response is sent to the client, with the latency of the request in nanoseconds. */
     void onCompleted(Kind kind, Result result, long nanos);
 
-    /** Called with the number and the serialized size of a node's hints, when the node starts and whenever they change. */
+    /**
+     * Called with the number and the serialized size of a node's hints, whenever they may have changed. The first call
+     * after a start follows once the node has counted all hints on its disk.
+     */
     default void onPendingHints(NodeId node, int count, long bytes) {}
 
     /** Called when hints or batchlog entries are discarded without being delivered. */

@@ -271,6 +271,11 @@ public final class Coordinator extends AbstractBehavior<Coordinator.Command> {
     /** The batchlog entries that were read from disk at startup. */
     record BatchlogLoaded(LocalStore.ReadOutcome outcome) implements Command {}
 
+    /** Repeats a read of the batchlog that has failed. */
+    enum LoadBatchlog implements Command {
+        INSTANCE
+    }
+
     /** Transfers the node's hints to a peer, because the node is leaving the ring. */
     public enum TransferHints implements Command {
         INSTANCE
@@ -359,6 +364,7 @@ public final class Coordinator extends AbstractBehavior<Coordinator.Command> {
                 .onMessage(GetTraces.class, then(get -> get.replyTo().tell(traces.known())))
                 .onMessage(ReplayBatchlog.class, then(write -> writes.replayBatchlog(write.replay(), write.ring())))
                 .onMessage(BatchlogLoaded.class, then(old -> peers.onBatchlogLoaded(old.outcome())))
+                .onMessage(LoadBatchlog.class, then(retry -> peers.loadBatchlog()))
                 .onMessage(BatchlogId.class, then(peers::ended))
                 .onMessage(LocalPaxosRequest.class, then(part -> peers.handlePaxos(part.request())))
                 .onMessage(PartitionTaskEnded.class, then(taskEnded -> partitionQueue.ended(taskEnded.partition())))

@@ -11,6 +11,7 @@ import io.ringsim.coordinator.HintSegment.Totals;
 import io.ringsim.data.Bytes;
 import io.ringsim.data.Mutation;
 import io.ringsim.data.RangePage;
+import io.ringsim.data.RangeQuery;
 import io.ringsim.network.MemoryBudget;
 import io.ringsim.probe.Probe;
 import io.ringsim.ring.NodeId;
@@ -50,10 +51,12 @@ final class HintLog {
     /** The size of the deleted hints above which the table is compacted, once it is empty. */
     private static final long RECLAIM_BYTES = 16 << 20;
 
-    /** A reply of the store. */
+    /** A reply of the store, or the signal to repeat a request that it has rejected. */
     sealed interface Reply extends Hints.Command {}
 
-    private record Listed(LocalStore.ReadOutcome outcome) implements Reply {}
+    private record Listed(Optional<RangeQuery.PagingPosition> after, LocalStore.ReadOutcome outcome) implements Reply {}
+
+    private record RetryListing(Optional<RangeQuery.PagingPosition> after) implements Reply {}
 
     private record Loaded(long segment, LocalStore.ReadOutcome outcome) implements Reply {}
 
@@ -77,6 +80,9 @@ final class HintLog {
     /** The segments whose read has failed since the last tick. */
     private final SortedSet<Long> unreadable = new TreeSet<>();
 
+    /** The restored segments that have not been read yet, so that their totals are unknown. */
+    private final SortedSet<Long> uncounted = new TreeSet<>();
+
     /** The writes that wait for the table to be created. */
     private final List<Runnable> deferred = new ArrayList<>();
 
@@ -92,6 +98,7 @@ final class HintLog {
     private @Nullable HintSegment open;
     private Totals pending = Totals.NONE;
     private long deletedBytes;
+    private boolean isListed;
     private boolean isReading;
     private boolean hasTable;
 
@@ -113,8 +120,11 @@ final class HintLog {
                 Mutation.class,
                 setup.store(),
                 ring.view().ring().partitioner());
-        setup.requests().onPendingHints(setup.self(), 0, 0);
-        table.list(1, Optional.empty(), replyTo(Listed::new));
+        list(Optional.empty());
+    }
+
+    private void list(Optional<RangeQuery.PagingPosition> after) {
+        table.list(1, after, replyTo((LocalStore.ReadOutcome outcome) -> new Listed(after, outcome)));
     }
 
     /** Returns an address for one reply. Unlike a message adapter, it can tell concurrent requests apart. */
@@ -207,7 +217,13 @@ final class HintLog {
         change.addTo(segment.totals, replica);
         change.addTo(totals, replica);
         pending = pending.plus(change);
-        setup.requests().onPendingHints(setup.self(), pending.count(), pending.bytes());
+    }
+
+    /** Reports the pending hints, unless some are uncounted. A partial count would look like progress of the delivery. */
+    void reportPending() {
+        if (isListed && uncounted.isEmpty()) {
+            setup.requests().onPendingHints(setup.self(), pending.count(), pending.bytes());
+        }
     }
 
     /** Writes a hint to the table, or its tombstone if the segment no longer has it. */
@@ -323,18 +339,25 @@ final class HintLog {
             hasTable |= created.outcome() instanceof LocalStore.Applied;
             deferred.forEach(Runnable::run);
             deferred.clear();
-        } else if (((Listed) reply).outcome() instanceof LocalStore.Page page) {
-            onListed(page.page());
+        } else if (reply instanceof Listed listed) {
+            if (listed.outcome() instanceof LocalStore.Page page) {
+                onListed(page.page());
+            } else {
+                table.retryListing(context, setup, listed.outcome(), new RetryListing(listed.after()));
+            }
+        } else {
+            list(((RetryListing) reply).after());
         }
     }
 
     /** The totals of a restored segment are known once it has been loaded for its review. */
     private void onListed(RangePage page) {
-        hasTable = true;
+        hasTable |= !page.partitions().isEmpty();
         for (var partition : page.partitions()) {
             long id = partition.key().bytes().longAt(0);
             if (segments.putIfAbsent(id, new HintSegment(id, firstRing)) == null) {
                 stale.add(id);
+                uncounted.add(id);
                 if (id >= firstNumber) {
                     // The clock was set back. The numbers in the segment span up to one period.
                     long span = (setup.settings().hints().period().toSeconds() + 2) << Integer.SIZE;
@@ -343,14 +366,18 @@ final class HintLog {
                 }
             }
         }
-        if (page.end().isPresent()) {
-            table.list(1, page.end(), replyTo(Listed::new));
+        isListed = page.end().isEmpty();
+        if (!isListed) {
+            list(page.end());
         }
     }
 
     private void onLoaded(HintSegment segment, LocalStore.ReadOutcome outcome) {
         isReading = false;
-        if (outcome instanceof LocalStore.Refused && ++segment.failedReads < MAX_FAILURES) {
+        if (outcome instanceof LocalStore.Refused refused && ++segment.failedReads < MAX_FAILURES) {
+            if (unreadable.isEmpty() && segment.failedReads == 1) {
+                context.getLog().warn("{} could not read some hints, and retries: {}", setup.self(), refused.reason());
+            }
             unreadable.add(segment.id);
             return;
         }
@@ -364,6 +391,7 @@ final class HintLog {
         } else {
             discards.add(Discard.UNREADABLE, Math.max(1, before - pending.count()), "hints after " + outcome);
         }
+        uncounted.remove(segment.id);
         loaded.put(segment.id, segment);
     }
 

@@ -284,6 +284,7 @@ final class Hints extends AbstractBehavior<Hints.Command> {
             stale.ifPresent(log::load);
         }
         log.unload(current);
+        log.reportPending();
         if (!log.isEmpty() && !timers.isTimerActive(Timer.TICK)) {
             timers.startSingleTimer(Timer.TICK, settings().period());
         }

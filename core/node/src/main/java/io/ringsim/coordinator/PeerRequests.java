@@ -36,6 +36,9 @@ final class PeerRequests {
     private final Map<Coordinator.BatchlogId, StoredBatch> batches = new TreeMap<>();
     private Optional<PeerTable<BatchlogEntry.Batch>> batchlog = Optional.empty();
 
+    /** The position up to which the batchlog on disk has been loaded. */
+    private Optional<RangeQuery.PagingPosition> loadedTo = Optional.empty();
+
     PeerRequests(
             ActorContext<Coordinator.Command> context,
             Coordinator.Setup setup,
@@ -137,27 +140,29 @@ final class PeerRequests {
         if (batchlog.isEmpty()) {
             var table = new PeerTable<>(LocalStore.BATCHES, BatchlogEntry.Batch.class, setup.store(), partitioner);
             batchlog = Optional.of(table);
-            load(table, Optional.empty());
+            loadBatchlog();
         }
     }
 
-    private void load(PeerTable<BatchlogEntry.Batch> table, Optional<RangeQuery.PagingPosition> after) {
-        table.list(
-                Integer.MAX_VALUE,
-                after,
-                context.messageAdapter(LocalStore.ReadOutcome.class, Coordinator.BatchlogLoaded::new));
+    /** Requests the next page of the batchlog entries on disk. */
+    void loadBatchlog() {
+        var replyTo = context.messageAdapter(LocalStore.ReadOutcome.class, Coordinator.BatchlogLoaded::new);
+        batchlog.orElseThrow().list(Integer.MAX_VALUE, loadedTo, replyTo);
     }
 
     /** Resumes a page of the batchlog entries on disk. They fit the heap, because they were admitted within their budget. */
     void onBatchlogLoaded(LocalStore.ReadOutcome outcome) {
-        if (outcome instanceof LocalStore.Page page && batchlog.isPresent()) {
-            var table = batchlog.get();
-            for (var partition : page.page().partitions()) {
-                PeerTable.values(partition).forEach((id, value) -> resume(table, id, value));
-            }
-            if (page.page().end().isPresent()) {
-                load(table, page.page().end());
-            }
+        var table = batchlog.orElseThrow();
+        if (!(outcome instanceof LocalStore.Page page)) {
+            table.retryListing(context, setup, outcome, Coordinator.LoadBatchlog.INSTANCE);
+            return;
+        }
+        for (var partition : page.page().partitions()) {
+            PeerTable.values(partition).forEach((id, value) -> resume(table, id, value));
+        }
+        loadedTo = page.page().end();
+        if (loadedTo.isPresent()) {
+            loadBatchlog();
         }
     }
 

@@ -1,6 +1,7 @@
 package io.ringsim.coordinator;
 
 import akka.actor.typed.ActorRef;
+import akka.actor.typed.javadsl.ActorContext;
 import io.ringsim.client.RequestListener;
 import io.ringsim.data.Bytes;
 import io.ringsim.data.Cell;
@@ -19,6 +20,7 @@ import io.ringsim.ring.Partitioner;
 import io.ringsim.ring.TokenRange;
 import io.ringsim.spi.LocalStore;
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.Optional;
@@ -55,7 +57,7 @@ record PeerTable<T>(TableMetadata table, Class<T> kind, ActorRef<LocalStore.Comm
     }
 
     /**
-     * Requests a page with the first rows of each partition. The store rejects the read if the table was never created.
+     * Requests a page with the first rows of each partition. The page is empty if the table was never created.
      *
      * @param after the end of the previous page; empty for the first page
      */
@@ -67,6 +69,13 @@ record PeerTable<T>(TableMetadata table, Class<T> kind, ActorRef<LocalStore.Comm
         var query =
                 new RangeQuery(table.id(), ring, after, List.of(Slice.ALL), List.of(), perPartition, Integer.MAX_VALUE);
         store.tell(new LocalStore.ReadRange(query, replyTo));
+    }
+
+    /** Logs that the store has rejected a {@link #list listing}, and sends the actor a command to repeat it later. */
+    <C> void retryListing(ActorContext<C> context, Coordinator.Setup setup, LocalStore.ReadOutcome failure, C retry) {
+        var reason = ((LocalStore.Refused) failure).reason();
+        context.getLog().warn("{} could not read {}, and retries in a minute: {}", setup.self(), table.id(), reason);
+        context.scheduleOnce(Duration.ofMinutes(1), context.getSelf(), retry);
     }
 
     /** Requests all rows of a partition. */

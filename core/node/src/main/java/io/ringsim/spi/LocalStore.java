@@ -12,6 +12,7 @@ import io.ringsim.data.TableMetadata;
 import io.ringsim.data.TableOptions;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 
 /** The protocol of a node's local storage, which holds its data and its saved state. */
 public interface LocalStore {
@@ -79,7 +80,12 @@ public interface LocalStore {
     /** The local result of a partition read, including tombstones that have not been purged. */
     record Rows(Partition partition) implements ReadOutcome {}
 
-    /** Reads rows of a range of partitions. The reply is a {@link Page}. */
+    /** Returns whether a table is one of the {@link #SYSTEM_TABLES}. */
+    static boolean isSystemTable(TableId table) {
+        return SYSTEM_TABLES.stream().anyMatch(system -> system.id().equals(table));
+    }
+
+    /** Reads rows of a range of partitions. The reply is a {@link Page}, which is empty for a system table that was never created. */
     record ReadRange(RangeQuery query, ActorRef<? super ReadOutcome> replyTo, Tracing tracing)
             implements Command, RowAccess {
         public ReadRange(RangeQuery query, ActorRef<? super ReadOutcome> replyTo) {
@@ -93,7 +99,9 @@ public interface LocalStore {
     }
 
     /** The local result of a range read, up to the query's limit. */
-    record Page(RangePage page) implements ReadOutcome {}
+    record Page(RangePage page) implements ReadOutcome {
+        public static final Page EMPTY = new Page(new RangePage(List.of(), 0, 0, Optional.empty()));
+    }
 
     /**
      * Replaces the store's table definitions. Replies once the new tables are available.

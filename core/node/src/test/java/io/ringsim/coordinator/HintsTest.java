@@ -20,6 +20,7 @@ import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Partitioner;
 import io.ringsim.spi.LocalStore;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -264,6 +265,44 @@ class HintsTest {
             assertThat(heldBy(ring, "n3")).isEqualTo(WRITES);
             assertThat(ring.disk("n1").largestRead()).isBetween(1_000_000L, 1_500_000L);
             assertThat(ring.discarded).isEmpty();
+        }
+    }
+
+    @Test
+    void aRestartedNodeReportsNoCountUntilItHasCountedAllHints() {
+        try (var ring = withoutN3(Long.MAX_VALUE)) {
+            writeLarge(ring, 400_000);
+            ring.crash("n1");
+            ring.pendingHints.clear();
+
+            ring.start("n1");
+            ring.runFor(MINUTE);
+            var counts = ring.pendingHints.get(new NodeId("n1"));
+            assertThat(counts).containsOnly(WRITES);
+
+            ring.start("n3");
+            ring.runFor(MINUTE);
+            assertThat(counts).isSortedAccordingTo(Comparator.reverseOrder()).endsWith(0);
+        }
+    }
+
+    @Test
+    void hintsAreDeliveredAlthoughTheirTableWasUnreadableAtTheStart() {
+        try (var ring = withoutN3(Long.MAX_VALUE)) {
+            write(ring);
+            ring.crash("n1");
+            ring.disk("n1").reject(LocalStore.HINTS.id());
+            ring.pendingHints.clear();
+            ring.start("n1");
+            ring.start("n3");
+            ring.runFor(MINUTE);
+            assertThat(heldBy(ring, "n3")).isZero();
+            assertThat(ring.pendingHints).doesNotContainKey(new NodeId("n1"));
+
+            ring.disk("n1").acceptAll();
+            ring.runFor(MINUTE.multipliedBy(2));
+
+            assertThat(heldBy(ring, "n3")).isEqualTo(WRITES);
         }
     }
 

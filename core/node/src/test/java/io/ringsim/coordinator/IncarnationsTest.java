@@ -173,6 +173,21 @@ class IncarnationsTest {
     }
 
     @Test
+    void aBatchIsReplayedAlthoughTheBatchlogWasUnreadableAtTheStart() {
+        send(N1, N3, new StorageMessage.StoreBatch(1, List.of(write(ORDERS))));
+        ring.crash("n3");
+        ring.disk("n3").reject(LocalStore.BATCHES.id());
+        ring.start("n3");
+        ring.runFor(MINUTE);
+        assertThat(rows("n2", ORDERS)).isZero();
+
+        ring.disk("n3").acceptAll();
+        ring.runFor(MINUTE.multipliedBy(2));
+
+        assertThat(rows("n2", ORDERS)).isOne();
+    }
+
+    @Test
     void aBatchThatTheBatchlogRejectsFailsAtOnce() {
         List.of("n2", "n3").forEach(node -> ring.disk(node).reject(LocalStore.BATCHES.id()));
         var writes = List.of(write(ITEMS), write(ORDERS));

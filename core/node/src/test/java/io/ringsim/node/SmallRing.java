@@ -73,6 +73,10 @@ public final class SmallRing implements AutoCloseable {
     public CoordinatorSettings requests = CoordinatorSettings.defaults();
 
     public final List<RequestListener.Discard> discarded = new ArrayList<>();
+
+    /** The counts of pending hints that each node has reported, in order. */
+    public final SortedMap<NodeId, List<Integer>> pendingHints = new TreeMap<>();
+
     public final DirectNetwork network = new DirectNetwork();
     /** Selects the messages between two nodes that are lost. */
     Predicate<WireMessage> loses = message -> false;
@@ -329,6 +333,11 @@ public final class SmallRing implements AutoCloseable {
         @Override
         public void onDiscarded(Discard reason, int count) {
             discarded.addAll(Collections.nCopies(count, reason));
+        }
+
+        @Override
+        public void onPendingHints(NodeId node, int count, long bytes) {
+            pendingHints.computeIfAbsent(node, any -> new ArrayList<>()).add(count);
         }
 
         @Override

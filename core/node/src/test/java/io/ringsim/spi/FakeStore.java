@@ -154,6 +154,9 @@ public final class FakeStore {
     private FakeStore() {}
 
     private static LocalStore.ReadOutcome read(Disk disk, RangeQuery query) {
+        if (LocalStore.isSystemTable(query.table()) && !disk.tables.containsKey(query.table())) {
+            return LocalStore.Page.EMPTY;
+        }
         if (!disk.keeps(query.table())) {
             return new LocalStore.Refused("this store keeps no rows");
         }

@@ -141,7 +141,7 @@ public final class SizedStorage extends AbstractBehavior<LocalStore.Command> {
                 .onMessage(Maintenance.Reclaim.class, noRows -> this)
                 .onMessage(LocalStore.Apply.class, apply -> refuse(apply.replyTo()))
                 .onMessage(LocalStore.Read.class, read -> refuse(read.replyTo()))
-                .onMessage(LocalStore.ReadRange.class, read -> refuse(read.replyTo()))
+                .onMessage(LocalStore.ReadRange.class, this::onReadRange)
                 .onMessage(LocalStore.DefineTables.class, define -> {
                     define.replyTo().tell(new LocalStore.Applied());
                     return this;
@@ -449,6 +449,14 @@ public final class SizedStorage extends AbstractBehavior<LocalStore.Command> {
     /** Replies with success at once: flush and compaction have no effect on a size-only store. */
     private Behavior<LocalStore.Command> replyDone(ActorRef<? super Maintenance.Result> replyTo) {
         replyTo.tell(new Maintenance.Done(0));
+        return this;
+    }
+
+    private Behavior<LocalStore.Command> onReadRange(LocalStore.ReadRange read) {
+        if (!LocalStore.isSystemTable(read.query().table())) {
+            return refuse(read.replyTo());
+        }
+        read.replyTo().tell(LocalStore.Page.EMPTY);
         return this;
     }
 
