@@ -12,6 +12,7 @@ import io.ringsim.input.Source;
 import io.ringsim.runtime.RealWorld;
 import io.ringsim.scenario.Scenario;
 import io.ringsim.scenario.file.ScenarioReader;
+import io.ringsim.scenario.log.RunResult;
 import io.ringsim.scenario.run.RingRunner;
 import io.ringsim.sweep.Trial;
 import io.ringsim.sweep.TrialExecutor;
@@ -98,9 +99,15 @@ public final class SweepBench implements Bench {
     private long sweep(int jobs) {
         long first = seed;
         seed += SEEDS;
-        // A failing seed costs as much as a passing one, so the verdicts are ignored.
         new TrialExecutor(RingRunner::new, jobs, () -> false)
-                .run(number -> new Trial(scenario, first + number), SEEDS, any -> false, any -> {});
+                .run(number -> new Trial(scenario, first + number), SEEDS, any -> false, SweepBench::requirePassed);
         return SEEDS;
+    }
+
+    /** A seed that fails may end early, and would raise the rate. */
+    private static void requirePassed(RunResult result) {
+        if (result.outcome() != RunResult.Verdict.PASSED) {
+            throw new IllegalStateException("seed " + result.seed() + " did not pass: " + result.reason());
+        }
     }
 }
