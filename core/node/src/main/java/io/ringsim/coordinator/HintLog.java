@@ -219,10 +219,13 @@ final class HintLog {
         pending = pending.plus(change);
     }
 
-    /** Reports the pending hints, unless some are uncounted. A partial count would look like progress of the delivery. */
+    /**
+     * Reports the pending hints once every restored segment has been tried, because a partial count would look like progress
+     * of the delivery. A segment whose reads have all failed counts as one hint.
+     */
     void reportPending() {
-        if (isListed && uncounted.isEmpty()) {
-            setup.requests().onPendingHints(setup.self(), pending.count(), pending.bytes());
+        if (isListed && uncounted.stream().allMatch(id -> requireNonNull(segments.get(id)).failedReads > 0)) {
+            setup.requests().onPendingHints(setup.self(), pending.count() + uncounted.size(), pending.bytes());
         }
     }
 

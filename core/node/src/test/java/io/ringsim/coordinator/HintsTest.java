@@ -287,6 +287,30 @@ class HintsTest {
     }
 
     @Test
+    void anUnreadableSegmentCountsAsOneHintAndDoesNotHideTheOthers() {
+        try (var ring = withoutN3(Long.MAX_VALUE)) {
+            writeLarge(ring, 1 << 20); // one hint per segment
+            ring.crash("n1");
+            ring.disk("n1").rejectFirstPartition(LocalStore.HINTS.id());
+            ring.pendingHints.clear();
+
+            ring.start("n1");
+            ring.runFor(MINUTE);
+            var counts = ring.pendingHints.get(new NodeId("n1"));
+            assertThat(counts).containsOnly(WRITES);
+
+            ring.start("n3");
+            ring.runFor(MINUTE);
+            assertThat(counts).endsWith(1);
+
+            ring.disk("n1").acceptAll();
+            ring.runFor(MINUTE);
+            assertThat(counts).endsWith(0);
+            assertThat(heldBy(ring, "n3")).isEqualTo(WRITES);
+        }
+    }
+
+    @Test
     void hintsAreDeliveredAlthoughTheirTableWasUnreadableAtTheStart() {
         try (var ring = withoutN3(Long.MAX_VALUE)) {
             write(ring);

@@ -40,6 +40,7 @@ public final class FakeStore {
         private final List<String> cleanups = new ArrayList<>();
         private final List<TableId> rejected = new ArrayList<>();
         private final List<TableId> stalled = new ArrayList<>();
+        private final List<Key> unreadable = new ArrayList<>();
         private long largestRead;
         private boolean broken;
         private boolean isFull;
@@ -107,10 +108,17 @@ public final class FakeStore {
             rejected.add(table);
         }
 
+        /** Makes the store reject the partition reads of a table's first key. */
+        public void rejectFirstPartition(TableId table) {
+            unreadable.add(
+                    requireNonNull(tables.get(table)).rows().keySet().iterator().next());
+        }
+
         /** Ends all {@link #reject rejections} and {@link #stall stalls}. */
         public void acceptAll() {
             rejected.clear();
             stalled.clear();
+            unreadable.clear();
         }
 
         /** Makes the store ignore the writes to a table, as if they waited for the disk. */
@@ -196,6 +204,8 @@ public final class FakeStore {
                     read.replyTo()
                             .tell(
                                     disk.keeps(read.query().table())
+                                                    && !disk.unreadable.contains(
+                                                            read.query().key())
                                             ? new LocalStore.Rows(disk.read(read.query()))
                                             : new LocalStore.Refused("this store keeps no rows"));
                     return Behaviors.same();
