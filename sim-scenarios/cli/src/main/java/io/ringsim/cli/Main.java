@@ -5,7 +5,7 @@ import io.ringsim.cli.terminal.Interrupt;
 import io.ringsim.cli.terminal.IoErrors;
 import io.ringsim.cli.terminal.Shell;
 import io.ringsim.cli.terminal.Terminal;
-import io.ringsim.scenario.run.RingRunner;
+import io.ringsim.run.RingRunner;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.IOException;

@@ -17,6 +17,10 @@ import io.ringsim.cql.syntax.CqlSecrets;
 import io.ringsim.cql.syntax.SyntaxError;
 import io.ringsim.cql.system.CqlClusterInfo;
 import io.ringsim.data.TableId;
+import io.ringsim.deployment.ClientRequest;
+import io.ringsim.deployment.RingNode;
+import io.ringsim.deployment.RingOperation;
+import io.ringsim.deployment.RunningRing;
 import io.ringsim.input.MalformedText;
 import io.ringsim.input.Units;
 import io.ringsim.network.simulated.LinkSet;
@@ -29,11 +33,7 @@ import io.ringsim.ring.ReplicationStrategy;
 import io.ringsim.runtime.SimulationSettings;
 import io.ringsim.scenario.Scenario;
 import io.ringsim.scenario.generate.ScenarioRing;
-import io.ringsim.sim.ClientRequest;
-import io.ringsim.sim.RingDesign;
-import io.ringsim.sim.RunningOperation;
-import io.ringsim.sim.SimulatedNode;
-import io.ringsim.sim.SimulatedRing;
+import io.ringsim.setup.RingDesign;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -83,7 +83,7 @@ public final class SimulatedTarget implements Target {
             "NODES                       shows which nodes the coordinator sees as up or down",
             "REPLICAS KEY                shows the replicas of a key in the current keyspace");
 
-    private final SimulatedRing ring;
+    private final RunningRing ring;
     private final TimestampGenerator timestamps;
     private NodeId coordinator;
     private String currentKeyspace = "";
@@ -91,7 +91,7 @@ public final class SimulatedTarget implements Target {
     /** Empty, or a clause that says that the scenario's size-only tables are left out. */
     private final String omission;
 
-    private SimulatedTarget(SimulatedRing ring, String omission) {
+    private SimulatedTarget(RunningRing ring, String omission) {
         this.omission = omission;
         this.ring = ring;
         var simulation = ring.simulation();
@@ -104,7 +104,7 @@ public final class SimulatedTarget implements Target {
     public static SimulatedTarget of(Scenario scenario, long seed) {
         var start = ScenarioRing.of(scenario.requireRing(), seed);
         return new SimulatedTarget(
-                SimulatedRing.start(
+                RunningRing.start(
                         withRows(start.design()),
                         start.settings(),
                         SimulationSettings.defaults().seed(seed)),
@@ -251,7 +251,7 @@ public final class SimulatedTarget implements Target {
         return request.outcome().orElseThrow(() -> new CommandException(coordinator + " did not respond"));
     }
 
-    private SimulatedNode coordinatorNode() throws CommandException {
+    private RingNode coordinatorNode() throws CommandException {
         var node = ring.node(coordinator);
         if (!node.isRunning()) {
             throw new CommandException(coordinator + " is not running; RESTART it, or ASK another node");
@@ -273,12 +273,12 @@ public final class SimulatedTarget implements Target {
                     ring.runFor(Units.time(String.join(" ", rest)));
                     yield Optional.of("Virtual time is " + now());
                 }
-                case "CRASH" -> each(rest, "is down", SimulatedNode::isRunning, SimulatedNode::crash);
-                case "RESTART" -> each(rest, "is running", node -> !node.isRunning(), SimulatedNode::restart);
+                case "CRASH" -> each(rest, "is down", RingNode::isRunning, RingNode::crash);
+                case "RESTART" -> each(rest, "is running", node -> !node.isRunning(), RingNode::restart);
                 case "PARTITION" -> {
                     ring.network()
                             .partition(LinkSet.around(
-                                    nodes(rest).stream().map(SimulatedNode::id).toList()));
+                                    nodes(rest).stream().map(RingNode::id).toList()));
                     yield Optional.of(
                             String.join(" ", rest) + " | all other nodes; failure detection takes a few seconds");
                 }
@@ -301,7 +301,7 @@ public final class SimulatedTarget implements Target {
         }
     }
 
-    private List<SimulatedNode> nodes(List<String> names) throws CommandException {
+    private List<RingNode> nodes(List<String> names) throws CommandException {
         try {
             if (!names.isEmpty()) {
                 return names.stream().map(ring::node).toList();
@@ -316,7 +316,7 @@ public final class SimulatedTarget implements Target {
         var nodes = names.isEmpty()
                 ? ring.members().stream()
                         .map(ring::node)
-                        .filter(SimulatedNode::isRunning)
+                        .filter(RingNode::isRunning)
                         .toList()
                 : nodes(names);
         for (var node : nodes) {
@@ -344,7 +344,7 @@ public final class SimulatedTarget implements Target {
     }
 
     /** Adds a node, or returns the one whose earlier bootstrap did not complete. */
-    private SimulatedNode newNode(List<String> arguments) throws CommandException {
+    private RingNode newNode(List<String> arguments) throws CommandException {
         var name = arguments.get(0);
         if (names().contains(name) && !ring.members().contains(name)) {
             var node = ring.node(name);
@@ -360,13 +360,13 @@ public final class SimulatedTarget implements Target {
         }
     }
 
-    private boolean isNormalEverywhere(SimulatedNode node) {
+    private boolean isNormalEverywhere(RingNode node) {
         return ring.nodeStates().stream()
                 .filter(state -> ring.members().contains(state.node().value()))
                 .allMatch(state -> state.knowledge().view().ring().nodes().contains(node.id()));
     }
 
-    private void await(RunningOperation operation, String failure) throws CommandException {
+    private void await(RingOperation operation, String failure) throws CommandException {
         ring.runUntil(operation::isDone, OPERATION_TIMEOUT);
         if (!operation.isCompleted()) {
             throw new CommandException(failure + ": "
@@ -375,7 +375,7 @@ public final class SimulatedTarget implements Target {
     }
 
     private Optional<String> each(
-            List<String> names, String after, Predicate<SimulatedNode> applies, Consumer<SimulatedNode> change)
+            List<String> names, String after, Predicate<RingNode> applies, Consumer<RingNode> change)
             throws CommandException {
         nodes(names).stream().filter(applies).forEach(change);
         return Optional.of(names.stream().map(name -> name + " " + after).collect(Collectors.joining(", ")));

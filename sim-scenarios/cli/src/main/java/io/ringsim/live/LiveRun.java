@@ -1,5 +1,11 @@
 package io.ringsim.live;
 
+import io.ringsim.deployment.RunningRing;
+import io.ringsim.file.ScenarioWriter;
+import io.ringsim.history.RunEvent;
+import io.ringsim.history.RunListener;
+import io.ringsim.history.RunResult;
+import io.ringsim.history.RunResult.NodeRun;
 import io.ringsim.input.BadInput;
 import io.ringsim.input.Units;
 import io.ringsim.report.LiveSnapshot;
@@ -8,19 +14,13 @@ import io.ringsim.report.Report;
 import io.ringsim.report.RunRecord;
 import io.ringsim.report.StoredRun;
 import io.ringsim.ring.NodeId;
+import io.ringsim.run.ScenarioRunner;
 import io.ringsim.runtime.RealWorld;
 import io.ringsim.scenario.ClientStep;
 import io.ringsim.scenario.Expectation;
 import io.ringsim.scenario.Scenario;
 import io.ringsim.scenario.Step;
-import io.ringsim.scenario.file.ScenarioWriter;
-import io.ringsim.scenario.log.RunEvent;
-import io.ringsim.scenario.log.RunListener;
-import io.ringsim.scenario.log.RunResult;
-import io.ringsim.scenario.log.RunResult.NodeRun;
-import io.ringsim.scenario.run.ScenarioRunner;
-import io.ringsim.scenario.trace.StepTrace;
-import io.ringsim.sim.SimulatedRing;
+import io.ringsim.trace.StepTrace;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -320,7 +320,7 @@ public final class LiveRun {
         private final Scenario scenario;
         private final RunRecord record = new RunRecord();
         private final Map<NodeId, NodeRun> nodes = new LinkedHashMap<>();
-        private Optional<SimulatedRing> ring = Optional.empty();
+        private Optional<RunningRing> ring = Optional.empty();
         private Optional<StepTrace> trace = Optional.empty();
         private Optional<Step> added = Optional.empty();
         private Optional<String> refusal = Optional.empty();
@@ -336,7 +336,7 @@ public final class LiveRun {
         }
 
         @Override
-        public void onRing(SimulatedRing started) {
+        public void onRing(RunningRing started) {
             ring = Optional.of(started);
             trace = Optional.of(new StepTrace(started));
             started.network().observe(trace.get());

@@ -1,5 +1,7 @@
 package io.ringsim.live;
 
+import io.ringsim.file.ScenarioReader;
+import io.ringsim.file.ScenarioWriter;
 import io.ringsim.input.BadInput;
 import io.ringsim.input.Problems;
 import io.ringsim.input.Source;
@@ -9,8 +11,6 @@ import io.ringsim.scenario.ClientStep;
 import io.ringsim.scenario.Limits;
 import io.ringsim.scenario.Scenario;
 import io.ringsim.scenario.Step;
-import io.ringsim.scenario.file.ScenarioReader;
-import io.ringsim.scenario.file.ScenarioWriter;
 import io.ringsim.scenario.generate.ScenarioGenerator;
 import java.nio.file.Path;
 import java.time.Duration;

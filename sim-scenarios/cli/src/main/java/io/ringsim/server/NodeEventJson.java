@@ -1,11 +1,11 @@
 package io.ringsim.server;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import io.ringsim.history.NodeEventTranslator;
+import io.ringsim.history.RunEvent;
 import io.ringsim.node.Node;
 import io.ringsim.report.Json;
 import io.ringsim.ring.NodeId;
-import io.ringsim.scenario.log.NodeEventTranslator;
-import io.ringsim.scenario.log.RunEvent;
 import java.time.Duration;
 import java.util.Optional;
 

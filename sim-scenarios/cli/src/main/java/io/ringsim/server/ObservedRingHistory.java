@@ -1,5 +1,10 @@
 package io.ringsim.server;
 
+import io.ringsim.history.NodeEventTranslator;
+import io.ringsim.history.RunEvent;
+import io.ringsim.history.RunResult;
+import io.ringsim.history.RunResult.NodeRun;
+import io.ringsim.history.SessionLog;
 import io.ringsim.host.LiveRing;
 import io.ringsim.node.Mode;
 import io.ringsim.node.Node;
@@ -12,11 +17,6 @@ import io.ringsim.scenario.Fault;
 import io.ringsim.scenario.FaultTarget;
 import io.ringsim.scenario.Impact;
 import io.ringsim.scenario.KeyspaceSpec.Replication;
-import io.ringsim.scenario.log.NodeEventTranslator;
-import io.ringsim.scenario.log.RunEvent;
-import io.ringsim.scenario.log.RunResult;
-import io.ringsim.scenario.log.RunResult.NodeRun;
-import io.ringsim.scenario.log.SessionLog;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -2,12 +2,12 @@ package io.ringsim.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ringsim.file.ScenarioReader;
 import io.ringsim.fixtures.Golden;
 import io.ringsim.fixtures.Pasting;
 import io.ringsim.runtime.Randomness;
 import io.ringsim.runtime.TestTier;
 import io.ringsim.scenario.Scenario;
-import io.ringsim.scenario.file.ScenarioReader;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -3,8 +3,8 @@ package io.ringsim.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
+import io.ringsim.history.RunResult;
 import io.ringsim.report.RunFolder;
-import io.ringsim.scenario.log.RunResult;
 import io.ringsim.server.ChildProcess;
 import io.ringsim.server.HostLogs;
 import io.ringsim.server.TestHosts;

@@ -3,14 +3,14 @@ package io.ringsim.live;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.ringsim.file.ScenarioReader;
+import io.ringsim.history.RunResult;
 import io.ringsim.input.Problems;
 import io.ringsim.input.Source;
 import io.ringsim.report.Browser;
 import io.ringsim.report.LiveSnapshot;
 import io.ringsim.report.RunRecord;
-import io.ringsim.scenario.file.ScenarioReader;
-import io.ringsim.scenario.log.RunResult;
-import io.ringsim.scenario.run.RingRunner;
+import io.ringsim.run.RingRunner;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;

@@ -2,14 +2,14 @@ package io.ringsim.live;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ringsim.file.ScenarioReader;
+import io.ringsim.history.RunEvent;
+import io.ringsim.history.RunListener;
+import io.ringsim.history.RunResult;
 import io.ringsim.input.Problems;
 import io.ringsim.input.Source;
+import io.ringsim.run.RingRunner;
 import io.ringsim.scenario.Scenario;
-import io.ringsim.scenario.file.ScenarioReader;
-import io.ringsim.scenario.log.RunEvent;
-import io.ringsim.scenario.log.RunListener;
-import io.ringsim.scenario.log.RunResult;
-import io.ringsim.scenario.run.RingRunner;
 import java.net.URLEncoder;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;

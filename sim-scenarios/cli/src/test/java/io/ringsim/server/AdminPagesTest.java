@@ -3,6 +3,7 @@ package io.ringsim.server;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.ringsim.deployment.SimulatedHostsTest;
 import io.ringsim.host.HostMetrics;
 import io.ringsim.host.HostedNode;
 import io.ringsim.host.LiveRing;
@@ -10,7 +11,6 @@ import io.ringsim.host.RingHost;
 import io.ringsim.node.Mode;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Partitioner;
-import io.ringsim.sim.SimulatedHostsTest;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;

@@ -3,11 +3,11 @@ package io.ringsim.server;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import io.ringsim.deployment.AcknowledgedWrites;
+import io.ringsim.deployment.DrivenHosts;
+import io.ringsim.deployment.SimulatedHostsTest;
 import io.ringsim.ring.NodeId;
 import io.ringsim.runtime.SimulationSettings;
-import io.ringsim.sim.AcknowledgedWrites;
-import io.ringsim.sim.DrivenHosts;
-import io.ringsim.sim.SimulatedHostsTest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,6 +1,6 @@
 package io.ringsim.server;
 
-import io.ringsim.sim.DrivenHosts;
+import io.ringsim.deployment.DrivenHosts;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Pattern;

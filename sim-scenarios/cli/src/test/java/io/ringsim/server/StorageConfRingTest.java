@@ -4,15 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringsim.cql.ddl.SchemaCatalog;
 import io.ringsim.data.TableId;
+import io.ringsim.deployment.AcknowledgedWrites;
+import io.ringsim.deployment.DrivenHosts;
+import io.ringsim.deployment.LibraryConfig;
 import io.ringsim.host.config.HostConfig;
 import io.ringsim.node.Node;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Partitioner;
 import io.ringsim.runtime.SimulationSettings;
 import io.ringsim.schema.Schema;
-import io.ringsim.sim.AcknowledgedWrites;
-import io.ringsim.sim.DrivenHosts;
-import io.ringsim.sim.LibraryConfig;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

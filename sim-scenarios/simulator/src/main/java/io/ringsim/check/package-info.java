@@ -1,4 +1,4 @@
-/** The list of built-in checks, and the values in which a check reports its result. */
+/** The invariants that are checked during and after a run. */
 @API(status = API.Status.INTERNAL)
 @NullMarked
 package io.ringsim.check;

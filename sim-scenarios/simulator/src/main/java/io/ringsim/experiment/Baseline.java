@@ -2,6 +2,7 @@ package io.ringsim.experiment;
 
 import io.ringsim.data.Amounts;
 import io.ringsim.experiment.ScenarioResult.Status;
+import io.ringsim.metric.RunMetric;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -3,6 +3,9 @@ package io.ringsim.experiment;
 import static io.ringsim.report.Markup.element;
 
 import io.ringsim.data.Amounts;
+import io.ringsim.history.RunResult;
+import io.ringsim.metric.MetricSelection;
+import io.ringsim.metric.RunMetric;
 import io.ringsim.report.DataTable;
 import io.ringsim.report.FolderFiles;
 import io.ringsim.report.HtmlPage;
@@ -12,7 +15,6 @@ import io.ringsim.report.Markup;
 import io.ringsim.report.Markup.Element;
 import io.ringsim.report.RunJson;
 import io.ringsim.report.StyleSheet;
-import io.ringsim.scenario.log.RunResult;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,9 +1,10 @@
 package io.ringsim.experiment;
 
 import io.ringsim.data.Amounts;
+import io.ringsim.history.RunResult;
+import io.ringsim.metric.RunMetric;
 import io.ringsim.report.DataTable;
 import io.ringsim.report.RunJson;
-import io.ringsim.scenario.log.RunResult;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,11 +1,11 @@
 package io.ringsim.experiment;
 
+import io.ringsim.file.PluginJars;
+import io.ringsim.file.ScenarioWriter;
+import io.ringsim.history.RunResult;
 import io.ringsim.network.wire.UnreadableException;
 import io.ringsim.network.wire.WireCodec;
 import io.ringsim.report.FolderFiles;
-import io.ringsim.scenario.file.PluginJars;
-import io.ringsim.scenario.file.ScenarioWriter;
-import io.ringsim.scenario.log.RunResult;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.File;

@@ -2,6 +2,8 @@ package io.ringsim.experiment;
 
 import io.ringsim.input.Problems;
 import io.ringsim.input.Source;
+import io.ringsim.metric.RunMetric;
+import io.ringsim.metric.RunMetrics;
 import io.ringsim.report.FolderFiles;
 import io.ringsim.report.StoredRun;
 import io.ringsim.yaml.Yaml;

@@ -1,12 +1,12 @@
 package io.ringsim.experiment;
 
-import io.ringsim.check.Check;
 import io.ringsim.data.Amounts;
+import io.ringsim.history.RequestCounts;
+import io.ringsim.history.ResourceUse;
+import io.ringsim.history.RunResult;
 import io.ringsim.scenario.Fault;
-import io.ringsim.scenario.log.RequestCounts;
-import io.ringsim.scenario.log.ResourceUse;
-import io.ringsim.scenario.log.RunResult;
-import io.ringsim.sim.TokenAllocation;
+import io.ringsim.setup.TokenAllocation;
+import io.ringsim.verdict.Check;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -1,8 +1,9 @@
 package io.ringsim.experiment;
 
 import io.ringsim.data.Amounts;
-import io.ringsim.scenario.log.EarlyEnd;
-import io.ringsim.scenario.log.RunResult;
+import io.ringsim.history.EarlyEnd;
+import io.ringsim.history.RunResult;
+import io.ringsim.metric.RunMetric;
 import io.ringsim.sweep.FailureGroup;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -1,6 +1,8 @@
 package io.ringsim.experiment;
 
 import io.ringsim.input.BadInput;
+import io.ringsim.metric.MetricSelection;
+import io.ringsim.metric.RunMetric;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

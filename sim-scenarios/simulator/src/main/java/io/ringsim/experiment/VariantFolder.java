@@ -1,11 +1,11 @@
 package io.ringsim.experiment;
 
+import io.ringsim.file.Variant;
+import io.ringsim.history.RunResult;
 import io.ringsim.report.RunFolder;
 import io.ringsim.report.StoredRun;
 import io.ringsim.runtime.SeedRange;
 import io.ringsim.scenario.Scenario;
-import io.ringsim.scenario.file.Variant;
-import io.ringsim.scenario.log.RunResult;
 import java.nio.file.Path;
 
 /**

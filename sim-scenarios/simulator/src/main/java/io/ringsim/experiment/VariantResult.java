@@ -1,7 +1,10 @@
 package io.ringsim.experiment;
 
+import io.ringsim.history.RunResult;
+import io.ringsim.metric.RunMetric;
+import io.ringsim.metric.RunMetrics;
+import io.ringsim.metric.SampleMean;
 import io.ringsim.report.FolderFiles;
-import io.ringsim.scenario.log.RunResult;
 import io.ringsim.sweep.SweepResult;
 import java.util.Collections;
 import java.util.LinkedHashMap;

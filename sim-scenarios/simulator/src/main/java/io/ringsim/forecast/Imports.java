@@ -1,5 +1,7 @@
 package io.ringsim.forecast;
 
+import io.ringsim.file.ImportReader;
+import io.ringsim.file.Replications;
 import io.ringsim.host.HostSettings.Tuning;
 import io.ringsim.host.Profile;
 import io.ringsim.host.Setting;
@@ -19,9 +21,7 @@ import io.ringsim.scenario.Limits;
 import io.ringsim.scenario.Model;
 import io.ringsim.scenario.RingSpec;
 import io.ringsim.scenario.Scenario;
-import io.ringsim.scenario.file.ImportReader;
-import io.ringsim.scenario.file.Replications;
-import io.ringsim.sim.RingSettings;
+import io.ringsim.setup.RingSettings;
 import io.ringsim.storage.sized.Compaction;
 import io.ringsim.storage.sized.SizedTable;
 import java.util.ArrayList;

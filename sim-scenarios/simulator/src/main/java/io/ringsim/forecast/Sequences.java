@@ -1,5 +1,6 @@
 package io.ringsim.forecast;
 
+import io.ringsim.file.Replications;
 import io.ringsim.host.Profile;
 import io.ringsim.input.BadInput;
 import io.ringsim.operation.Alter;
@@ -12,7 +13,6 @@ import io.ringsim.ring.NodeId;
 import io.ringsim.ring.ReplicationStrategy;
 import io.ringsim.ring.TokenRing;
 import io.ringsim.scenario.OperatorAction;
-import io.ringsim.scenario.file.Replications;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;

@@ -1,8 +1,8 @@
 package io.ringsim.report;
 
 import io.ringsim.data.Amounts;
+import io.ringsim.history.RunResult.NodeRun;
 import io.ringsim.report.Markup.Element;
-import io.ringsim.scenario.log.RunResult.NodeRun;
 import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.Locale;

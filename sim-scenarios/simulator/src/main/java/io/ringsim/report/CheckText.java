@@ -1,10 +1,10 @@
 package io.ringsim.report;
 
-import io.ringsim.check.CheckResult.Status;
 import io.ringsim.data.Amounts;
-import io.ringsim.scenario.log.RunResult;
-import io.ringsim.scenario.log.RunResult.ExpectationRun;
-import io.ringsim.scenario.log.RunResult.InvariantRun;
+import io.ringsim.history.RunResult;
+import io.ringsim.history.RunResult.ExpectationRun;
+import io.ringsim.history.RunResult.InvariantRun;
+import io.ringsim.verdict.CheckResult.Status;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;

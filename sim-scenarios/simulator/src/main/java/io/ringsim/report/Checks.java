@@ -2,9 +2,9 @@ package io.ringsim.report;
 
 import static io.ringsim.report.Markup.element;
 
-import io.ringsim.check.CheckResult.Status;
+import io.ringsim.history.RunResult;
 import io.ringsim.report.Markup.Element;
-import io.ringsim.scenario.log.RunResult;
+import io.ringsim.verdict.CheckResult.Status;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

@@ -2,7 +2,7 @@ package io.ringsim.report;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.ringsim.data.Amounts;
-import io.ringsim.scenario.log.RunResult.NodeRun;
+import io.ringsim.history.RunResult.NodeRun;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,8 +1,8 @@
 package io.ringsim.report;
 
+import io.ringsim.file.ScenarioWriter;
 import io.ringsim.input.Source;
 import io.ringsim.scenario.Scenario;
-import io.ringsim.scenario.file.ScenarioWriter;
 import io.ringsim.storage.disk.PlatformFiles;
 import java.io.BufferedOutputStream;
 import java.io.BufferedWriter;

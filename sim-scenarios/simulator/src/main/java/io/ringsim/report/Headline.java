@@ -3,9 +3,9 @@ package io.ringsim.report;
 import static io.ringsim.report.Markup.element;
 
 import io.ringsim.data.Amounts;
+import io.ringsim.history.RunEvent;
+import io.ringsim.history.RunResult;
 import io.ringsim.report.Markup.Element;
-import io.ringsim.scenario.log.RunEvent;
-import io.ringsim.scenario.log.RunResult;
 import java.util.List;
 import java.util.Locale;
 

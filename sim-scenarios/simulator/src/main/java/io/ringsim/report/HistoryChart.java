@@ -3,12 +3,12 @@ package io.ringsim.report;
 import static io.ringsim.report.Markup.element;
 
 import io.ringsim.data.Amounts;
+import io.ringsim.explain.KeyHistory;
+import io.ringsim.explain.KeyHistory.Entry;
+import io.ringsim.explain.KeyHistory.Kind;
+import io.ringsim.explain.KeyHistory.Mark;
 import io.ringsim.report.Markup.Element;
 import io.ringsim.ring.NodeId;
-import io.ringsim.scenario.explain.KeyHistory;
-import io.ringsim.scenario.explain.KeyHistory.Entry;
-import io.ringsim.scenario.explain.KeyHistory.Kind;
-import io.ringsim.scenario.explain.KeyHistory.Mark;
 import io.ringsim.workload.StoredValues;
 import java.time.Duration;
 import java.util.ArrayList;

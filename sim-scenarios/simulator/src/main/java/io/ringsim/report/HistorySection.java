@@ -3,10 +3,10 @@ package io.ringsim.report;
 import static io.ringsim.report.Markup.element;
 
 import io.ringsim.data.Amounts;
+import io.ringsim.explain.KeyHistory;
+import io.ringsim.explain.KeyHistory.Entry;
+import io.ringsim.explain.KeyHistory.Kind;
 import io.ringsim.report.Markup.Element;
-import io.ringsim.scenario.explain.KeyHistory;
-import io.ringsim.scenario.explain.KeyHistory.Entry;
-import io.ringsim.scenario.explain.KeyHistory.Kind;
 import java.util.List;
 
 /** The section of the report that explains a failed data check: the failure, a chart of the replicas, and the events. */

@@ -3,11 +3,11 @@ package io.ringsim.report;
 import static io.ringsim.report.HtmlParts.paragraph;
 import static io.ringsim.report.Markup.element;
 
+import io.ringsim.explain.KeyHistory;
+import io.ringsim.history.RunEvent;
+import io.ringsim.history.RunResult;
 import io.ringsim.report.Markup.Element;
 import io.ringsim.report.player.Script;
-import io.ringsim.scenario.explain.KeyHistory;
-import io.ringsim.scenario.log.RunEvent;
-import io.ringsim.scenario.log.RunResult;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

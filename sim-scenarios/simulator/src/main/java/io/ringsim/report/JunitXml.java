@@ -3,9 +3,9 @@ package io.ringsim.report;
 import static io.ringsim.report.Markup.element;
 
 import io.ringsim.data.Amounts;
+import io.ringsim.history.EarlyEnd;
+import io.ringsim.history.RunResult;
 import io.ringsim.report.Markup.Element;
-import io.ringsim.scenario.log.EarlyEnd;
-import io.ringsim.scenario.log.RunResult;
 import java.time.Duration;
 import java.util.List;
 

@@ -1,7 +1,7 @@
 package io.ringsim.report;
 
-import io.ringsim.scenario.log.RunResult;
-import io.ringsim.scenario.trace.StepTrace;
+import io.ringsim.history.RunResult;
+import io.ringsim.trace.StepTrace;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;

@@ -3,10 +3,10 @@ package io.ringsim.report;
 import static io.ringsim.report.Markup.element;
 
 import io.ringsim.data.Amounts;
+import io.ringsim.history.RequestGroup;
+import io.ringsim.history.ResourceUse;
+import io.ringsim.history.RunResult;
 import io.ringsim.report.Markup.Element;
-import io.ringsim.scenario.log.RequestGroup;
-import io.ringsim.scenario.log.ResourceUse;
-import io.ringsim.scenario.log.RunResult;
 import io.ringsim.workload.RequestStats;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,9 +1,9 @@
 package io.ringsim.report;
 
 import io.ringsim.data.Amounts;
+import io.ringsim.history.RunEvent;
+import io.ringsim.history.RunResult;
 import io.ringsim.ring.NodeId;
-import io.ringsim.scenario.log.RunEvent;
-import io.ringsim.scenario.log.RunResult;
 import java.util.stream.Collectors;
 
 /**

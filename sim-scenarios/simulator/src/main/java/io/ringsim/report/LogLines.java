@@ -1,8 +1,8 @@
 package io.ringsim.report;
 
 import io.ringsim.data.Amounts;
+import io.ringsim.history.RunEvent;
 import io.ringsim.ring.NodeId;
-import io.ringsim.scenario.log.RunEvent;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

@@ -1,8 +1,8 @@
 package io.ringsim.report;
 
+import io.ringsim.history.RunEvent.Backlog;
+import io.ringsim.history.RunEvent.Utilization;
 import io.ringsim.ring.NodeId;
-import io.ringsim.scenario.log.RunEvent.Backlog;
-import io.ringsim.scenario.log.RunEvent.Utilization;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;

@@ -1,10 +1,10 @@
 package io.ringsim.report;
 
 import io.ringsim.data.Amounts;
+import io.ringsim.history.RunResult.NodeRun;
 import io.ringsim.report.Markup.Element;
 import io.ringsim.ring.Location;
 import io.ringsim.ring.NodeId;
-import io.ringsim.scenario.log.RunResult.NodeRun;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;

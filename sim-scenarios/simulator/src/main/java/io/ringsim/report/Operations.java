@@ -1,11 +1,11 @@
 package io.ringsim.report;
 
 import io.ringsim.data.Amounts;
+import io.ringsim.history.RunResult;
+import io.ringsim.history.RunResult.OperationRun;
+import io.ringsim.history.RunResult.SessionRun;
 import io.ringsim.report.Markup.Element;
 import io.ringsim.scenario.Expectation;
-import io.ringsim.scenario.log.RunResult;
-import io.ringsim.scenario.log.RunResult.OperationRun;
-import io.ringsim.scenario.log.RunResult.SessionRun;
 import java.util.function.ToLongFunction;
 
 /** A report table of the operations of a run, with their outcomes and the data that they streamed. */

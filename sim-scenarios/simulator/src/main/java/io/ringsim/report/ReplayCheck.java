@@ -1,10 +1,10 @@
 package io.ringsim.report;
 
-import io.ringsim.scenario.log.EarlyEnd;
-import io.ringsim.scenario.log.RunEvent;
-import io.ringsim.scenario.log.RunListener;
-import io.ringsim.scenario.log.RunResult;
-import io.ringsim.scenario.log.RunResult.NodeRun;
+import io.ringsim.history.EarlyEnd;
+import io.ringsim.history.RunEvent;
+import io.ringsim.history.RunListener;
+import io.ringsim.history.RunResult;
+import io.ringsim.history.RunResult.NodeRun;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.file.Files;

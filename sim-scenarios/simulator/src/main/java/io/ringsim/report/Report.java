@@ -1,6 +1,6 @@
 package io.ringsim.report;
 
-import io.ringsim.scenario.trace.TraceRow;
+import io.ringsim.trace.TraceRow;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;

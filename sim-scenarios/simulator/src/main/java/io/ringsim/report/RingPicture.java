@@ -3,10 +3,10 @@ package io.ringsim.report;
 import static io.ringsim.report.Markup.element;
 
 import io.ringsim.data.Amounts;
+import io.ringsim.history.RunResult.NodeRun;
 import io.ringsim.report.Markup.Element;
 import io.ringsim.report.TokenCircle.Arc;
 import io.ringsim.ring.NodeId;
-import io.ringsim.scenario.log.RunResult.NodeRun;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -2,9 +2,9 @@ package io.ringsim.report;
 
 import static io.ringsim.report.Markup.element;
 
+import io.ringsim.history.RunResult.NodeRun;
 import io.ringsim.report.Markup.Element;
 import io.ringsim.ring.NodeId;
-import io.ringsim.scenario.log.RunResult.NodeRun;
 import java.util.List;
 import java.util.Optional;
 

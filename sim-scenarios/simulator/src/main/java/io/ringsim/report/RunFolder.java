@@ -1,15 +1,15 @@
 package io.ringsim.report;
 
 import io.ringsim.data.Amounts;
+import io.ringsim.deployment.RunningRing;
+import io.ringsim.explain.KeyHistory;
+import io.ringsim.file.ScenarioLock;
+import io.ringsim.history.EarlyEnd;
+import io.ringsim.history.RunEvent;
+import io.ringsim.history.RunListener;
+import io.ringsim.history.RunResult;
+import io.ringsim.history.RunResult.NodeRun;
 import io.ringsim.scenario.Scenario;
-import io.ringsim.scenario.explain.KeyHistory;
-import io.ringsim.scenario.file.ScenarioLock;
-import io.ringsim.scenario.log.EarlyEnd;
-import io.ringsim.scenario.log.RunEvent;
-import io.ringsim.scenario.log.RunListener;
-import io.ringsim.scenario.log.RunResult;
-import io.ringsim.scenario.log.RunResult.NodeRun;
-import io.ringsim.sim.SimulatedRing;
 import io.ringsim.workload.Edn;
 import io.ringsim.workload.History;
 import java.io.BufferedWriter;
@@ -131,7 +131,7 @@ public final class RunFolder implements RunListener, AutoCloseable {
     }
 
     @Override
-    public void onRing(SimulatedRing ring) {
+    public void onRing(RunningRing ring) {
         hasHosts = ring.hasHosts();
     }
 

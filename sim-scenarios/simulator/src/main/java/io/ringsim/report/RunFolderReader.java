@@ -1,8 +1,8 @@
 package io.ringsim.report;
 
+import io.ringsim.explain.KeyHistory;
+import io.ringsim.history.RunResult;
 import io.ringsim.input.Source;
-import io.ringsim.scenario.explain.KeyHistory;
-import io.ringsim.scenario.log.RunResult;
 import java.io.BufferedReader;
 import java.io.FilterInputStream;
 import java.io.IOException;

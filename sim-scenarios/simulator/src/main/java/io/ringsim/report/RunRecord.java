@@ -1,10 +1,10 @@
 package io.ringsim.report;
 
+import io.ringsim.history.RunEvent;
+import io.ringsim.history.RunListener.Stream;
+import io.ringsim.history.RunResult;
+import io.ringsim.history.RunResult.NodeRun;
 import io.ringsim.report.player.RunRecorder;
-import io.ringsim.scenario.log.RunEvent;
-import io.ringsim.scenario.log.RunListener.Stream;
-import io.ringsim.scenario.log.RunResult;
-import io.ringsim.scenario.log.RunResult.NodeRun;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;

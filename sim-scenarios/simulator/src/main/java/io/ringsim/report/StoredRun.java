@@ -1,10 +1,10 @@
 package io.ringsim.report;
 
+import io.ringsim.explain.KeyHistory;
+import io.ringsim.file.PluginJars;
+import io.ringsim.history.RunEvent;
+import io.ringsim.history.RunResult;
 import io.ringsim.report.player.Recording;
-import io.ringsim.scenario.explain.KeyHistory;
-import io.ringsim.scenario.file.PluginJars;
-import io.ringsim.scenario.log.RunEvent;
-import io.ringsim.scenario.log.RunResult;
 import io.ringsim.storage.disk.PlatformFiles;
 import java.nio.file.Path;
 import java.util.List;

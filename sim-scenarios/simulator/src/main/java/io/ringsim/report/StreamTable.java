@@ -1,9 +1,9 @@
 package io.ringsim.report;
 
+import io.ringsim.history.RunResult;
+import io.ringsim.history.RunResult.OperationRun;
+import io.ringsim.history.RunResult.SessionRun;
 import io.ringsim.report.Markup.Element;
-import io.ringsim.scenario.log.RunResult;
-import io.ringsim.scenario.log.RunResult.OperationRun;
-import io.ringsim.scenario.log.RunResult.SessionRun;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Locale;

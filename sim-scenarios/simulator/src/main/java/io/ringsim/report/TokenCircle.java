@@ -1,8 +1,8 @@
 package io.ringsim.report;
 
+import io.ringsim.history.RunResult.NodeRun;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Token;
-import io.ringsim.scenario.log.RunResult.NodeRun;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.util.ArrayList;

@@ -1,14 +1,14 @@
 package io.ringsim.scenario;
 
-import io.ringsim.check.DataLocation;
 import io.ringsim.ring.NodeId;
+import io.ringsim.verdict.DataLocation;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Optional;
 
 /**
  * An assertion about a run, from the {@code expect:} list of a scenario. Each implementation is a record that
- * evaluates the assertion and declares its keys; {@link io.ringsim.scenario.expectation.Expectations} lists them.
+ * evaluates the assertion and declares its keys; {@link io.ringsim.check.expectation.Expectations} lists them.
  */
 public interface Expectation {
 

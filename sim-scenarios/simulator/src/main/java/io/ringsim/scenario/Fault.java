@@ -2,7 +2,7 @@ package io.ringsim.scenario;
 
 import io.ringsim.network.simulated.LinkSet;
 import io.ringsim.ring.NodeId;
-import io.ringsim.sim.MembershipKind;
+import io.ringsim.setup.MembershipKind;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

@@ -1,9 +1,9 @@
 package io.ringsim.scenario;
 
+import io.ringsim.deployment.RingNode;
+import io.ringsim.deployment.RunningRing;
 import io.ringsim.ring.NodeId;
 import io.ringsim.runtime.Randomness;
-import io.ringsim.sim.SimulatedNode;
-import io.ringsim.sim.SimulatedRing;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -16,7 +16,7 @@ public interface FaultContext {
      * {@return the running ring} A plug-in may query it and inject faults. Calls that wait, or that add nodes, operations
      * or clients, throw {@link IllegalStateException}.
      */
-    SimulatedRing ring();
+    RunningRing ring();
 
     /** {@return the random numbers for custom faults, generated from the seed} */
     Randomness random();
@@ -37,7 +37,7 @@ public interface FaultContext {
 
     /** Returns a node's normal disk settings, which apply when no fault is active. */
     @API(status = API.Status.INTERNAL)
-    Model.Disk disk(SimulatedNode node);
+    Model.Disk disk(RingNode node);
 
     /**
      * Records the start of a fault that has a duration.
@@ -51,7 +51,7 @@ public interface FaultContext {
 
     /** Returns the target node. If the node has not been added to the ring yet, records that fact and returns empty. */
     @API(status = API.Status.INTERNAL)
-    default Optional<SimulatedNode> find(Fault fault, NodeId node) {
+    default Optional<RingNode> find(Fault fault, NodeId node) {
         var found = ring().find(node);
         if (found.isEmpty()) {
             recordInstant(fault, node + " did not exist yet", Fault.Injection.NO_TARGET);

@@ -1,7 +1,7 @@
 package io.ringsim.scenario;
 
 import io.ringsim.ring.NodeId;
-import io.ringsim.sim.TableTraffic;
+import io.ringsim.setup.TableTraffic;
 import io.ringsim.storage.sized.Compaction;
 import java.util.Collections;
 import java.util.List;

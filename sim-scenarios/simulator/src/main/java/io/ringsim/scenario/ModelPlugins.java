@@ -11,7 +11,7 @@ import io.ringsim.ring.Keyspace;
 import io.ringsim.ring.StreamSourcePolicy;
 import io.ringsim.ring.TokenAllocator;
 import io.ringsim.ring.movement.SourcePolicies;
-import io.ringsim.sim.TokenAllocation;
+import io.ringsim.setup.TokenAllocation;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

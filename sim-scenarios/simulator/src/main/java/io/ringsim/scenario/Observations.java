@@ -1,15 +1,15 @@
 package io.ringsim.scenario;
 
-import io.ringsim.check.CheckResult;
+import io.ringsim.deployment.RingNode;
+import io.ringsim.deployment.RingOperation;
+import io.ringsim.deployment.RunningRing;
 import io.ringsim.node.Mode;
 import io.ringsim.probe.Probe;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.TokenRing;
-import io.ringsim.sim.RingClients;
-import io.ringsim.sim.RunningOperation;
-import io.ringsim.sim.SimulatedNode;
-import io.ringsim.sim.SimulatedRing;
+import io.ringsim.verdict.CheckResult;
 import io.ringsim.workload.MeasuredRequest;
+import io.ringsim.workload.RunningWorkload;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -29,15 +29,15 @@ public interface Observations {
         Duration ended();
     }
 
-    SimulatedRing ring();
+    RunningRing ring();
 
     /** Returns the node, or empty if it does not exist yet. */
-    default Optional<SimulatedNode> find(NodeId node) {
+    default Optional<RingNode> find(NodeId node) {
         return ring().find(node);
     }
 
     /** Returns the clients of each workload. */
-    List<RingClients> clients();
+    List<RunningWorkload> clients();
 
     /** Returns the requests of all workloads and statements that have ended. */
     List<MeasuredRequest> requests();
@@ -64,13 +64,13 @@ public interface Observations {
     boolean isAt(NodeId node, Probe probe);
 
     /** Returns the operation that removes the node from the ring, if there is one. */
-    Optional<RunningOperation> removalOf(NodeId node);
+    Optional<RingOperation> removalOf(NodeId node);
 
     /** Returns the operations with the given name that have started on the node, oldest first. */
-    List<RunningOperation> startedOperations(String operation, NodeId node);
+    List<RingOperation> startedOperations(String operation, NodeId node);
 
     /** Returns whether the operation has made no progress for longer than any timeout that could end it. */
-    boolean hangs(RunningOperation operation);
+    boolean hangs(RingOperation operation);
 
     /** Returns the number of timeline steps that run the given operation on the node. */
     long planned(String operation, NodeId node);

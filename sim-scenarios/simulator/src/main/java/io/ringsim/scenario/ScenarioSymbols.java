@@ -1,6 +1,5 @@
 package io.ringsim.scenario;
 
-import io.ringsim.check.Check;
 import io.ringsim.data.TableId;
 import io.ringsim.host.Profile;
 import io.ringsim.input.Problems;
@@ -11,7 +10,8 @@ import io.ringsim.ring.Location;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Partitioner;
 import io.ringsim.ring.Token;
-import io.ringsim.sim.MembershipKind;
+import io.ringsim.setup.MembershipKind;
+import io.ringsim.verdict.Check;
 import io.ringsim.workload.Workload;
 import io.ringsim.yaml.Keys;
 import io.ringsim.yaml.Yaml;

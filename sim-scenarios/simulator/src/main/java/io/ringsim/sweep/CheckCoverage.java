@@ -1,7 +1,7 @@
 package io.ringsim.sweep;
 
-import io.ringsim.check.CheckResult.Status;
-import io.ringsim.scenario.log.RunResult.InvariantRun;
+import io.ringsim.history.RunResult.InvariantRun;
+import io.ringsim.verdict.CheckResult.Status;
 import java.util.SortedMap;
 import java.util.TreeMap;
 

@@ -1,6 +1,6 @@
 package io.ringsim.sweep;
 
-import io.ringsim.scenario.log.RunResult;
+import io.ringsim.history.RunResult;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;

@@ -1,5 +1,7 @@
 package io.ringsim.sweep;
 
+import io.ringsim.check.expectation.ReplicasAgree;
+import io.ringsim.check.expectation.WritesLost;
 import io.ringsim.data.TableOptions;
 import io.ringsim.operation.OperationKind.Effect;
 import io.ringsim.ring.NodeId;
@@ -8,8 +10,6 @@ import io.ringsim.scenario.OperatorAction;
 import io.ringsim.scenario.Scenario;
 import io.ringsim.scenario.Step;
 import io.ringsim.scenario.StepOrder;
-import io.ringsim.scenario.expectation.ReplicasAgree;
-import io.ringsim.scenario.expectation.WritesLost;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;

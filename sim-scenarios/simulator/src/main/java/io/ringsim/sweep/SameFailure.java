@@ -1,6 +1,7 @@
 package io.ringsim.sweep;
 
-import io.ringsim.check.Check;
+import io.ringsim.history.RunResult;
+import io.ringsim.history.RunResult.OperationRun;
 import io.ringsim.ring.NodeId;
 import io.ringsim.scenario.CustomInvariant;
 import io.ringsim.scenario.Expectation;
@@ -9,8 +10,7 @@ import io.ringsim.scenario.Expectation.Premise;
 import io.ringsim.scenario.OperatorAction;
 import io.ringsim.scenario.Scenario;
 import io.ringsim.scenario.Step;
-import io.ringsim.scenario.log.RunResult;
-import io.ringsim.scenario.log.RunResult.OperationRun;
+import io.ringsim.verdict.Check;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;

@@ -1,11 +1,11 @@
 package io.ringsim.sweep;
 
+import io.ringsim.file.ScenarioWriter;
+import io.ringsim.history.RunResult;
 import io.ringsim.plugin.PluginException;
 import io.ringsim.scenario.Limits;
 import io.ringsim.scenario.Scenario;
-import io.ringsim.scenario.file.ScenarioWriter;
 import io.ringsim.scenario.generate.ScenarioRing;
-import io.ringsim.scenario.log.RunResult;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -1,10 +1,10 @@
 package io.ringsim.sweep;
 
+import io.ringsim.history.RequestCounts;
+import io.ringsim.history.RunResult;
+import io.ringsim.history.RunResult.NodeRun;
 import io.ringsim.probe.Probe;
 import io.ringsim.scenario.Expectation;
-import io.ringsim.scenario.log.RequestCounts;
-import io.ringsim.scenario.log.RunResult;
-import io.ringsim.scenario.log.RunResult.NodeRun;
 import io.ringsim.workload.Percentiles;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,9 +1,9 @@
 package io.ringsim.sweep;
 
+import io.ringsim.history.RunListener;
+import io.ringsim.history.RunResult;
+import io.ringsim.run.ScenarioRunner;
 import io.ringsim.runtime.RealWorld;
-import io.ringsim.scenario.log.RunListener;
-import io.ringsim.scenario.log.RunResult;
-import io.ringsim.scenario.run.ScenarioRunner;
 import java.util.Collections;
 import java.util.NavigableMap;
 import java.util.TreeMap;

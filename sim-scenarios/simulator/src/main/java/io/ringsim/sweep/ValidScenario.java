@@ -1,13 +1,13 @@
 package io.ringsim.sweep;
 
+import io.ringsim.file.ScenarioReader;
+import io.ringsim.file.ScenarioWriter;
 import io.ringsim.input.BadInput;
 import io.ringsim.input.Problem;
 import io.ringsim.input.Problems;
 import io.ringsim.input.Source;
 import io.ringsim.scenario.Scenario;
 import io.ringsim.scenario.StepOrder;
-import io.ringsim.scenario.file.ScenarioReader;
-import io.ringsim.scenario.file.ScenarioWriter;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,19 +1,19 @@
 package io.ringsim.testkit;
 
+import io.ringsim.file.Experiment;
+import io.ringsim.file.ExperimentReader;
+import io.ringsim.file.PluginChecks;
+import io.ringsim.file.ScenarioDirectory;
 import io.ringsim.input.BadInput;
 import io.ringsim.input.Problems;
 import io.ringsim.input.Source;
 import io.ringsim.report.FolderFiles;
+import io.ringsim.run.RingRunner;
 import io.ringsim.runtime.BuildTool;
 import io.ringsim.runtime.SeedRange;
 import io.ringsim.runtime.SweepProperties;
 import io.ringsim.runtime.junit.SeededTests;
 import io.ringsim.scenario.Scenario;
-import io.ringsim.scenario.file.Experiment;
-import io.ringsim.scenario.file.ExperimentReader;
-import io.ringsim.scenario.file.PluginChecks;
-import io.ringsim.scenario.file.ScenarioDirectory;
-import io.ringsim.scenario.run.RingRunner;
 import io.ringsim.storage.disk.PlatformFiles;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

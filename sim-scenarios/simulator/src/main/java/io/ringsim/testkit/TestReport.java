@@ -1,19 +1,19 @@
 package io.ringsim.testkit;
 
+import io.ringsim.explain.HistoryRecorder;
+import io.ringsim.explain.Offender;
+import io.ringsim.file.PluginChecks;
+import io.ringsim.file.ScenarioLock;
+import io.ringsim.history.RunEvent;
+import io.ringsim.history.RunListener;
+import io.ringsim.history.RunResult;
 import io.ringsim.report.RunFolder;
 import io.ringsim.report.RunFolderException;
+import io.ringsim.run.RingRunner;
 import io.ringsim.runtime.RealWorld;
 import io.ringsim.runtime.junit.SeededTests;
 import io.ringsim.scenario.Fault;
 import io.ringsim.scenario.Scenario;
-import io.ringsim.scenario.explain.HistoryRecorder;
-import io.ringsim.scenario.explain.Offender;
-import io.ringsim.scenario.file.PluginChecks;
-import io.ringsim.scenario.file.ScenarioLock;
-import io.ringsim.scenario.log.RunEvent;
-import io.ringsim.scenario.log.RunListener;
-import io.ringsim.scenario.log.RunResult;
-import io.ringsim.scenario.run.RingRunner;
 import io.ringsim.workload.History;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -1,6 +1,7 @@
 package io.ringsim.workload;
 
 import io.ringsim.runtime.Randomness;
+import io.ringsim.setup.RequestRate;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;

@@ -9,7 +9,6 @@ import static io.ringsim.workload.RequestType.SCAN;
 import static io.ringsim.workload.RequestType.WRITE;
 import static io.ringsim.workload.TableRequests.quoted;
 
-import io.ringsim.check.Violation;
 import io.ringsim.data.Amounts;
 import io.ringsim.data.Bytes;
 import io.ringsim.data.Key;
@@ -19,6 +18,7 @@ import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Partitioner;
 import io.ringsim.runtime.Randomness;
 import io.ringsim.scenario.Step;
+import io.ringsim.verdict.Violation;
 import io.ringsim.workload.TableModel.ResultRow;
 import io.ringsim.workload.TableModel.Write;
 import java.time.Duration;

@@ -3,6 +3,7 @@ package io.ringsim.workload;
 import io.ringsim.client.ConsistencyLevel;
 import io.ringsim.data.TableId;
 import io.ringsim.runtime.copy.CopyStyle;
+import io.ringsim.setup.RequestRate;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

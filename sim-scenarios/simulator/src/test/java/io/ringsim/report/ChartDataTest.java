@@ -2,10 +2,10 @@ package io.ringsim.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ringsim.history.RunEvent;
 import io.ringsim.report.player.Recording.RequestSeries;
 import io.ringsim.report.player.RunRecorder;
 import io.ringsim.ring.NodeId;
-import io.ringsim.scenario.log.RunEvent;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;

@@ -3,6 +3,7 @@ package io.ringsim.report;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+import io.ringsim.history.RunEvent;
 import io.ringsim.node.Mode;
 import io.ringsim.ring.NodeId;
 import io.ringsim.scenario.Expectation.Outcome;
@@ -10,7 +11,6 @@ import io.ringsim.scenario.Fault;
 import io.ringsim.scenario.FaultTarget;
 import io.ringsim.scenario.Impact;
 import io.ringsim.scenario.KeyspaceSpec.Replication;
-import io.ringsim.scenario.log.RunEvent;
 import io.ringsim.spi.RangeStreamer.Direction;
 import java.time.Duration;
 import java.util.List;

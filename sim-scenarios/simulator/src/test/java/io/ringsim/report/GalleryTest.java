@@ -2,10 +2,10 @@ package io.ringsim.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ringsim.file.ScenarioReader;
 import io.ringsim.input.Problems;
 import io.ringsim.input.Source;
-import io.ringsim.scenario.file.ScenarioReader;
-import io.ringsim.scenario.run.RingRunner;
+import io.ringsim.run.RingRunner;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.ringsim.data.Amounts;
+import io.ringsim.file.ScenarioReader;
+import io.ringsim.history.RunResult.Verdict;
 import io.ringsim.input.Problems;
 import io.ringsim.input.Source;
-import io.ringsim.scenario.file.ScenarioReader;
-import io.ringsim.scenario.log.RunResult.Verdict;
-import io.ringsim.scenario.run.RingRunner;
+import io.ringsim.run.RingRunner;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.ringsim.data.Amounts;
+import io.ringsim.file.ScenarioReader;
+import io.ringsim.history.RunResult;
 import io.ringsim.input.Problems;
 import io.ringsim.input.Source;
 import io.ringsim.report.player.Script;
-import io.ringsim.scenario.file.ScenarioReader;
-import io.ringsim.scenario.log.RunResult;
-import io.ringsim.scenario.run.RingRunner;
+import io.ringsim.run.RingRunner;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

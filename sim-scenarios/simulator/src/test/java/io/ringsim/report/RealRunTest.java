@@ -2,14 +2,14 @@ package io.ringsim.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ringsim.file.ScenarioReader;
+import io.ringsim.history.RunListener;
+import io.ringsim.history.RunResult;
+import io.ringsim.history.RunResult.Verdict;
 import io.ringsim.input.Problems;
 import io.ringsim.input.Source;
+import io.ringsim.run.RingRunner;
 import io.ringsim.scenario.Scenario;
-import io.ringsim.scenario.file.ScenarioReader;
-import io.ringsim.scenario.log.RunListener;
-import io.ringsim.scenario.log.RunResult;
-import io.ringsim.scenario.log.RunResult.Verdict;
-import io.ringsim.scenario.run.RingRunner;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

@@ -3,11 +3,11 @@ package io.ringsim.report;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import io.ringsim.history.RunResult.NodeRun;
 import io.ringsim.report.TokenCircle.Arc;
 import io.ringsim.ring.Location;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Token;
-import io.ringsim.scenario.log.RunResult.NodeRun;
 import java.math.BigInteger;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -2,15 +2,15 @@ package io.ringsim.sweep;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ringsim.file.BriefScenario;
+import io.ringsim.file.ScenarioLock;
+import io.ringsim.file.ScenarioReader;
+import io.ringsim.history.RunListener;
+import io.ringsim.history.RunResult.Verdict;
 import io.ringsim.input.Problems;
 import io.ringsim.input.Source;
+import io.ringsim.run.RingRunner;
 import io.ringsim.scenario.Scenario;
-import io.ringsim.scenario.file.BriefScenario;
-import io.ringsim.scenario.file.ScenarioLock;
-import io.ringsim.scenario.file.ScenarioReader;
-import io.ringsim.scenario.log.RunListener;
-import io.ringsim.scenario.log.RunResult.Verdict;
-import io.ringsim.scenario.run.RingRunner;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -2,12 +2,12 @@ package io.ringsim.sweep;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ringsim.file.ScenarioReader;
+import io.ringsim.history.RunResult;
+import io.ringsim.history.RunResult.Verdict;
 import io.ringsim.input.Problems;
 import io.ringsim.input.Source;
 import io.ringsim.scenario.Scenario;
-import io.ringsim.scenario.file.ScenarioReader;
-import io.ringsim.scenario.log.RunResult;
-import io.ringsim.scenario.log.RunResult.Verdict;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

@@ -7,12 +7,12 @@ import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.ringsim.deployment.RunningRing;
 import io.ringsim.operation.Cleanup;
 import io.ringsim.ring.Location;
 import io.ringsim.ring.NodeId;
 import io.ringsim.runtime.SimulationSettings;
 import io.ringsim.runtime.junit.SimulationTest;
-import io.ringsim.sim.SimulatedRing;
 import io.ringsim.workload.Attempt;
 import java.time.Duration;
 import org.junit.jupiter.api.Nested;
@@ -24,7 +24,7 @@ class RingScenarioTest {
     static final RingScenario RING = RingScenario.ofNodes(4).tokens(4).seeds(1);
 
     @RingTest
-    void anExpectedFailureCanBeResumed(SimulatedRing ring) {
+    void anExpectedFailureCanBeResumed(RunningRing ring) {
         var joining = ring.add("n5").bootstrap();
         joining.awaitPercent(30);
         assertThat(joining.bytesReceived()).isBetween(1L, joining.progress().total() - 1);
@@ -38,7 +38,7 @@ class RingScenarioTest {
     }
 
     @RingTest
-    void aFailureThatTheTestInspectedOrCaughtIsAccepted(SimulatedRing ring) {
+    void aFailureThatTheTestInspectedOrCaughtIsAccepted(RunningRing ring) {
         assertThatThrownBy(ring.node("n1").remove("n2")::await).hasMessageContaining("remove n2 was refused");
         var again = ring.node("n1").remove("n3");
         ring.await("the refusal", again::isDone, ofMinutes(1));
@@ -46,7 +46,7 @@ class RingScenarioTest {
     }
 
     @RingTest
-    void aDeadNodeIsAMemberUntilItIsReplacedOrRemoved(SimulatedRing ring) {
+    void aDeadNodeIsAMemberUntilItIsReplacedOrRemoved(RunningRing ring) {
         ring.node("n2").crash();
         ring.runFor(ofMinutes(1));
         assertThat(ring.members()).contains("n2");
@@ -60,21 +60,21 @@ class RingScenarioTest {
     }
 
     @RingTest
-    void aSingleReplacementMayReceiveARangeFromSeveralReplicas(SimulatedRing ring) {
+    void aSingleReplacementMayReceiveARangeFromSeveralReplicas(RunningRing ring) {
         ring.node("n2").crash();
         ring.runFor(ofMinutes(1));
         ring.add("n5").replace("n2").await();
     }
 
     @RingTest
-    void aSingleRemovalMayStreamARangeFromSeveralReplicas(SimulatedRing ring) {
+    void aSingleRemovalMayStreamARangeFromSeveralReplicas(RunningRing ring) {
         ring.node("n2").crash();
         ring.runFor(ofMinutes(1));
         ring.node("n1").remove("n2").await();
     }
 
     @RingTest
-    void anOperationDoesNotHangWhileTheTestMayStillUnblockIt(SimulatedRing ring) {
+    void anOperationDoesNotHangWhileTheTestMayStillUnblockIt(RunningRing ring) {
         ring.node("n1").pause();
         var cleanup = ring.node("n1").operate(new Cleanup(new NodeId("n1")));
         ring.runFor(ofMinutes(10));
@@ -84,7 +84,7 @@ class RingScenarioTest {
     }
 
     @RingTest
-    void invalidCallsAreRejectedWithARemedy(SimulatedRing ring) {
+    void invalidCallsAreRejectedWithARemedy(RunningRing ring) {
         assertThatThrownBy(() -> ring.inject("slow-dsk", "node: n1")).hasMessageContaining("slow-disk");
         assertThatThrownBy(() -> ring.inject("slow-disk", "node: n9, factor: 2"))
                 .hasMessageContaining("unknown node n9");
@@ -95,7 +95,7 @@ class RingScenarioTest {
 
     @SimulationTest(seeds = 2, failOnFindings = true)
     void aStandaloneRingHasTheSeedOfItsSimulationTest(SimulationSettings settings) {
-        try (var ring = SimulatedRing.of(3).profile("4.1").start()) {
+        try (var ring = RunningRing.of(3).profile("4.1").start()) {
             ring.node("n2").crash().during(ofSeconds(2));
             ring.runFor(ofSeconds(20));
             ring.add("n4").bootstrap().await();
@@ -111,7 +111,7 @@ class RingScenarioTest {
         static final RingScenario ROWS = RING.rows(100).set("model.commitlog_sync", "batch");
 
         @RingTest
-        void faultsExcuseTheRequestsThatTheyFail(SimulatedRing ring) {
+        void faultsExcuseTheRequestsThatTheyFail(RunningRing ring) {
             var clients = ring.clients(QUORUM);
             ring.runFor(ofSeconds(2));
             ring.isolate("n1", "n2");
@@ -130,7 +130,7 @@ class RingScenarioTest {
         }
 
         @RingTest
-        void clientsCanStartAfterTheRingHasChanged(SimulatedRing ring) {
+        void clientsCanStartAfterTheRingHasChanged(RunningRing ring) {
             ring.add("n5").bootstrap().await();
             ring.settle();
             ring.node("n1").decommission().await();
@@ -148,7 +148,7 @@ class RingScenarioTest {
                 RingScenario.ofNodes(3).profile("0.6").data("100MiB").seeds(1);
 
         @RingTest
-        void aJoiningNodeAsksForItsToken(SimulatedRing ring) {
+        void aJoiningNodeAsksForItsToken(RunningRing ring) {
             ring.add("n4").bootstrap().await();
             assertThat(ring.node("n4").tokens()).hasSize(1);
         }
@@ -161,7 +161,7 @@ class RingScenarioTest {
                 RING.datacenter("west", 2).racks(2).replicating(2).set("model.ring_delay", "5s");
 
         @RingTest
-        void theRingHasTheDeclaredShape(SimulatedRing ring) {
+        void theRingHasTheDeclaredShape(RunningRing ring) {
             assertThat(ring.node("n6").location()).isEqualTo(new Location("west", "r2"));
             assertThatThrownBy(() -> ring.add("n7")).hasMessageContaining("several datacenters");
 

@@ -2,6 +2,7 @@ package io.ringsim.workload;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ringsim.setup.RequestRate;
 import org.junit.jupiter.api.Test;
 
 class WorkloadTest {

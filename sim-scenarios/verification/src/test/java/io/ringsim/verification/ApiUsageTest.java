@@ -65,7 +65,7 @@ class ApiUsageTest {
             "com.typesafe.config");
 
     /** The variables that the guides use without a declaration. */
-    private static final String VARIABLES = "Simulation simulation; SimulatedRing ring; RingHost host; TestRing RING;";
+    private static final String VARIABLES = "Simulation simulation; RunningRing ring; RingHost host; TestRing RING;";
 
     @AfterAll
     static void closeFiles() throws IOException {
@@ -104,7 +104,7 @@ class ApiUsageTest {
         var block = asClass("page", "Block", """
                 var settings = RingSettings.defaults();
                 ring.nodeStates().stream().map(state -> state.knowledge());
-                List.of(ring).stream().map(SimulatedRing::design);
+                List.of(ring).stream().map(RunningRing::design);
                 new History(null, null, null, null, null, null);
                 ring.node("n1").decommission();
                 """);
@@ -113,8 +113,8 @@ class ApiUsageTest {
                 .map(use -> use.replaceFirst("\\(.*", ""))
                 .containsExactly(
                         "page: io.ringsim.node.Node$State#knowledge",
-                        "page: io.ringsim.sim.RingSettings",
-                        "page: io.ringsim.sim.SimulatedRing#design",
+                        "page: io.ringsim.setup.RingSettings",
+                        "page: io.ringsim.deployment.RunningRing#design",
                         "page: io.ringsim.workload.History#History");
     }
 

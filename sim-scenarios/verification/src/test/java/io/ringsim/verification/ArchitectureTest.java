@@ -63,7 +63,7 @@ class ArchitectureTest {
     void onlyTheWiringKnowsMoreThanOneSubsystem() {
         var knowing = new TreeSet<String>();
         for (var ours : OURS) {
-            if (ours.getPackageName().startsWith("io.ringsim.sim")
+            if (ours.getPackageName().matches("io.ringsim.(deployment|hardware)")
                     || List.of("io.ringsim.host.HostWiring", "io.ringsim.host.NodeHooks")
                             .contains(ours.getName())
                     || ours.getPackageName().startsWith("io.ringsim.bench")) {
@@ -133,8 +133,9 @@ class ArchitectureTest {
     void everyProbeIsPlacedInProductCode() {
         var unplaced = new TreeSet<>(Stream.of(Probe.values()).map(Probe::name).toList());
         OURS.get(Probe.class).getFieldAccessesToSelf().stream()
-                .filter(access ->
-                        !access.getOriginOwner().getPackageName().matches("io.ringsim.(probe|scenario|sim|cli).*"))
+                .filter(access -> !access.getOriginOwner()
+                        .getPackageName()
+                        .matches("io.ringsim.(probe|scenario|deployment|run|history|file|cli).*"))
                 .forEach(access -> unplaced.remove(access.getName()));
         assertThat(unplaced).isEmpty();
     }
@@ -196,26 +197,26 @@ class ArchitectureTest {
         report.player: RunEvent$RequestSent RunEvent$RequestEnded RunEvent$FileProgressed
         report.player: RunEvent$OperationStarted RunEvent$OperationEnded RunEvent$FaultStarted RunEvent$FaultEnded
         report.player: RunEvent$SessionPrepared RunEvent$SessionEnded
-        scenario.check: Operation$Ended Operation$PersistState Node$Streamed Node$StreamedForPeer
-        scenario.check: Node$Diverged
-        scenario.check.availability: ClientCommand$GetTraces ClientCommand$StoreTrace
-        scenario.check.availability: ClientCommand$Traced ClientCommand$Truncate
-        scenario.check.membership: Membership$DiscoveryCompleted Membership$GenerationRaised
-        scenario.log: Membership$EndpointRemoved Membership$DiscoveryCompleted Membership$GenerationRaised
-        scenario.log: Operation$PersistState RangeStreamer$Finished
-        scenario.log: StreamMessage$Complete StreamMessage$PrepareAck StreamMessage$StreamInitiateDone
-        scenario.statement: Membership$DiscoveryCompleted Membership$EndpointRemoved Membership$EndpointsChanged
-        scenario.statement: Membership$GenerationRaised
-        sim: Node$Diverged Membership$GenerationRaised
-        scenario.trace: StreamMessage$Complete StreamMessage$Listening StreamMessage$PrepareAck
-        scenario.trace: StreamMessage$StreamInitiateDone
-        sim: ClientCommand$Count ClientCommand$ReadRange ClientCommand$Truncate ClientCommand$WriteIf
-        sim: ClientCommand$GetTraces ClientCommand$StoreTrace ClientCommand$Traced
-        sim: Clients$Counted Operation$Ended RangeStreamer$Finished
-        sim: Node$CancelOperation Node$ChangeSchema Node$ForceRemoval Node$GetState Node$PeerRequest Node$Reconfigure
-        sim: Node$RecordLoaded Node$Resign Node$WrappedMembershipEvent Node$WrappedOperationEvent
-        sim: Node$WrappedRemovalEvent Node$WrappedRepairEvent Node$WrappedStreamEvent
-        sim: Membership$DiscoveryCompleted Membership$EndpointRemoved Membership$EndpointsChanged
+        check: Operation$Ended Operation$PersistState Node$Streamed Node$StreamedForPeer
+        check: Node$Diverged
+        check.availability: ClientCommand$GetTraces ClientCommand$StoreTrace
+        check.availability: ClientCommand$Traced ClientCommand$Truncate
+        check.membership: Membership$DiscoveryCompleted Membership$GenerationRaised
+        history: Membership$EndpointRemoved Membership$DiscoveryCompleted Membership$GenerationRaised
+        history: Operation$PersistState RangeStreamer$Finished
+        history: StreamMessage$Complete StreamMessage$PrepareAck StreamMessage$StreamInitiateDone
+        check.statement: Membership$DiscoveryCompleted Membership$EndpointRemoved Membership$EndpointsChanged
+        check.statement: Membership$GenerationRaised
+        deployment: Node$Diverged Membership$GenerationRaised
+        trace: StreamMessage$Complete StreamMessage$Listening StreamMessage$PrepareAck
+        trace: StreamMessage$StreamInitiateDone
+        deployment: ClientCommand$Count ClientCommand$ReadRange ClientCommand$Truncate ClientCommand$WriteIf
+        deployment: ClientCommand$GetTraces ClientCommand$StoreTrace ClientCommand$Traced
+        deployment: Clients$Counted Operation$Ended RangeStreamer$Finished
+        deployment: Node$CancelOperation Node$ChangeSchema Node$ForceRemoval Node$GetState Node$PeerRequest Node$Reconfigure
+        deployment: Node$RecordLoaded Node$Resign Node$WrappedMembershipEvent Node$WrappedOperationEvent
+        deployment: Node$WrappedRemovalEvent Node$WrappedRepairEvent Node$WrappedStreamEvent
+        deployment: Membership$DiscoveryCompleted Membership$EndpointRemoved Membership$EndpointsChanged
         streaming: RangeStreamer$Finished
         streaming.files: StreamStore$Discard StreamStore$Open StreamStore$Receive
         """;

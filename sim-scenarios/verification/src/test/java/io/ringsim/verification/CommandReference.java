@@ -7,7 +7,7 @@ import io.ringsim.cli.Commands;
 import io.ringsim.cli.terminal.HelpText;
 import io.ringsim.cli.terminal.Shell;
 import io.ringsim.cli.terminal.Terminal;
-import io.ringsim.scenario.run.RingRunner;
+import io.ringsim.run.RingRunner;
 import java.lang.reflect.Field;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ringsim.cli.Commands;
 import io.ringsim.cli.terminal.Shell;
 import io.ringsim.cli.terminal.Terminal;
-import io.ringsim.scenario.run.RingRunner;
+import io.ringsim.run.RingRunner;
 import io.ringsim.server.Guide;
 import java.io.IOException;
 import java.nio.file.Files;

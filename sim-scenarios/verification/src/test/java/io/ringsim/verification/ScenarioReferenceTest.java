@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.ringsim.scenario.file.ScenarioSchema;
+import io.ringsim.file.ScenarioSchema;
 import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -2,6 +2,7 @@ package io.ringsim.cli.plan;
 
 import io.ringsim.cli.terminal.Arguments;
 import io.ringsim.data.Amounts;
+import io.ringsim.file.Replications;
 import io.ringsim.forecast.Change;
 import io.ringsim.forecast.LoadedRing;
 import io.ringsim.forecast.Sequences;
@@ -9,7 +10,6 @@ import io.ringsim.input.BadInput;
 import io.ringsim.plan.Topology;
 import io.ringsim.ring.NodeId;
 import io.ringsim.scenario.Scenario;
-import io.ringsim.scenario.file.Replications;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -2,6 +2,8 @@ package io.ringsim.cli.plan;
 
 import io.ringsim.cli.terminal.Arguments;
 import io.ringsim.cli.terminal.Shell;
+import io.ringsim.file.Replications;
+import io.ringsim.file.ScenarioReader;
 import io.ringsim.forecast.Imports;
 import io.ringsim.forecast.LoadedRing;
 import io.ringsim.host.Profile;
@@ -22,8 +24,6 @@ import io.ringsim.ring.ReplicationStrategy;
 import io.ringsim.ring.RingView;
 import io.ringsim.scenario.KeyspaceSpec;
 import io.ringsim.scenario.Scenario;
-import io.ringsim.scenario.file.Replications;
-import io.ringsim.scenario.file.ScenarioReader;
 import io.ringsim.scenario.generate.ConfigurationGenerator;
 import io.ringsim.scenario.generate.ScenarioRing;
 import java.nio.file.Path;

@@ -4,10 +4,10 @@ import io.ringsim.cli.terminal.Color;
 import io.ringsim.cli.terminal.Terminal;
 import io.ringsim.cli.terminal.TextTable;
 import io.ringsim.data.Amounts;
+import io.ringsim.history.RunResult;
 import io.ringsim.report.CheckText;
 import io.ringsim.report.Checks;
 import io.ringsim.report.DataTable;
-import io.ringsim.scenario.log.RunResult;
 import io.ringsim.sweep.CheckCoverage;
 import java.util.List;
 

@@ -2,9 +2,9 @@ package io.ringsim.cli.run;
 
 import io.ringsim.cli.terminal.TextTable;
 import io.ringsim.data.Amounts;
+import io.ringsim.history.RequestGroup;
+import io.ringsim.history.RunResult;
 import io.ringsim.report.LoadTables;
-import io.ringsim.scenario.log.RequestGroup;
-import io.ringsim.scenario.log.RunResult;
 
 /** Formats the client requests of a run as text. */
 final class ClientTable {

@@ -1,9 +1,9 @@
 package io.ringsim.cli.run;
 
-import io.ringsim.scenario.log.RunEvent;
-import io.ringsim.scenario.log.RunListener;
-import io.ringsim.scenario.log.RunResult;
-import io.ringsim.sim.SimulatedRing;
+import io.ringsim.deployment.RunningRing;
+import io.ringsim.history.RunEvent;
+import io.ringsim.history.RunListener;
+import io.ringsim.history.RunResult;
 import io.ringsim.workload.History;
 import java.util.List;
 
@@ -19,12 +19,12 @@ record CompositeRunListener(List<RunListener> all) implements RunListener {
     }
 
     @Override
-    public void beforeStart(SimulatedRing ring) {
+    public void beforeStart(RunningRing ring) {
         all.forEach(listener -> listener.beforeStart(ring));
     }
 
     @Override
-    public void onRing(SimulatedRing ring) {
+    public void onRing(RunningRing ring) {
         all.forEach(listener -> listener.onRing(ring));
     }
 

@@ -5,9 +5,9 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.classic.spi.ThrowableProxyUtil;
 import ch.qos.logback.core.AppenderBase;
+import io.ringsim.deployment.RunningRing;
+import io.ringsim.history.RunListener;
 import io.ringsim.report.RunFolder;
-import io.ringsim.scenario.log.RunListener;
-import io.ringsim.sim.SimulatedRing;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
@@ -24,7 +24,7 @@ final class HostLogCollector implements RunListener, AutoCloseable {
     }
 
     @Override
-    public void onRing(SimulatedRing ring) {
+    public void onRing(RunningRing ring) {
         if (!ring.hasHosts() || !(LoggerFactory.getLogger("io.ringsim") instanceof Logger logger)) {
             return;
         }

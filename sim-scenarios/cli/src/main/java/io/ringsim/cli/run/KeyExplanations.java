@@ -1,12 +1,12 @@
 package io.ringsim.cli.run;
 
 import io.ringsim.cli.terminal.Shell;
+import io.ringsim.explain.HistoryRecorder;
+import io.ringsim.explain.Offender;
+import io.ringsim.history.RunListener;
+import io.ringsim.history.RunResult;
 import io.ringsim.report.RunFolder;
 import io.ringsim.scenario.Scenario;
-import io.ringsim.scenario.explain.HistoryRecorder;
-import io.ringsim.scenario.explain.Offender;
-import io.ringsim.scenario.log.RunListener;
-import io.ringsim.scenario.log.RunResult;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 

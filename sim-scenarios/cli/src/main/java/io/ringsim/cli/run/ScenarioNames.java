@@ -1,7 +1,7 @@
 package io.ringsim.cli.run;
 
+import io.ringsim.file.ScenarioReader;
 import io.ringsim.report.FolderFiles;
-import io.ringsim.scenario.file.ScenarioReader;
 import io.ringsim.storage.disk.PlatformFiles;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -5,14 +5,14 @@ import io.ringsim.cli.terminal.Format;
 import io.ringsim.cli.terminal.Printout;
 import io.ringsim.cli.terminal.Shell;
 import io.ringsim.data.Amounts;
+import io.ringsim.deployment.RingObserver;
+import io.ringsim.deployment.RunningRing;
+import io.ringsim.history.RunListener;
 import io.ringsim.input.BadInput;
 import io.ringsim.input.Suggestion;
 import io.ringsim.node.Node;
 import io.ringsim.report.DataTable;
 import io.ringsim.ring.NodeId;
-import io.ringsim.scenario.log.RunListener;
-import io.ringsim.sim.RingListener;
-import io.ringsim.sim.SimulatedRing;
 import io.ringsim.spi.StartupLog;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -24,7 +24,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /** The view {@code trace --startup}: the start-up steps of the nodes of a stored run. */
-final class StartupTrace implements RunListener, RingListener {
+final class StartupTrace implements RunListener, RingObserver {
 
     /**
      * One step of the output.
@@ -68,12 +68,12 @@ final class StartupTrace implements RunListener, RingListener {
     }
 
     @Override
-    public void beforeStart(SimulatedRing ring) {
+    public void beforeStart(RunningRing ring) {
         ring.listen(this);
     }
 
     @Override
-    public void onRing(SimulatedRing ring) {
+    public void onRing(RunningRing ring) {
         timelineStart = ring.simulation().now().minus(ring.now());
     }
 

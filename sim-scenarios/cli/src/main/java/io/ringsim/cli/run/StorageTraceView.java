@@ -10,7 +10,7 @@ import io.ringsim.report.DataTable;
 import io.ringsim.report.StoredRun;
 import io.ringsim.ring.NodeId;
 import io.ringsim.scenario.Scenario;
-import io.ringsim.scenario.trace.StorageTrace;
+import io.ringsim.trace.StorageTrace;
 import java.time.Duration;
 import java.util.List;
 import java.util.TreeSet;

@@ -5,6 +5,10 @@ import io.ringsim.cli.terminal.ExitCode;
 import io.ringsim.cli.terminal.Format;
 import io.ringsim.cli.terminal.Shell;
 import io.ringsim.data.Amounts;
+import io.ringsim.deployment.RingNode;
+import io.ringsim.deployment.RingObserver;
+import io.ringsim.deployment.RunningRing;
+import io.ringsim.history.RunListener;
 import io.ringsim.host.LiveRing;
 import io.ringsim.host.ObservedNode;
 import io.ringsim.input.BadInput;
@@ -13,11 +17,7 @@ import io.ringsim.input.Units;
 import io.ringsim.node.Mode;
 import io.ringsim.node.Node;
 import io.ringsim.ring.NodeId;
-import io.ringsim.scenario.log.RunListener;
 import io.ringsim.server.StatusPage;
-import io.ringsim.sim.RingListener;
-import io.ringsim.sim.SimulatedNode;
-import io.ringsim.sim.SimulatedRing;
 import io.ringsim.spi.Membership;
 import io.ringsim.spi.StartupLog;
 import java.time.Duration;
@@ -28,7 +28,7 @@ import java.util.TreeMap;
 import java.util.function.Supplier;
 
 /** Shows a status page for one node of a stored run, at one virtual time. */
-public final class StoredRunStatus implements RunListener, RingListener {
+public final class StoredRunStatus implements RunListener, RingObserver {
     private record View(NodeId node, Duration at, LiveRing ring) {}
 
     private final StatusPage page;
@@ -86,12 +86,12 @@ public final class StoredRunStatus implements RunListener, RingListener {
     }
 
     @Override
-    public void beforeStart(SimulatedRing ring) {
+    public void beforeStart(RunningRing ring) {
         ring.listen(this);
     }
 
     @Override
-    public void onRing(SimulatedRing ring) {
+    public void onRing(RunningRing ring) {
         ring.inspectAt(time, now -> {
             result = capture(ring, now);
             isCaptured = true;
@@ -127,7 +127,7 @@ public final class StoredRunStatus implements RunListener, RingListener {
         return processes.computeIfAbsent(node, any -> new ObservedNode());
     }
 
-    private Supplier<View> capture(SimulatedRing ring, Duration now) {
+    private Supplier<View> capture(RunningRing ring, Duration now) {
         var when = " at " + Amounts.timestamp(now);
         var candidates = ring.nodes().stream()
                 .filter(node -> isObserved(node.id()))
@@ -156,13 +156,13 @@ public final class StoredRunStatus implements RunListener, RingListener {
     }
 
     /** Prefers members that are not paused, in name order. For netstats, the node with the most sessions comes first. */
-    private Comparator<SimulatedNode> preference() {
-        return Comparator.comparing((SimulatedNode node) ->
+    private Comparator<RingNode> preference() {
+        return Comparator.comparing((RingNode node) ->
                         page == StatusPage.NETSTATS ? -processOf(node.id()).activeSessions() : 0)
                 .thenComparing(node -> page == StatusPage.NETSTATS
                         && node.operation().filter(last -> !last.isDone()).isEmpty())
                 .thenComparing(node -> node.mode() != Mode.NORMAL || !node.isPresent())
-                .thenComparing(SimulatedNode::isPaused);
+                .thenComparing(RingNode::isPaused);
     }
 
     private static Supplier<View> failure(String place, String problem, String remedy) {

@@ -1,6 +1,6 @@
 package io.ringsim.cli.terminal;
 
-import io.ringsim.scenario.log.RunResult;
+import io.ringsim.history.RunResult;
 import java.util.regex.Pattern;
 
 /** The ANSI colours of verdicts. {@link Terminal#paint} decides whether they are used. */

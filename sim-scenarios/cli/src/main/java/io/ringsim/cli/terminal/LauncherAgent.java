@@ -2,7 +2,7 @@ package io.ringsim.cli.terminal;
 
 import io.ringsim.agent.Agent;
 import io.ringsim.scenario.Scenario;
-import io.ringsim.sim.MembershipKind;
+import io.ringsim.setup.MembershipKind;
 import java.lang.instrument.Instrumentation;
 import org.jspecify.annotations.Nullable;
 

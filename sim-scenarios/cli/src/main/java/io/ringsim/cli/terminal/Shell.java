@@ -3,7 +3,7 @@ package io.ringsim.cli.terminal;
 import io.ringsim.input.Problem;
 import io.ringsim.input.Source;
 import io.ringsim.report.FolderFiles;
-import io.ringsim.scenario.run.ScenarioRunner;
+import io.ringsim.run.ScenarioRunner;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintStream;

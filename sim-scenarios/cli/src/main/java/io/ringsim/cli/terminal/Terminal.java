@@ -1,7 +1,7 @@
 package io.ringsim.cli.terminal;
 
+import io.ringsim.history.RunResult;
 import io.ringsim.report.RunJson;
-import io.ringsim.scenario.log.RunResult;
 import java.io.Console;
 import java.util.Map;
 import java.util.Properties;

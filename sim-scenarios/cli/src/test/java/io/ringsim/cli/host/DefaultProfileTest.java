@@ -3,10 +3,10 @@ package io.ringsim.cli.host;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringsim.cli.CommandResult;
+import io.ringsim.file.ScenarioReader;
 import io.ringsim.host.Profile;
 import io.ringsim.input.Problems;
 import io.ringsim.input.Source;
-import io.ringsim.scenario.file.ScenarioReader;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -9,7 +9,7 @@ import io.ringsim.cli.Commands;
 import io.ringsim.cli.terminal.ExitCode;
 import io.ringsim.cli.terminal.Shell;
 import io.ringsim.cli.terminal.Terminal;
-import io.ringsim.scenario.run.RingRunner;
+import io.ringsim.run.RingRunner;
 import io.ringsim.server.HostLogs;
 import java.io.BufferedReader;
 import java.io.IOException;

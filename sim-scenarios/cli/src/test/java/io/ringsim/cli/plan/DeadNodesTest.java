@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.ringsim.cli.CommandResult;
+import io.ringsim.file.ScenarioReader;
+import io.ringsim.history.RunListener;
 import io.ringsim.input.Problems;
 import io.ringsim.input.Source;
+import io.ringsim.run.RingRunner;
 import io.ringsim.scenario.Expectation;
-import io.ringsim.scenario.file.ScenarioReader;
-import io.ringsim.scenario.log.RunListener;
-import io.ringsim.scenario.run.RingRunner;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

@@ -3,6 +3,7 @@ package io.ringsim.cli.plan;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringsim.cli.CommandResult;
+import io.ringsim.file.ScenarioReader;
 import io.ringsim.fixtures.Golden;
 import io.ringsim.host.Profile;
 import io.ringsim.operation.Decommission;
@@ -13,7 +14,6 @@ import io.ringsim.scenario.OperatorAction;
 import io.ringsim.scenario.Scenario;
 import io.ringsim.scenario.Step;
 import io.ringsim.scenario.fault.Crash;
-import io.ringsim.scenario.file.ScenarioReader;
 import io.ringsim.storage.engine.SyncMode;
 import java.io.IOException;
 import java.nio.file.Files;

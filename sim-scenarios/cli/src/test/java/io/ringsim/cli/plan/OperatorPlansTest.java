@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.withinPercentage;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.ringsim.cli.CommandResult;
+import io.ringsim.file.ScenarioReader;
 import io.ringsim.fixtures.Golden;
+import io.ringsim.history.RunListener;
+import io.ringsim.run.RingRunner;
 import io.ringsim.scenario.Expectation;
-import io.ringsim.scenario.file.ScenarioReader;
-import io.ringsim.scenario.log.RunListener;
-import io.ringsim.scenario.run.RingRunner;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringsim.client.ConsistencyLevel;
 import io.ringsim.experiment.RunWarnings;
-import io.ringsim.scenario.log.RequestCounts;
-import io.ringsim.scenario.log.RunResult;
+import io.ringsim.history.RequestCounts;
+import io.ringsim.history.RunResult;
 import io.ringsim.workload.MeasuredRequest;
 import io.ringsim.workload.RequestType;
 import java.time.Duration;

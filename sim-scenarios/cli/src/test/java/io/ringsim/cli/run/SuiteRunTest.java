@@ -3,8 +3,8 @@ package io.ringsim.cli.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringsim.cli.CommandResult;
-import io.ringsim.scenario.run.RingRunner;
-import io.ringsim.scenario.run.ScenarioRunner;
+import io.ringsim.run.RingRunner;
+import io.ringsim.run.ScenarioRunner;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,11 +1,11 @@
 package io.ringsim.report.player;
 
+import io.ringsim.history.RunActivity.Session;
+import io.ringsim.history.RunEvent;
+import io.ringsim.history.RunResult.FaultRun;
+import io.ringsim.history.RunResult.OperationRun;
 import io.ringsim.ring.NodeId;
 import io.ringsim.scenario.KeyspaceSpec;
-import io.ringsim.scenario.log.RunActivity.Session;
-import io.ringsim.scenario.log.RunEvent;
-import io.ringsim.scenario.log.RunResult.FaultRun;
-import io.ringsim.scenario.log.RunResult.OperationRun;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;

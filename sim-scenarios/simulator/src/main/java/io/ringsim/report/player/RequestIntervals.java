@@ -1,6 +1,6 @@
 package io.ringsim.report.player;
 
-import io.ringsim.scenario.log.RunEvent;
+import io.ringsim.history.RunEvent;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,15 +1,15 @@
 package io.ringsim.report.player;
 
+import io.ringsim.history.RunActivity;
+import io.ringsim.history.RunEvent;
+import io.ringsim.history.RunListener.Stream;
+import io.ringsim.history.RunResult.FaultRun;
 import io.ringsim.report.player.Recording.Link;
 import io.ringsim.report.player.Recording.SessionMessage;
 import io.ringsim.report.player.Recording.StateChange;
 import io.ringsim.scenario.Fault.Injection;
 import io.ringsim.scenario.Impact;
 import io.ringsim.scenario.KeyspaceSpec.Replication;
-import io.ringsim.scenario.log.RunActivity;
-import io.ringsim.scenario.log.RunEvent;
-import io.ringsim.scenario.log.RunListener.Stream;
-import io.ringsim.scenario.log.RunResult.FaultRun;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;

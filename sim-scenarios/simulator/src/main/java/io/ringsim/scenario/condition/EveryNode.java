@@ -1,10 +1,10 @@
 package io.ringsim.scenario.condition;
 
+import io.ringsim.deployment.RingNode;
 import io.ringsim.ring.NodeId;
 import io.ringsim.scenario.Condition;
 import io.ringsim.scenario.Observations;
 import io.ringsim.scenario.Step;
-import io.ringsim.sim.SimulatedNode;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -29,7 +29,7 @@ record EveryNode(String subject, List<Condition> each) implements Condition {
     private boolean all(Observations run, Predicate<Condition> test) {
         return each.stream()
                         .allMatch(test.or(one -> run.find(new NodeId(one.subject()))
-                                .filter(SimulatedNode::isPresent)
+                                .filter(RingNode::isPresent)
                                 .isEmpty()))
                 && each.stream().anyMatch(test);
     }

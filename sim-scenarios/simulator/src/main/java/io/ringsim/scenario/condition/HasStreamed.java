@@ -1,11 +1,11 @@
 package io.ringsim.scenario.condition;
 
+import io.ringsim.deployment.RingNode;
+import io.ringsim.deployment.RingOperation;
 import io.ringsim.input.Units;
 import io.ringsim.ring.NodeId;
 import io.ringsim.scenario.Condition;
 import io.ringsim.scenario.Observations;
-import io.ringsim.sim.RunningOperation;
-import io.ringsim.sim.SimulatedNode;
 import io.ringsim.spi.RangeStreamer.Direction;
 import java.util.Locale;
 import java.util.Optional;
@@ -45,7 +45,7 @@ public record HasStreamed(NodeId node, Direction direction, double fraction) imp
 
     @Override
     public boolean holds(Observations run) {
-        var own = run.find(node).flatMap(SimulatedNode::operation);
+        var own = run.find(node).flatMap(RingNode::operation);
         boolean isIdle = own.filter(operation -> !operation.isDone()).isEmpty();
         var ring = run.ring();
         if (direction == Direction.SENT) {
@@ -54,7 +54,7 @@ public record HasStreamed(NodeId node, Direction direction, double fraction) imp
                     && ring.reportAfter(node, ring.streams().untilSent(node, fraction));
         }
         return (isIdle && ring.reportAfter(node, ring.streams().untilReceived(node, fraction)))
-                || own.map(RunningOperation::progress)
+                || own.map(RingOperation::progress)
                         .filter(progress -> progress.total() > 0
                                 && ring.reportAfter(node, fraction * progress.total() - progress.bytes()))
                         .isPresent();

@@ -1,11 +1,11 @@
 package io.ringsim.scenario.fault;
 
+import io.ringsim.deployment.RingNode;
 import io.ringsim.runtime.Injection;
 import io.ringsim.scenario.Fault;
 import io.ringsim.scenario.FaultContext;
 import io.ringsim.scenario.FaultTarget;
 import io.ringsim.scenario.Impact;
-import io.ringsim.sim.SimulatedNode;
 import io.ringsim.yaml.Keys;
 import java.time.Duration;
 import java.util.List;
@@ -58,8 +58,8 @@ public record ConnectionReset(Links links) implements Fault {
         var ring = context.ring();
         var affected = links.linkSet();
         var running = ring.nodes().stream()
-                .filter(SimulatedNode::isRunning)
-                .map(SimulatedNode::id)
+                .filter(RingNode::isRunning)
+                .map(RingNode::id)
                 .toList();
         boolean hasTarget = false;
         for (var from : running) {

@@ -1,5 +1,7 @@
 package io.ringsim.scenario.fault;
 
+import io.ringsim.deployment.RingNode;
+import io.ringsim.deployment.Shutdown;
 import io.ringsim.ring.NodeId;
 import io.ringsim.runtime.Injection;
 import io.ringsim.scenario.Fault;
@@ -9,9 +11,7 @@ import io.ringsim.scenario.Impact;
 import io.ringsim.scenario.syntax.Form;
 import io.ringsim.scenario.syntax.Key;
 import io.ringsim.scenario.syntax.KeyType;
-import io.ringsim.sim.MembershipKind;
-import io.ringsim.sim.Shutdown;
-import io.ringsim.sim.SimulatedNode;
+import io.ringsim.setup.MembershipKind;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -129,7 +129,7 @@ public record Crash(Kind kind, List<NodeId> nodes, Optional<Duration> restartAft
     /** Records a separate fault for each node, because each can be restarted on its own. */
     @Override
     public void inject(FaultContext context) {
-        var crashed = new ArrayList<SimulatedNode>();
+        var crashed = new ArrayList<RingNode>();
         for (var id : nodes) {
             context.find(this, id).filter(node -> !crashed.contains(node)).ifPresent(node -> {
                 if (!node.isRunning() && kind != Kind.LOSE_DISK) {
@@ -155,7 +155,7 @@ public record Crash(Kind kind, List<NodeId> nodes, Optional<Duration> restartAft
                 () -> start(node)));
     }
 
-    static void start(SimulatedNode crashed) {
+    static void start(RingNode crashed) {
         if (!crashed.isRunning()) {
             crashed.restart();
         }

@@ -8,7 +8,7 @@ import io.ringsim.scenario.OperatorAction;
 import io.ringsim.scenario.Scenario;
 import io.ringsim.scenario.Step;
 import io.ringsim.scenario.StepOrder;
-import io.ringsim.sim.MembershipKind;
+import io.ringsim.setup.MembershipKind;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.time.Duration;

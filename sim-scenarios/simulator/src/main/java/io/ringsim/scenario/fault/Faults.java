@@ -1,5 +1,6 @@
 package io.ringsim.scenario.fault;
 
+import io.ringsim.deployment.RunningRing;
 import io.ringsim.input.Problems;
 import io.ringsim.input.Source;
 import io.ringsim.plugin.PluginKind;
@@ -8,7 +9,6 @@ import io.ringsim.scenario.FaultPlugin;
 import io.ringsim.scenario.Model;
 import io.ringsim.scenario.PluginSyntax;
 import io.ringsim.scenario.ScenarioSymbols;
-import io.ringsim.sim.SimulatedRing;
 import io.ringsim.yaml.InlineYaml;
 import io.ringsim.yaml.Keys;
 import io.ringsim.yaml.MappingSchema;
@@ -151,7 +151,7 @@ public final class Faults {
      *
      * @throws IllegalArgumentException if the step is invalid
      */
-    public static Fault parse(String text, SimulatedRing ring, Model model) {
+    public static Fault parse(String text, RunningRing ring, Model model) {
         var problems = new Problems();
         Optional<Fault> fault = Yaml.read(Source.of("step", text), problems)
                 .flatMap(yaml -> Keys.of(OldSpellings.translate(yaml, problems), "the step", problems))

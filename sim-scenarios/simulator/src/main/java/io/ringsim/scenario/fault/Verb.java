@@ -6,7 +6,7 @@ import io.ringsim.input.MalformedText;
 import io.ringsim.input.Suggestion;
 import io.ringsim.network.WireMessage;
 import io.ringsim.scenario.Scenario;
-import io.ringsim.sim.MembershipKind;
+import io.ringsim.setup.MembershipKind;
 import io.ringsim.workload.Workload;
 import java.util.Collections;
 import java.util.List;

@@ -17,7 +17,7 @@ import io.ringsim.scenario.Scenario;
 import io.ringsim.scenario.Step;
 import io.ringsim.scenario.fault.Crash;
 import io.ringsim.scenario.fault.Start;
-import io.ringsim.sim.RingDesign;
+import io.ringsim.setup.RingDesign;
 import io.ringsim.workload.Workload;
 import java.time.Duration;
 import java.util.ArrayDeque;

@@ -1,6 +1,7 @@
 package io.ringsim.scenario.generate;
 
 import io.ringsim.data.TableId;
+import io.ringsim.deployment.RunningRing;
 import io.ringsim.gossip.simulated.ClusterSettings;
 import io.ringsim.host.Profile;
 import io.ringsim.network.simulated.LinkQuality;
@@ -16,11 +17,10 @@ import io.ringsim.scenario.NodeState;
 import io.ringsim.scenario.OperatorAction;
 import io.ringsim.scenario.RingSpec;
 import io.ringsim.scenario.Scenario;
-import io.ringsim.sim.HostLayout;
-import io.ringsim.sim.RingDesign;
-import io.ringsim.sim.RingSettings;
-import io.ringsim.sim.SimulatedRing;
-import io.ringsim.sim.TokenAllocation;
+import io.ringsim.setup.HostLayout;
+import io.ringsim.setup.RingDesign;
+import io.ringsim.setup.RingSettings;
+import io.ringsim.setup.TokenAllocation;
 import io.ringsim.storage.sized.StorageSettings;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -283,7 +283,7 @@ public record ScenarioRing(
     }
 
     /** Applies {@code model.overrides} to a ring that has no nodes yet. */
-    public void applyOverrides(Scenario scenario, SimulatedRing ring) {
+    public void applyOverrides(Scenario scenario, RunningRing ring) {
         var model = scenario.model();
         if (model.overrides().isEmpty()) {
             return;

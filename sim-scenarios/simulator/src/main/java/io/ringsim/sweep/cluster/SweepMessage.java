@@ -1,6 +1,6 @@
 package io.ringsim.sweep.cluster;
 
-import io.ringsim.scenario.log.RunResult;
+import io.ringsim.history.RunResult;
 
 /** A message between the host of a sweep and a worker. */
 sealed interface SweepMessage {

@@ -6,7 +6,7 @@ import akka.actor.typed.delivery.ConsumerController;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Adapter;
 import akka.actor.typed.javadsl.Behaviors;
-import io.ringsim.scenario.log.RunResult;
+import io.ringsim.history.RunResult;
 import io.ringsim.sweep.cluster.SweepMessage.Assignment;
 import io.ringsim.sweep.cluster.SweepMessage.Finished;
 import java.util.Optional;

@@ -12,7 +12,7 @@ import akka.cluster.ClusterEvent;
 import akka.cluster.typed.Cluster;
 import akka.cluster.typed.Down;
 import akka.cluster.typed.Subscribe;
-import io.ringsim.scenario.file.ScenarioWriter;
+import io.ringsim.file.ScenarioWriter;
 import io.ringsim.sweep.TrialQueue;
 import io.ringsim.sweep.cluster.SweepMessage.Assignment;
 import io.ringsim.sweep.cluster.SweepMessage.Finished;
@@ -28,7 +28,7 @@ final class TrialProducer extends AbstractBehavior<TrialProducer.Command> {
     sealed interface Command permits Share, Demand, Joined, Unreachable, Finished {}
 
     /** Switches to a new queue of trials. */
-    record Share(TrialQueue queue) implements Command {}
+    public record Share(TrialQueue queue) implements Command {}
 
     private record Demand(ActorRef<Assignment> next) implements Command {}
 

@@ -3,15 +3,15 @@ package io.ringsim.scenario.conformance;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringsim.client.ConsistencyLevel;
+import io.ringsim.deployment.RingObserver;
+import io.ringsim.deployment.RunningRing;
+import io.ringsim.file.ScenarioReader;
+import io.ringsim.history.RunEvent;
+import io.ringsim.history.RunListener;
+import io.ringsim.history.RunResult;
 import io.ringsim.node.Node;
 import io.ringsim.ring.NodeId;
-import io.ringsim.scenario.file.ScenarioReader;
-import io.ringsim.scenario.log.RunEvent;
-import io.ringsim.scenario.log.RunListener;
-import io.ringsim.scenario.log.RunResult;
-import io.ringsim.scenario.run.RingRunner;
-import io.ringsim.sim.RingListener;
-import io.ringsim.sim.SimulatedRing;
+import io.ringsim.run.RingRunner;
 import io.ringsim.spi.Membership;
 import io.ringsim.workload.History;
 import java.nio.file.Path;
@@ -45,9 +45,9 @@ final class SimulatedRecorder implements RunListener {
     }
 
     @Override
-    public void onRing(SimulatedRing ring) {
+    public void onRing(RunningRing ring) {
         addStatus(ring);
-        ring.listen(new RingListener() {
+        ring.listen(new RingObserver() {
             @Override
             public void onEvent(Duration now, Node.Event event) {}
 
@@ -69,7 +69,7 @@ final class SimulatedRecorder implements RunListener {
         });
     }
 
-    private void addStatus(SimulatedRing ring) {
+    private void addStatus(RunningRing ring) {
         ring.peek(ring.node(N1)).map(Node.State::knowledge).ifPresent(known -> {
             var view = known.view();
             var status = new StringJoiner(" ", ObservedRun.STATUS, "");

@@ -2,13 +2,13 @@ package io.ringsim.scenario.generate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ringsim.file.ScenarioReader;
 import io.ringsim.host.HostSettings;
 import io.ringsim.host.Profile;
 import io.ringsim.input.Problems;
 import io.ringsim.input.Source;
-import io.ringsim.scenario.file.ScenarioReader;
-import io.ringsim.sim.MembershipKind;
-import io.ringsim.sim.RingSettings;
+import io.ringsim.setup.MembershipKind;
+import io.ringsim.setup.RingSettings;
 import io.ringsim.streaming.StreamProtocol;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -3,12 +3,12 @@ package io.ringsim.sweep.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.ringsim.file.ScenarioReader;
+import io.ringsim.history.RunResult;
 import io.ringsim.input.Problems;
 import io.ringsim.input.Source;
+import io.ringsim.run.RingRunner;
 import io.ringsim.scenario.Scenario;
-import io.ringsim.scenario.file.ScenarioReader;
-import io.ringsim.scenario.log.RunResult;
-import io.ringsim.scenario.run.RingRunner;
 import io.ringsim.streaming.channel.SharedSecret;
 import io.ringsim.sweep.Trial;
 import io.ringsim.sweep.TrialExecutor;

@@ -1,0 +1,138 @@
+package io.ringsim.check;
+
+import io.ringsim.data.Amounts;
+import io.ringsim.data.Key;
+import io.ringsim.data.TableId;
+import io.ringsim.deployment.RunningRing;
+import io.ringsim.operation.Replace;
+import io.ringsim.ring.NodeId;
+import io.ringsim.ring.ReplicationStrategy;
+import io.ringsim.ring.Token;
+import io.ringsim.ring.TokenRange;
+import io.ringsim.ring.TokenRing;
+import io.ringsim.storage.Coverage;
+import io.ringsim.verdict.DataLocation;
+import io.ringsim.verdict.Violation;
+import io.ringsim.workload.Attempt;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/**
+ * Finds the {@link DataLocation} for a failure message. It does not query the nodes, because a check that only waits for
+ * data must not change the trace.
+ *
+ * @param members the token ring that the check uses
+ */
+public record DataLocator(RunningRing ring, TokenRing members, ReplicationStrategy replication, TableId table) {
+    private static final int RANGES_SHOWN = 3;
+
+    /** A check of one table on the disk of a node that replicates the given ranges. */
+    interface DiskCheck {
+        Optional<Violation> violation(DataLocator table, NodeId node, Coverage owned);
+    }
+
+    public DataLocation of(Key key) {
+        return DataLocation.of(table, key, members, replication.replicas(members, key.token()));
+    }
+
+    /** Returns the location of the last part of a range that has one set of replicas. */
+    public DataLocation of(TokenRange range) {
+        var part = range.intersection(members.primaryRange(range.right())).stream()
+                .filter(any -> any.right().equals(range.right()))
+                .findFirst()
+                .orElse(range);
+        return DataLocation.of(table, part, replication.replicas(members, range.right()));
+    }
+
+    /**
+     * Returns the nodes from which a replica should have got the older data of a token: its stream sources, or else the
+     * other replicas. Returns no node if the replica has had the token from the start.
+     */
+    public List<NodeId> sources(Token token, NodeId replica) {
+        var streamed = ring.streams().sources(table.keyspace(), token, replica);
+        var first = firstReplication().replicas(ring.design().ring(), token);
+        boolean isReplaced = ring.operations().stream()
+                .anyMatch(operation -> operation.is(Replace.class)
+                        && operation.isBegun()
+                        && operation.node().equals(replica));
+        if (!streamed.isEmpty() || (first.contains(replica) && !isReplaced)) {
+            return streamed;
+        }
+        var current = replication.replicas(members, token);
+        return current.size() > 1 ? current : first;
+    }
+
+    /** Returns whether a replica should have got a write from its coordinator, and not by a later stream. */
+    public boolean isDueFromCoordinator(Attempt write, NodeId replica) {
+        return write.wasKnownReplica(replica)
+                && ring.operations().stream()
+                        .noneMatch(operation -> operation.is(Replace.class)
+                                && operation.isBegun()
+                                && operation.node().equals(replica)
+                                && operation.started().compareTo(write.began()) > 0);
+    }
+
+    /** Returns the violation for the initial data that a node lacks in its ranges, if there is any. */
+    public Optional<Violation> missing(NodeId node, Coverage owned) {
+        return ring.node(node).disk().missingData(table, owned).map(finding -> {
+            var token = finding.key()
+                    .map(Key::token)
+                    .orElseGet(() -> widest(finding).get(0).right());
+            return Violation.at(of(finding).sentBy(sources(token, node), node), describe(node, finding));
+        });
+    }
+
+    /** Returns the violation for the data that a node has outside its ranges, if there is any. */
+    Optional<Violation> foreign(NodeId node, Coverage owned) {
+        return ring.node(node)
+                .disk()
+                .foreignData(table, owned)
+                .map(finding -> Violation.at(of(finding), describe(node, finding)));
+    }
+
+    private DataLocation of(DataLocation.Finding finding) {
+        return finding.key().map(this::of).orElseGet(() -> of(widest(finding).get(0)));
+    }
+
+    private String describe(NodeId node, DataLocation.Finding finding) {
+        if (finding.key().isPresent()) {
+            return node + " " + finding.text();
+        }
+        var ranges = widest(finding);
+        String shown =
+                ranges.stream().limit(RANGES_SHOWN).map(TokenRange::toString).collect(Collectors.joining(", "));
+        return node + " " + finding.text() + " (about " + Amounts.bytes(bytesIn(Coverage.of(ranges))) + " in "
+                + Amounts.count(ranges.size(), "range") + ": " + shown
+                + (ranges.size() > RANGES_SHOWN ? " and " + (ranges.size() - RANGES_SHOWN) + " more)" : ")");
+    }
+
+    private static List<TokenRange> widest(DataLocation.Finding finding) {
+        return finding.ranges().stream()
+                .sorted(Comparator.comparing((TokenRange range) ->
+                                Coverage.of(List.of(range)).width())
+                        .reversed())
+                .toList();
+    }
+
+    /** Returns the average size of the initial copies of the ranges. */
+    private long bytesIn(Coverage ranges) {
+        long all = ring.disks().initial().values().stream()
+                .mapToLong(store -> store.table(table).bytesIn(ranges))
+                .sum();
+        var token = ranges.ranges().get(0).right();
+        return all
+                / Math.max(
+                        1,
+                        firstReplication().replicas(ring.design().ring(), token).size());
+    }
+
+    public ReplicationStrategy firstReplication() {
+        return ring.design().keyspaces().stream()
+                .filter(keyspace -> keyspace.name().equals(table.keyspace()))
+                .findFirst()
+                .orElseThrow()
+                .replication();
+    }
+}

@@ -1,0 +1,226 @@
+package io.ringsim.check;
+
+import io.ringsim.data.Amounts;
+import io.ringsim.deployment.RingNode;
+import io.ringsim.deployment.RingObserver;
+import io.ringsim.deployment.RunningRing;
+import io.ringsim.deployment.SimulatedHost;
+import io.ringsim.history.RunLog;
+import io.ringsim.history.RunResult;
+import io.ringsim.metadata.MetadataStep;
+import io.ringsim.metadata.SavedMetadata;
+import io.ringsim.node.Mode;
+import io.ringsim.node.Node;
+import io.ringsim.ring.NodeId;
+import io.ringsim.scenario.Impact;
+import io.ringsim.scenario.Scenario;
+import io.ringsim.spi.StartupLog;
+import io.ringsim.verdict.Check;
+import io.ringsim.verdict.CheckResult;
+import java.time.Duration;
+import java.util.EnumSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableSet;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+
+/** Checks what only whole hosts can get wrong: a second ring, a restart without a cause, their directories, and their readiness. */
+public final class HostChecks implements RingObserver {
+    /** How long after a disturbance a host may restart to rejoin. TCP can take two minutes to recover from a partition. */
+    private static final Duration AFTERMATH = Duration.ofMinutes(4);
+
+    /** The longest time from the creation of a cluster to the start of its first node. */
+    private static final Duration JOIN_TIME = Duration.ofSeconds(10);
+
+    /** The impacts that can make running hosts unreachable. */
+    private static final Set<Impact> SEPARATING = EnumSet.of(
+            Impact.DOWN,
+            Impact.PAUSED,
+            Impact.PARTITION,
+            Impact.HOLD,
+            Impact.LOSS,
+            Impact.DELAY,
+            Impact.BANDWIDTH,
+            Impact.REORDER,
+            Impact.MEMBERSHIP_MESSAGES);
+
+    private final Scenario scenario;
+    private final RunningRing ring;
+    private final RunLog log;
+    private final InvariantChecks invariants;
+
+    /** The first host that was seen with each ring identity. */
+    private final Map<String, NodeId> identities = new LinkedHashMap<>();
+
+    private final NavigableSet<Duration> startups = new TreeSet<>();
+
+    public HostChecks(Scenario scenario, RunningRing ring, RunLog log, InvariantChecks invariants) {
+        this.scenario = scenario;
+        this.ring = ring;
+        this.log = log;
+        this.invariants = invariants;
+    }
+
+    @Override
+    public void onStartupStep(StartupLog.Entry step) {
+        startups.add(ring.now());
+    }
+
+    /** Two rings never merge, and a lost disk would erase the evidence, so each new member is checked at once. */
+    @Override
+    public void onEvent(Duration now, Node.Event event) {
+        if (event instanceof Node.ModeChanged changed && changed.mode() == Mode.NORMAL) {
+            checkIdentity(ring.node(changed.node()));
+        }
+    }
+
+    private void checkIdentity(RingNode node) {
+        node.host().flatMap(SimulatedHost::ringIdentity).ifPresent(identity -> {
+            if (identities.putIfAbsent(identity, node.id()) == null && identities.size() > 1) {
+                invariants.reportAlways(
+                        Check.HOSTS_FORM_ONE_RING,
+                        CheckResult.of(
+                                0, List.of(node + " belongs to a second ring; the identities are " + identities)));
+            }
+        });
+    }
+
+    /** A DROP or TRUNCATE fails on a full disk if a node cannot store its vote, the chosen entry, or its tables. */
+    @Override
+    public void onMetadata(Duration now, NodeId id, MetadataStep step, SavedMetadata state) {
+        var node = ring.node(id);
+        if ((step == MetadataStep.SAVED || step == MetadataStep.FAILED)
+                && node.isRunning()
+                && node.host().filter(host -> host.hasFullDisk(id)).isPresent()) {
+            invariants.report(
+                    Check.FULL_DISKS_STORE_METADATA,
+                    CheckResult.of(
+                            1,
+                            step == MetadataStep.SAVED
+                                    ? List.of()
+                                    : List.of(id + " could not store the metadata of epoch " + state.epoch()
+                                            + " on its full disk")));
+        }
+    }
+
+    @Override
+    public void onProcessExit(Duration now, RingNode node, String reason) {
+        var since = now.minus(AFTERMATH);
+        boolean mustRejoin =
+                mayHaveTwoClusters() || node.sharingProcess().stream().allMatch(this::mayBeOutsideRing);
+        boolean hasCause = !scenario.model().isLossless()
+                || log.faults().stream().anyMatch(fault -> mayEndHosts(fault, mustRejoin, since, now))
+                || ring.operations().stream()
+                        .anyMatch(operation -> operation.isRestart()
+                                && operation.ended().orElse(now).compareTo(since) >= 0);
+        if (ring.hasHosts() && node.mode() != Mode.STARTING) {
+            invariants.report(
+                    Check.HEALTHY_NODES_ARE_KEPT,
+                    CheckResult.of(
+                            1,
+                            hasCause
+                                    ? List.of()
+                                    : List.of("the host of " + node + " " + reason + " at " + Amounts.timestamp(now)
+                                            + ", without a cause")));
+        }
+    }
+
+    /** Returns whether a host has started while it may have been unable to reach the others. */
+    private boolean mayHaveTwoClusters() {
+        return log.faults().stream()
+                .filter(fault -> SEPARATING.contains(fault.impact()))
+                .anyMatch(
+                        fault -> !startups.subSet(fault.started(), fault.ended().plus(JOIN_TIME))
+                                .isEmpty());
+    }
+
+    private boolean mayBeOutsideRing(RingNode node) {
+        return !node.ownsTokens()
+                || node.mode().hasLeft()
+                || ring.operations().stream()
+                        .anyMatch(operation -> operation.dead().equals(Optional.of(node.id())));
+    }
+
+    /**
+     * Returns whether a fault can have made a host exit. Being unreachable is no cause by itself.
+     *
+     * @param mustRejoin whether the host may find, once it is reachable again, that it is not in the cluster of the others
+     */
+    private static boolean mayEndHosts(RunResult.FaultRun fault, boolean mustRejoin, Duration since, Duration now) {
+        boolean isRecent = fault.ended().compareTo(since) >= 0;
+        return switch (fault.impact()) {
+            case FILES -> true;
+            case STOPPED ->
+                fault.started().compareTo(since) >= 0
+                        || (isRecent && fault.ended().compareTo(now) < 0);
+            case DISK -> isRecent;
+            default -> isRecent && mustRejoin && SEPARATING.contains(fault.impact());
+        };
+    }
+
+    /**
+     * Checks the hosts of a settled ring.
+     *
+     * @param isFaultFree whether no fault is active
+     */
+    public void finish(boolean isFaultFree) {
+        ring.nodes().stream()
+                .flatMap(node -> node.host().stream())
+                .distinct()
+                .flatMap(host -> host.wrongDirectoryStarts().stream())
+                .forEach(start -> invariants.reportAlways(
+                        Check.DIRECTORIES_ARE_CHECKED,
+                        CheckResult.of(1, start.stream().toList())));
+        var hosts = ring.nodes().stream()
+                .filter(node -> ring.hasHosts()
+                        && node.isPresent()
+                        && node.starts() > 0
+                        && node.sharingProcess().get(0).equals(node))
+                .toList();
+        if (hosts.isEmpty()) {
+            return;
+        }
+        hosts.forEach(this::checkIdentity);
+        invariants.report(
+                Check.HOSTS_FORM_ONE_RING,
+                CheckResult.of(
+                        hosts.size(),
+                        hosts.stream()
+                                .filter(node -> !ring.hasLostDisk(node.id()))
+                                .flatMap(node -> node
+                                        .host()
+                                        .flatMap(SimulatedHost::refusal)
+                                        .map(reason -> "the host of " + node + " exits: " + reason)
+                                        .stream())
+                                .toList()));
+        // A join that a step has requested has its own outcome.
+        var members = hosts.stream()
+                .filter(node -> node.ownsTokens()
+                        || scenario.bootstraps().stream()
+                                .noneMatch(join -> join.node().equals(node.id())))
+                .toList();
+        if (!isFaultFree
+                || log.faults().stream().anyMatch(fault -> fault.impact() == Impact.FILES)
+                || members.stream()
+                        .anyMatch(node -> (!node.isRunning() && !node.startsAgain())
+                                || node.mode().hasLeft()
+                                || ring.hasLostDisk(node.id()))) {
+            invariants.skip(Check.HOSTS_ARE_READY, "a member is down or has a fault at the end");
+            return;
+        }
+        invariants.report(
+                Check.HOSTS_ARE_READY,
+                CheckResult.of(
+                        members.size(),
+                        members.stream()
+                                .flatMap(node -> node
+                                        .host()
+                                        .flatMap(SimulatedHost::notReadyReason)
+                                        .map(reason -> "the host of " + node + " is not ready: " + reason)
+                                        .stream())
+                                .toList()));
+    }
+}

@@ -1,0 +1,191 @@
+package io.ringsim.check;
+
+import io.ringsim.deployment.RunningRing;
+import io.ringsim.history.RunLog;
+import io.ringsim.history.RunResult;
+import io.ringsim.scenario.CustomInvariant;
+import io.ringsim.scenario.Scenario;
+import io.ringsim.verdict.Check;
+import io.ringsim.verdict.CheckResult;
+import io.ringsim.verdict.CheckTally;
+import java.time.Duration;
+import java.util.EnumMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Collects the results of all checks of a run. A check may report any number of times, and its results add up. */
+public final class InvariantChecks {
+    private final RunningRing ring;
+    private final RunLog log;
+    private final Scenario scenario;
+    private final Map<Check, CheckTally> tallies = new EnumMap<>(Check.class);
+    private final Map<Check, Long> evaluations = new EnumMap<>(Check.class);
+    private final Map<CustomInvariant, Invariant> custom = new LinkedHashMap<>();
+    private final Map<String, CheckTally> customTallies = new LinkedHashMap<>();
+    private Optional<String> firstViolation = Optional.empty();
+    private Optional<String> failedFirst = Optional.empty();
+    private boolean hasFatalViolation;
+    private boolean hasClients;
+    private boolean hasStatements;
+
+    public InvariantChecks(RunningRing ring, RunLog log, Scenario scenario) {
+        this.scenario = scenario;
+        this.ring = ring;
+        this.log = log;
+    }
+
+    /** Evaluates a built-in invariant, if it applies to the scenario. */
+    public void check(Invariant invariant) {
+        var check = Check.titled(invariant.name()).orElseThrow();
+        if (applies(check)) {
+            report(check, invariant.check(ring));
+        }
+    }
+
+    /** Evaluates a built-in invariant that must hold at all times. A violation ends the run. */
+    public void checkAlways(Invariant invariant) {
+        var check = Check.titled(invariant.name()).orElseThrow();
+        if (applies(check)) {
+            reportAlways(check, invariant.check(ring));
+        }
+    }
+
+    /** Evaluates an invariant ahead of its check at the end of the run. Only a violation is recorded, and it ends the run. */
+    public void checkEarly(Invariant invariant) {
+        var result = invariant.check(ring);
+        if (!result.violations().isEmpty()) {
+            reportAlways(Check.titled(invariant.name()).orElseThrow(), result);
+        }
+    }
+
+    /** Records one evaluation of a check. A violation fails the run, which continues to its end. */
+    public void report(Check check, CheckResult result) {
+        report(check, result, ring.now());
+    }
+
+    /** Like {@link #report(Check, CheckResult)}, for a result that belongs to the given time. */
+    public void report(Check check, CheckResult result, Duration at) {
+        tallies.computeIfAbsent(check, any -> new CheckTally()).add(result);
+        if (result.examined() > 0 || !result.violations().isEmpty()) {
+            evaluations.merge(check, 1L, Long::sum);
+        }
+        logViolations(at, check.title(), result);
+    }
+
+    /** Evaluates a custom invariant, unless it has already failed. A violation fails the run, which continues. */
+    public void check(CustomInvariant entry) {
+        var tally = customTallies.computeIfAbsent(entry.name(), any -> new CheckTally());
+        if (tally.result().violations().isEmpty()) {
+            var result = CheckResult.of(
+                    1,
+                    custom.computeIfAbsent(entry, any -> entry.plugin().get()).violations(ring));
+            tally.add(result);
+            logViolations(ring.now(), entry.name(), result);
+        }
+    }
+
+    private void logViolations(Duration at, String title, CheckResult result) {
+        for (var violation : result.messages()) {
+            log.violated(at, title, violation);
+            if (firstViolation.isEmpty() && !isExpectedToFail(title)) {
+                firstViolation = Optional.of(title + ": " + violation);
+                failedFirst = Optional.of(title);
+            }
+        }
+    }
+
+    /** Records one evaluation of a check that must hold at all times. A violation ends the run. */
+    public void reportAlways(Check check, CheckResult result) {
+        report(check, result);
+        hasFatalViolation |= !result.violations().isEmpty() && !isExpectedToFail(check.title());
+    }
+
+    /** Records that a check was due, but could not be evaluated. */
+    public void skip(Check check, String reason) {
+        report(check, CheckResult.skipped(reason));
+    }
+
+    private boolean applies(Check check) {
+        return check.scope() != Check.Scope.CLIENTS || hasClients || (hasStatements && check == Check.REQUESTS_END);
+    }
+
+    /** Enables the checks that need clients. */
+    public void clientsStarted() {
+        hasClients = true;
+    }
+
+    /** Enables the check for requests that stay in flight. */
+    public void statementsStarted() {
+        hasStatements = true;
+    }
+
+    /** Returns whether the scenario expects a violation. That expectation then decides the verdict. */
+    private boolean isExpectedToFail(String title) {
+        return scenario.expect().stream().anyMatch(expected -> expected.allowsViolationOf(title));
+    }
+
+    /** Returns the results so far, keyed by the title of the check. */
+    public Map<String, CheckResult> soFar() {
+        var all = new LinkedHashMap<String, CheckResult>();
+        tallies.forEach((check, tally) -> all.put(check.title(), tally.result()));
+        customTallies.forEach((name, tally) -> all.put(name, tally.result()));
+        return all;
+    }
+
+    /** Returns whether an invariant that must hold at all times has been violated. */
+    public boolean hasFatalViolation() {
+        return hasFatalViolation;
+    }
+
+    /** Returns the earliest unexpected violation, prefixed with the title of its check. */
+    public Optional<String> firstViolation() {
+        return firstViolation;
+    }
+
+    /**
+     * Returns the result of every check, including those that never reported.
+     *
+     * @param earlyEnd why the run ended before the ring had settled; empty if it did not
+     */
+    public List<RunResult.InvariantRun> results(Optional<String> earlyEnd) {
+        var builtIn = Stream.of(Check.values())
+                .map(check -> RunResult.InvariantRun.of(
+                        check,
+                        evaluations.getOrDefault(check, 0L),
+                        result(check, earlyEnd),
+                        isExpectedToFail(check.title())));
+        var unchecked = CheckResult.skipped("the run ended early: " + earlyEnd.orElse(""));
+        var plugins = scenario.invariants().stream()
+                .map(CustomInvariant::name)
+                .distinct()
+                .map(name -> RunResult.InvariantRun.ofCustom(
+                        name,
+                        Optional.ofNullable(customTallies.get(name))
+                                .map(CheckTally::result)
+                                .filter(result -> result.examined() > 0)
+                                .orElse(unchecked),
+                        isExpectedToFail(name)));
+        return Stream.concat(builtIn, plugins)
+                .map(check -> failedFirst.equals(Optional.of(check.name())) ? check.asFailedFirst() : check)
+                .toList();
+    }
+
+    private CheckResult result(Check check, Optional<String> earlyEnd) {
+        var result = tallies.getOrDefault(check, new CheckTally()).result();
+        if (result.status() != CheckResult.Status.NOT_APPLICABLE
+                || !result.inapplicable().isEmpty()) {
+            return result;
+        }
+        if (check.scope() == Check.Scope.HOSTS && !ring.hasHosts()) {
+            return CheckResult.notApplicable("only membership akka-cluster runs whole hosts");
+        }
+        if (!applies(check)) {
+            return CheckResult.notApplicable("the scenario has no workload");
+        }
+        return earlyEnd.map(reason -> CheckResult.skipped("the run ended early: " + reason))
+                .orElse(result);
+    }
+}

@@ -1,0 +1,37 @@
+package io.ringsim.check;
+
+import io.ringsim.coordinator.Coordinator;
+import io.ringsim.deployment.RunningRing;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Finds the client requests that coordinators are still processing. Each request is an actor, so a request that never
+ * ends is a leak.
+ */
+final class OpenRequests {
+    /** The actor path prefix of requests. Every child of the coordinator serves one request, except the hints actor. */
+    private static final String REQUESTS = Coordinator.NAME + "/";
+
+    private static final String HINTS = REQUESTS + Coordinator.HINTS_NAME;
+
+    private OpenRequests() {}
+
+    static List<String> of(RunningRing ring) {
+        var violations = new ArrayList<String>();
+        for (var node : ring.nodes()) {
+            if (node.isRunning() && !node.isPaused()) {
+                var open = ring.deployment().actorOf(node).stream()
+                        .flatMap(actor -> ring.simulation().descendants(actor).stream())
+                        .filter(actor -> actor.startsWith(REQUESTS) && !actor.startsWith(HINTS))
+                        .map(actor -> actor.substring(REQUESTS.length()))
+                        .toList();
+                if (!open.isEmpty()) {
+                    violations.add(
+                            node + " still has " + open.size() + " requests in flight, starting with " + open.get(0));
+                }
+            }
+        }
+        return violations;
+    }
+}

@@ -1,0 +1,64 @@
+package io.ringsim.check;
+
+import io.ringsim.deployment.RingObserver;
+import io.ringsim.deployment.RunningRing;
+import io.ringsim.history.RunLog;
+import io.ringsim.node.Node;
+import io.ringsim.ring.NodeId;
+import io.ringsim.scenario.Impact;
+import io.ringsim.spi.Membership;
+import io.ringsim.spi.NodeRecord;
+import java.time.Duration;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * Tracks the nodes whose gossip a peer may be ignoring. Cassandra quarantines a silent non-member for a while after
+ * removing it from gossip.
+ */
+public final class Quarantines implements RingObserver {
+    private final RunningRing ring;
+    private final RunLog log;
+    private final Duration longest;
+    private final SortedMap<NodeId, Duration> removedAt = new TreeMap<>();
+
+    /**
+     * Creates the tracker for a run.
+     *
+     * @param longest the quarantine period plus the time that gossip needs to spread afterwards
+     */
+    public Quarantines(RunningRing ring, RunLog log, Duration longest) {
+        this.ring = ring;
+        this.log = log;
+        this.longest = longest;
+    }
+
+    public boolean mayBeQuarantined(NodeId node) {
+        var at = removedAt.get(node);
+        return (at != null && isRecent(at)) || wasDownBeforeItJoined(node);
+    }
+
+    /**
+     * Covers a node that crashed before it announced any status: peers remove such a node from gossip without an event.
+     */
+    private boolean wasDownBeforeItJoined(NodeId node) {
+        return ring.node(node).disk().stage() != NodeRecord.Stage.COMPLETED
+                && log.faults().stream()
+                        .filter(fault -> fault.had(Impact.STOPPED, node))
+                        .anyMatch(fault -> isRecent(fault.ended()));
+    }
+
+    private boolean isRecent(Duration time) {
+        return ring.now().minus(time).compareTo(longest) < 0;
+    }
+
+    @Override
+    public void onEvent(Duration now, Node.Event event) {}
+
+    @Override
+    public void onMembershipEvent(Duration now, NodeId node, Membership.Event event) {
+        if (event instanceof Membership.EndpointRemoved removed) {
+            removedAt.put(removed.node(), now);
+        }
+    }
+}

@@ -1,0 +1,90 @@
+package io.ringsim.check;
+
+import io.ringsim.deployment.RingObserver;
+import io.ringsim.deployment.RunningRing;
+import io.ringsim.node.Node;
+import io.ringsim.operation.Operation;
+import io.ringsim.operation.RemoveNode;
+import io.ringsim.operation.Replace;
+import io.ringsim.operation.RingKnowledge;
+import io.ringsim.ring.Keyspace;
+import io.ringsim.ring.NaiveReplicas;
+import io.ringsim.ring.NodeId;
+import io.ringsim.ring.TokenRing;
+import io.ringsim.verdict.Check;
+import io.ringsim.verdict.CheckTally;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/**
+ * Checks that a replacement or removal has streamed each range of the dead node from half of its replicas, rounded up. Fewer
+ * need not have every write that a quorum has acknowledged. A keyspace is exempt if the operation reports missing data.
+ */
+public final class RestoredRanges implements RingObserver {
+    private final RunningRing ring;
+    private final InvariantChecks invariants;
+
+    /** The last ring in which an operation saw each dead node as a member. */
+    private final Map<NodeId, RingKnowledge> lastSeen = new TreeMap<>();
+
+    private final Set<String> incomplete = new TreeSet<>();
+
+    public RestoredRanges(RunningRing ring, InvariantChecks invariants) {
+        this.ring = ring;
+        this.invariants = invariants;
+    }
+
+    @Override
+    public void onEvent(Duration now, Node.Event event) {
+        if (!(event instanceof Node.OperationProgressed progress)
+                || !(progress.request() instanceof Replace || progress.request() instanceof RemoveNode)) {
+            return;
+        }
+        var dead = progress.request().dead().orElseThrow();
+        if (progress.event() instanceof Operation.Step step) {
+            step.missing().forEach(data -> incomplete.add(data.keyspace()));
+            ring.peek(ring.node(progress.node()))
+                    .map(Node.State::knowledge)
+                    .filter(known ->
+                            known.topology().isPresent() && known.view().ring().isMember(dead))
+                    .ifPresent(known -> lastSeen.put(dead, known));
+        } else if (progress.event() instanceof Operation.Ended ended
+                && ended.outcome() instanceof Operation.Completed
+                && lastSeen.containsKey(dead)) {
+            var before = Objects.requireNonNull(lastSeen.remove(dead));
+            var replacement = Optional.of(progress.node()).filter(any -> progress.request() instanceof Replace);
+            ring.design().keyspaces().stream()
+                    .filter(keyspace -> before.keyspaces().contains(keyspace) && !incomplete.contains(keyspace.name()))
+                    .forEach(keyspace -> check(keyspace, before.view().ring(), dead, replacement));
+        }
+    }
+
+    private void check(Keyspace keyspace, TokenRing before, NodeId dead, Optional<NodeId> replacement) {
+        var then = NaiveReplicas.in(before);
+        var now = NaiveReplicas.in(before.without(dead));
+        var tally = new CheckTally();
+        for (var token : before.tokens()) {
+            var replicas = then.of(keyspace.replication(), token);
+            var gaining = new ArrayList<>(now.of(keyspace.replication(), token));
+            gaining.removeAll(replicas);
+            int required = Math.min((replicas.size() + 1) / 2, replicas.size() - 1);
+            for (var node : replicas.contains(dead) ? replacement.map(List::of).orElse(gaining) : List.<NodeId>of()) {
+                var sources = ring.streams().sources(keyspace.name(), token, node);
+                tally.examined(1);
+                if (sources.size() < required) {
+                    tally.violation(node + " streamed the range of " + keyspace.name() + " that ends at token " + token
+                            + " from " + sources + ", but needs " + required + " of its replicas " + replicas
+                            + " to replace " + dead);
+                }
+            }
+        }
+        invariants.report(Check.SOURCES_ARE_ENOUGH, tally.result());
+    }
+}

@@ -1,0 +1,131 @@
+package io.ringsim.check;
+
+import io.ringsim.data.Amounts;
+import io.ringsim.deployment.RunningRing;
+import io.ringsim.history.RunResult.SessionRun;
+import io.ringsim.host.HostSettings.Tuning;
+import io.ringsim.network.Channel;
+import io.ringsim.network.WireMessage;
+import io.ringsim.network.simulated.NetworkObserver;
+import io.ringsim.ring.NodeId;
+import io.ringsim.scenario.Rate;
+import io.ringsim.streaming.SessionId;
+import io.ringsim.streaming.StreamMessage;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.BiFunction;
+
+/**
+ * Finds nodes that streamed faster than their stream throughput. All sessions of a node are compared with its highest
+ * limit. If the limit has changed, the chunks of each period are also compared with the limit of that period.
+ */
+public final class SendingRates implements NetworkObserver {
+    /** The tolerance in bytes: the throttle delays the next chunk, so the last chunk before a pause takes no time. */
+    private static final long SLACK_BYTES = 2 << 20;
+
+    private static final double ROUNDING = 1.02;
+
+    /** The bytes that a node sent between the start of its first session and the end of its last. */
+    record Sent(long bytes, Duration from, Duration until) {
+        private static Sent of(SessionRun session, long bytes) {
+            return new Sent(bytes, session.started(), session.ended());
+        }
+
+        private Sent and(Sent other) {
+            return new Sent(
+                    bytes + other.bytes,
+                    from.compareTo(other.from) < 0 ? from : other.from,
+                    until.compareTo(other.until) > 0 ? until : other.until);
+        }
+
+        private double seconds() {
+            return until.minus(from).toNanos() / 1e9;
+        }
+    }
+
+    /** The time from one change of a node's settings to the next. */
+    private record Period(NodeId node, Duration since) {}
+
+    private record Flow(Period period, SessionId session, NodeId to) {}
+
+    private final RunningRing ring;
+    private final Map<Period, Sent> periods = new LinkedHashMap<>();
+    private final Set<Flow> flows = new HashSet<>();
+
+    public SendingRates(RunningRing ring) {
+        this.ring = ring;
+    }
+
+    /** The first chunk of a session in a period does not count, because it may have passed the previous throttle. */
+    @Override
+    public void sent(NodeId from, NodeId to, Channel<?> channel, WireMessage message) {
+        if (message instanceof StreamMessage.Chunk chunk) {
+            var now = ring.now();
+            var period = new Period(from, ring.node(from).tunings(now, now).firstKey());
+            boolean isFirst = flows.add(new Flow(period, chunk.session(), to));
+            periods.merge(period, new Sent(isFirst ? 0 : chunk.length(), now, now), Sent::and);
+        }
+    }
+
+    List<String> violations(List<SessionRun> sessions) {
+        var violations = new ArrayList<>(tooFast(sessions, this::highestLimit));
+        periods.forEach((period, sent) -> {
+            if (ring.node(period.node()).tunings(Duration.ZERO, ring.now()).size() > 1) {
+                excess(period.node(), sent, highestLimit(period.node(), sent)).ifPresent(violations::add);
+            }
+        });
+        return violations;
+    }
+
+    private Rate highestLimit(NodeId node, Sent sent) {
+        return ring.node(node).tunings(sent.from(), sent.until()).values().stream()
+                .map(SendingRates::limit)
+                .max(Comparator.comparing(Rate::isUnlimited).thenComparing(Rate::bytesPerSecond))
+                .orElseThrow();
+    }
+
+    /** Returns the most that a node may send. Entire SSTables with a separate limit do not count against the other one. */
+    static Rate limit(Tuning tuning) {
+        var limits = tuning.streaming().throughput();
+        return new Rate(limits.entire()
+                .filter(any -> tuning.engine().streamEntireSSTables())
+                .map(entire ->
+                        entire.outbound() == 0 || limits.outbound() == 0 ? 0 : entire.outbound() + limits.outbound())
+                .orElse(limits.outbound()));
+    }
+
+    /** Returns one violation message per node that exceeded its limit. */
+    static List<String> tooFast(List<SessionRun> sessions, BiFunction<NodeId, Sent, Rate> limits) {
+        SortedMap<NodeId, Sent> sent = new TreeMap<>();
+        for (var session : sessions) {
+            sent.merge(session.node(), Sent.of(session, session.bytesSent()), Sent::and);
+            sent.merge(session.peer(), Sent.of(session, session.bytesReceived()), Sent::and);
+        }
+        var violations = new ArrayList<String>();
+        sent.forEach((node, all) -> excess(node, all, limits.apply(node, all)).ifPresent(violations::add));
+        return violations;
+    }
+
+    private static Optional<String> excess(NodeId node, Sent sent, Rate limit) {
+        if (limit.isUnlimited() || sent.bytes() <= limit.bytesPerSecond() * sent.seconds() * ROUNDING + SLACK_BYTES) {
+            return Optional.empty();
+        }
+        return Optional.of(String.format(
+                Locale.ROOT,
+                "%s sent %d bytes in %s, but the limit is %d bytes per second",
+                node,
+                sent.bytes(),
+                Amounts.duration(Duration.ofMillis(Math.round(sent.seconds() * 1e3))),
+                limit.bytesPerSecond()));
+    }
+}

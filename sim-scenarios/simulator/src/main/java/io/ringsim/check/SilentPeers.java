@@ -1,0 +1,41 @@
+package io.ringsim.check;
+
+import io.ringsim.data.Amounts;
+import io.ringsim.history.RunResult.FaultRun;
+import io.ringsim.history.SessionLog.Silence;
+import io.ringsim.scenario.Impact;
+import java.time.Duration;
+import java.util.List;
+
+/** Finds stream sessions that waited for a silent peer much longer than the socket timeout. */
+final class SilentPeers {
+    /** A node checks for a silent peer twice per timeout, so detection takes up to 1.5 timeouts. */
+    private static final double DETECTION_FACTOR = 1.5;
+
+    private static final Duration DELAY = Duration.ofSeconds(1);
+
+    private SilentPeers() {}
+
+    /**
+     * Returns one violation message per excessive wait, except where the waiting node itself was paused.
+     *
+     * @param timeout the socket timeout, or zero if it is disabled
+     */
+    static List<String> tooLong(List<Silence> silences, List<FaultRun> faults, Duration timeout) {
+        var limit = Duration.ofMillis((long) (DETECTION_FACTOR * timeout.toMillis()))
+                .plus(DELAY);
+        return silences.stream()
+                .filter(silence -> !timeout.isZero() && silence.duration().compareTo(limit) > 0)
+                .filter(silence -> faults.stream().noneMatch(fault -> explains(fault, silence)))
+                .map(silence -> silence.node() + " received nothing from " + silence.peer() + " for "
+                        + Amounts.duration(silence.duration()) + " starting at " + Amounts.timestamp(silence.from())
+                        + " and kept waiting; the socket timeout is " + Amounts.duration(timeout))
+                .toList();
+    }
+
+    private static boolean explains(FaultRun fault, Silence silence) {
+        return fault.had(Impact.PAUSED, silence.node())
+                && fault.started().compareTo(silence.until()) <= 0
+                && fault.ended().compareTo(silence.from()) >= 0;
+    }
+}

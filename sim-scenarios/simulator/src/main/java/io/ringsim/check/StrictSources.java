@@ -1,0 +1,139 @@
+package io.ringsim.check;
+
+import io.ringsim.deployment.RingObserver;
+import io.ringsim.deployment.RunningRing;
+import io.ringsim.node.Node;
+import io.ringsim.operation.Bootstrap;
+import io.ringsim.operation.Operation;
+import io.ringsim.ring.Keyspace;
+import io.ringsim.ring.NaiveReplicas;
+import io.ringsim.ring.NodeId;
+import io.ringsim.ring.TokenRing;
+import io.ringsim.ring.movement.Transfer;
+import io.ringsim.spi.RangeStreamer;
+import io.ringsim.verdict.Check;
+import io.ringsim.verdict.CheckResult;
+import io.ringsim.verdict.CheckTally;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/**
+ * Checks consistent range movement: a joining node must stream each range from the replica that loses the range. That
+ * replica may be one of the two that acknowledged a QUORUM write, so streaming from the third would leave the write on
+ * a single replica.
+ *
+ * <p>Every attempt of every bootstrap is judged by the joining node's ring view at its last step before streaming.
+ */
+public final class StrictSources implements RingObserver {
+    /** The ring from which a joining node chose its sources. */
+    private record Planned(TokenRing ring, List<Keyspace> keyspaces) {}
+
+    private final RunningRing ring;
+    private final InvariantChecks invariants;
+    private final boolean isStrict;
+    private final SortedSet<NodeId> stepped = new TreeSet<>();
+    private final SortedMap<NodeId, Planned> plans = new TreeMap<>();
+    private final SortedMap<NodeId, List<Transfer>> streamed = new TreeMap<>();
+
+    /**
+     * Creates the check for a run.
+     *
+     * @param isStrict whether the ring uses consistent range movement
+     */
+    public StrictSources(RunningRing ring, InvariantChecks invariants, boolean isStrict) {
+        this.ring = ring;
+        this.invariants = invariants;
+        this.isStrict = isStrict;
+        if (!isStrict) {
+            invariants.report(Check.SOURCES_ARE_STRICT, CheckResult.notApplicable("consistent range movement is off"));
+        }
+    }
+
+    @Override
+    public void onEvent(Duration now, Node.Event event) {
+        if (isStrict && event instanceof Node.OperationProgressed moved && moved.request() instanceof Bootstrap) {
+            if (moved.event() instanceof Operation.Step) {
+                stepped.add(moved.node());
+            } else if (moved.event() instanceof Operation.Streaming streaming
+                    && streaming.event() instanceof RangeStreamer.SessionEnded ended) {
+                streamed.computeIfAbsent(moved.node(), any -> new ArrayList<>())
+                        .addAll(ended.result().done());
+            }
+        }
+    }
+
+    /** Reads the views of the joining nodes that have reached a step. Call this before virtual time advances. */
+    public void poll() {
+        // reading the views runs the actors, so a node may reach its next step meanwhile
+        while (!stepped.isEmpty()) {
+            readViews();
+        }
+    }
+
+    private void readViews() {
+        var joiners = List.copyOf(stepped);
+        stepped.clear();
+        joiners.forEach(this::judge);
+
+        for (var state : ring.nodeStates()) {
+            if (joiners.contains(state.node())) {
+                plans.put(
+                        state.node(),
+                        new Planned(
+                                state.knowledge().view().ring(),
+                                state.knowledge().keyspaces()));
+            }
+        }
+    }
+
+    /** Judges the transfers of the bootstraps that were still streaming when the run ended. */
+    public void finish() {
+        List.copyOf(streamed.keySet()).forEach(this::judge);
+    }
+
+    private void judge(NodeId joiner) {
+        var transfers = streamed.remove(joiner);
+        var planned = plans.remove(joiner);
+        if (transfers == null || transfers.isEmpty()) {
+            return;
+        }
+        if (planned == null) {
+            invariants.skip(Check.SOURCES_ARE_STRICT, joiner + " was paused when it chose its sources");
+            return;
+        }
+        var node = ring.node(joiner);
+        var before = planned.ring();
+        invariants.report(
+                Check.SOURCES_ARE_STRICT,
+                check(before, before.with(joiner, node.location(), node.tokens()), planned.keyspaces(), transfers));
+    }
+
+    /** Judges the transfers of one bootstrap. Any source is valid for a range that no replica loses. */
+    static CheckResult check(TokenRing before, TokenRing after, List<Keyspace> keyspaces, List<Transfer> transfers) {
+        var then = NaiveReplicas.in(before);
+        var now = NaiveReplicas.in(after);
+        var tally = new CheckTally();
+        for (var keyspace : keyspaces) {
+            for (var transfer : transfers) {
+                if (!transfer.keyspace().equals(keyspace.name())) {
+                    continue;
+                }
+                var losers = new ArrayList<>(
+                        then.of(keyspace.replication(), transfer.range().right()));
+                losers.removeAll(now.of(keyspace.replication(), transfer.range().right()));
+                tally.examined(losers.isEmpty() ? 0 : 1);
+                if (!losers.isEmpty() && !losers.contains(transfer.from())) {
+                    tally.violation(
+                            transfer.to() + " streamed " + transfer.range() + " of " + keyspace.name() + " from "
+                                    + transfer.from() + ", but the replica that loses this range is " + losers.get(0));
+                }
+            }
+        }
+        return tally.result();
+    }
+}

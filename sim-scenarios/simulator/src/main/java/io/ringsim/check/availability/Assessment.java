@@ -1,0 +1,88 @@
+package io.ringsim.check.availability;
+
+import io.ringsim.ring.NodeId;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/** The health of the nodes that one request needed, and whether the request therefore had to succeed. */
+final class Assessment {
+    /** The health of a replica during a request, in relation to the coordinator. */
+    enum Standing {
+        /** Up, reachable and free of faults. The coordinator knows that, or has had the time to find out. */
+        HEALTHY("healthy"),
+        /** The coordinator has marked the replica down, or has had the time to do so. */
+        DOWN("down"),
+        /** Long healthy and reachable, but marked down while a fault on other links misleads failure detectors. */
+        CONVICTED("healthy but marked down"),
+        /** Faulty or recovering, while the coordinator may still consider it up. */
+        SUSPECT("faulty but not marked down"),
+        /** Healthy, but its modelled disk or link was too slow for the timeout. */
+        OVERLOADED("overloaded");
+
+        private final String words;
+
+        Standing(String words) {
+            this.words = words;
+        }
+    }
+
+    private final Map<Standing, SortedSet<NodeId>> nodes = new EnumMap<>(Standing.class);
+    private boolean hasTooFew;
+    private boolean hasTooFewWithConvicted;
+    private boolean mayWait;
+    private int needed;
+
+    /** Adds one need of the request. */
+    void add(Need need, Function<NodeId, Standing> standings) {
+        int healthy = 0;
+        int convicted = 0;
+        int unresponsive = 0;
+        for (var node : need.nodes()) {
+            var standing = standings.apply(node);
+            nodes.computeIfAbsent(standing, any -> new TreeSet<>()).add(node);
+            healthy += standing == Standing.HEALTHY ? 1 : 0;
+            convicted += standing == Standing.CONVICTED ? 1 : 0;
+            unresponsive += standing == Standing.SUSPECT || standing == Standing.OVERLOADED ? 1 : 0;
+        }
+        hasTooFew |= healthy < need.count();
+        hasTooFewWithConvicted |= healthy + convicted < need.count();
+        mayWait |= unresponsive > need.spare();
+        needed = Math.max(needed, need.count());
+    }
+
+    /** Returns whether fewer replicas were healthy than the consistency level needs. */
+    boolean hasTooFew() {
+        return hasTooFew;
+    }
+
+    /** Returns whether there were too few replicas even with those that the coordinator wrongly marked down. */
+    boolean hasTooFewWithConvicted() {
+        return hasTooFewWithConvicted;
+    }
+
+    /** Returns whether enough replicas were healthy, and the coordinator cannot have waited for another one. */
+    boolean isRequired() {
+        return !hasTooFew && !mayWait;
+    }
+
+    /** Returns the nodes with the given standing, in order of name. */
+    List<NodeId> nodes(Standing standing) {
+        return List.copyOf(nodes.getOrDefault(standing, new TreeSet<>()));
+    }
+
+    /** Formats the nodes by standing: {@code needs 2; healthy: n1, n2; down: n3}. */
+    @Override
+    public String toString() {
+        var text = new StringBuilder("needs ").append(needed);
+        nodes.forEach((standing, some) -> text.append("; ")
+                .append(standing.words)
+                .append(": ")
+                .append(some.stream().map(NodeId::value).collect(Collectors.joining(", "))));
+        return text.toString();
+    }
+}

@@ -1,0 +1,195 @@
+package io.ringsim.check.availability;
+
+import io.ringsim.check.availability.Assessment.Standing;
+import io.ringsim.data.TableId;
+import io.ringsim.deployment.RunningRing;
+import io.ringsim.metadata.RingTopology;
+import io.ringsim.node.Node;
+import io.ringsim.ring.NaiveReplicas;
+import io.ringsim.ring.NodeId;
+import io.ringsim.ring.RingView;
+import io.ringsim.ring.TokenRing;
+import io.ringsim.workload.NodeTimelines;
+import io.ringsim.workload.NodeTimelines.Role;
+import io.ringsim.workload.RequestType;
+import java.time.Duration;
+import java.util.IdentityHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BiPredicate;
+import java.util.stream.Stream;
+
+/**
+ * Determines the health of the nodes that a request needed, at the time when the request ends.
+ *
+ * <p>What a coordinator knows about its peers can only add to its obligations. A replica that has recovered counts as
+ * soon as the coordinator marks it up, and after the detection time in any case. The same applies to a replica that has
+ * failed.
+ */
+final class Assessor {
+    private static final int CACHED_VIEWS_MAX = 64;
+
+    private final RunningRing ring;
+    private final RingHealth health;
+    private final NodeTimelines timelines;
+    private final Speculations speculations;
+    private final IdentityHashMap<RingView, Optional<TokenRing>> ringsAfter = new IdentityHashMap<>();
+
+    Assessor(RunningRing ring, RingHealth health, NodeTimelines timelines, Speculations speculations) {
+        this.ring = ring;
+        this.health = health;
+        this.timelines = timelines;
+        this.speculations = speculations;
+    }
+
+    /** Returns whether the node has been a running member without a fault from the given time until now. */
+    boolean isHealthy(NodeId node, Duration since) {
+        return has(node, Role.SERVING, since) && !health.isAffected(node, since);
+    }
+
+    /** Returns whether a coordinator and a replica have been healthy and connected from the given time until now. */
+    boolean areHealthy(NodeId coordinator, NodeId replica, Duration since) {
+        return isHealthy(coordinator, since)
+                && standing(timelines.statesSince(coordinator, since), replica, false, since) == Standing.HEALTHY;
+    }
+
+    /** Returns whether all running replicas have known the same incarnation of a table from the given time until now. */
+    boolean isKnown(TableId table, Duration since) {
+        if (ring.design().hasRows(table)) {
+            return true;
+        }
+        var known = ring.nodes().stream()
+                .flatMap(node -> timelines.statesSince(node.id(), since).stream())
+                .filter(state -> Role.of(state.mode()) != Role.OUTSIDE)
+                .map(state -> state.schema()
+                        .table(table)
+                        .map(found -> found.metadata().id()))
+                .distinct()
+                .toList();
+        return known.size() == 1 && known.get(0).isPresent();
+    }
+
+    private boolean has(NodeId node, Role role, Duration since) {
+        return timelines.roleSince(node, since).filter(role::equals).isPresent();
+    }
+
+    /**
+     * Assesses a request to a healthy coordinator.
+     *
+     * @param isSlow tests whether a replica, the second node, was too slow for the first node
+     */
+    Assessment assess(ObservedRequest call, NodeId coordinator, Duration began, BiPredicate<NodeId, NodeId> isSlow) {
+        var assessment = new Assessment();
+        addNeeds(assessment, call, coordinator, began, isSlow);
+        if (isForwarded(call, coordinator, began)) {
+            for (var leader : assessment.nodes(Standing.HEALTHY)) {
+                if (isHealthy(leader, began)) {
+                    addNeeds(assessment, call, leader, began, isSlow);
+                }
+            }
+        }
+        return assessment;
+    }
+
+    /** Returns whether the request is a counter update that the coordinator passes to a replica, which leads it. */
+    boolean isForwarded(ObservedRequest call, NodeId coordinator, Duration began) {
+        return call.kind() == RequestType.COUNTER
+                && timelines.statesSince(coordinator, began).stream()
+                        .anyMatch(state -> !placement(call, state)
+                                .natural(call.keys().get(0).token())
+                                .contains(coordinator));
+    }
+
+    /** Returns the number of ring ranges that a request reads one after another. */
+    int steps(ObservedRequest call, NodeId coordinator, Duration began) {
+        var view = timelines.statesSince(coordinator, began).get(0).knowledge().view();
+        return call.kind() == RequestType.SCAN ? call.tokens(view.ring()).size() : 1;
+    }
+
+    /** Returns how often the topology of two nodes has changed since the given time, or has differed between them. */
+    long topologyChanges(NodeId coordinator, NodeId replica, Duration since) {
+        return Stream.of(coordinator, replica)
+                .flatMap(node -> timelines.statesSince(node, since).stream())
+                .flatMap(state -> state.knowledge().topology().stream())
+                .map(RingTopology::epoch)
+                .distinct()
+                .skip(1)
+                .count();
+    }
+
+    /** Adds the needs according to each ring view that the coordinator had during the request. */
+    private void addNeeds(
+            Assessment assessment,
+            ObservedRequest call,
+            NodeId coordinator,
+            Duration began,
+            BiPredicate<NodeId, NodeId> isSlow) {
+        var states = timelines.statesSince(coordinator, began);
+        var datacenter = ring.node(coordinator).location().datacenter();
+        var needs = new LinkedHashSet<Need>();
+        states.forEach(state -> needs.addAll(Need.of(
+                call,
+                placement(call, state),
+                coordinator,
+                datacenter,
+                speculations.delay(call, coordinator, began).isPresent())));
+        for (var need : needs) {
+            assessment.add(need, replica -> {
+                var standing = standing(states, replica, need.pending().contains(replica), began);
+                if (standing != Standing.HEALTHY || !isSlow.test(coordinator, replica)) {
+                    return standing;
+                }
+                // After a fault, TCP may still be backing off, or may find that its connection is gone.
+                return isDetected(coordinator, replica, began) ? Standing.OVERLOADED : Standing.SUSPECT;
+            });
+        }
+    }
+
+    private Need.Placement placement(ObservedRequest call, Node.State state) {
+        if (ringsAfter.size() > CACHED_VIEWS_MAX) {
+            ringsAfter.clear();
+        }
+        var view = state.knowledge().view();
+        var keyspace = state.schema().keyspace(call.keyspace()).orElseThrow().keyspace();
+        return new Need.Placement(
+                view,
+                ringsAfter.computeIfAbsent(view, NaiveReplicas::after),
+                keyspace.replication(),
+                state.knowledge().topology());
+    }
+
+    private Standing standing(List<Node.State> states, NodeId replica, boolean isPending, Duration began) {
+        var coordinator = states.get(0).node();
+        long markedUp = states.stream()
+                .filter(state -> state.knowledge().alive(coordinator).test(replica))
+                .count();
+        boolean isAble = (has(replica, Role.SERVING, began) || (isPending && has(replica, Role.JOINING, began)))
+                && !health.isAffected(replica, began)
+                && !health.isAffected(coordinator, replica, began);
+        if (isAble && (markedUp == states.size() || isDetected(coordinator, replica, began))) {
+            return Standing.HEALTHY;
+        }
+        var since = began.minus(health.detectionTime());
+        if (isAble && haveKeptRoles(coordinator, replica, since) && !wereDisturbed(coordinator, replica, since)) {
+            return Standing.CONVICTED;
+        }
+        boolean isGone = has(replica, Role.STOPPED, since) || health.areSeparated(coordinator, replica, since);
+        return markedUp == 0 || (isGone && isDetected(coordinator, replica, began)) ? Standing.DOWN : Standing.SUSPECT;
+    }
+
+    /** Returns whether the coordinator has had the time and the evidence to find out whether the replica is up. */
+    private boolean isDetected(NodeId coordinator, NodeId replica, Duration began) {
+        var since = began.minus(health.detectionTime());
+        return haveKeptRoles(coordinator, replica, since) && health.isSteady(since);
+    }
+
+    private boolean haveKeptRoles(NodeId one, NodeId other, Duration since) {
+        return timelines.roleSince(one, since).isPresent()
+                && timelines.roleSince(other, since).isPresent();
+    }
+
+    private boolean wereDisturbed(NodeId one, NodeId other, Duration since) {
+        return health.isAffected(one, since) || health.isAffected(other, since) || health.isAffected(one, other, since);
+    }
+}

@@ -1,0 +1,78 @@
+package io.ringsim.check.availability;
+
+import io.ringsim.data.Amounts;
+import io.ringsim.verdict.CheckResult;
+import io.ringsim.verdict.CheckTally;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Tracks the Paxos requests for one partition. Competing requests may time out on a healthy ring, as in Cassandra, but
+ * some of the conditional writes among them must be decided.
+ */
+final class Contention {
+    /** The number of contended conditional writes in a row whose timeouts mean that Paxos makes no progress. */
+    static final int TIMEOUTS_MAX = 20;
+
+    /** How long the messages of a request that has ended may still reach replicas and compete with later requests. */
+    private static final Duration LINGERING = Duration.ofMillis(250);
+
+    /** One Paxos request. */
+    static final class Round {
+        private boolean overlaps;
+        private boolean follows;
+
+        /** Returns whether the request competed with another one. */
+        boolean isContended() {
+            return overlaps || follows;
+        }
+    }
+
+    private final List<Round> open = new ArrayList<>();
+    private Duration busyUntil = Duration.ZERO;
+    private int timeouts;
+    private Duration firstTimeout = Duration.ZERO;
+
+    Round began(Duration now) {
+        var round = new Round();
+        round.follows = now.compareTo(busyUntil) < 0;
+        round.overlaps = !open.isEmpty();
+        open.forEach(other -> other.overlaps = true);
+        open.add(round);
+        return round;
+    }
+
+    /** Records that the client no longer waits for a request, which its coordinator runs until the given time. */
+    void ended(Round round, Duration until) {
+        open.remove(round);
+        var quiet = until.plus(LINGERING);
+        busyUntil = quiet.compareTo(busyUntil) > 0 ? quiet : busyUntil;
+    }
+
+    /** Records a conditional write that was decided, and returns the result of the progress check. */
+    CheckResult decided(Round round) {
+        if (round.overlaps) {
+            timeouts = 0;
+        }
+        return CheckResult.of(round.overlaps ? 1 : 0, List.of());
+    }
+
+    /**
+     * Records a contended conditional write that timed out on healthy nodes, and returns the result of the progress
+     * check.
+     *
+     * @param description the request and its response
+     */
+    CheckResult timedOut(Duration began, String description) {
+        if (timeouts++ == 0) {
+            firstTimeout = began;
+        }
+        var tally = new CheckTally().examined(1);
+        if (timeouts == TIMEOUTS_MAX) {
+            tally.violation(TIMEOUTS_MAX + " contended conditional writes in a row have timed out since "
+                    + Amounts.timestamp(firstTimeout) + ", most recently " + description);
+        }
+        return tally.result();
+    }
+}

@@ -1,0 +1,53 @@
+package io.ringsim.check.availability;
+
+import io.ringsim.client.ConsistencyLevel;
+import io.ringsim.coordinator.ReadRouting;
+import io.ringsim.deployment.RunningRing;
+import io.ringsim.ring.NodeId;
+import io.ringsim.workload.RequestType;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Determines which reads must survive one silent replica, because they speculate early enough. The rules restate
+ * Cassandra's, and use only what the clients have seen.
+ */
+final class Speculations {
+    /** A histogram rounds a latency up by at most this factor. */
+    private static final double ROUNDING = 1.2;
+
+    /** The part of the read timeout that must remain for the additional replica. */
+    private static final double REMAINING_MIN = 0.25;
+
+    private final RunningRing ring;
+
+    /** The longest time that each coordinator has taken for a request with a partition read, in nanoseconds. */
+    private final Map<NodeId, Long> slowest = new HashMap<>();
+
+    Speculations(RunningRing ring) {
+        this.ring = ring;
+    }
+
+    void ended(ObservedRequest call, NodeId coordinator, Duration latency) {
+        if (call.kind() == RequestType.READ || call.kind().usesPaxos()) {
+            slowest.merge(coordinator, latency.toNanos(), Math::max);
+        }
+    }
+
+    /** Returns the latest time at which a request speculates, or empty if it may do so too late or never. */
+    Optional<Duration> delay(ObservedRequest call, NodeId coordinator, Duration began) {
+        if (call.kind() != RequestType.READ || call.levels().contains(ConsistencyLevel.EACH_QUORUM)) {
+            return Optional.empty();
+        }
+        var settings = ring.node(coordinator).tuningAt(began).requests();
+        var routing = settings.routing();
+        long timeout = settings.readRequestTimeout().toNanos();
+        boolean isBounded = routing.speculation() == ReadRouting.Speculation.BOUNDED;
+        long measured = isBounded ? 0 : (long) (ROUNDING * slowest.getOrDefault(coordinator, 0L));
+        return routing.speculativeRetry()
+                .delay(percentile -> Duration.ofNanos(Math.max(timeout / 2, measured)))
+                .filter(delay -> delay.toNanos() <= (1 - REMAINING_MIN) * timeout);
+    }
+}

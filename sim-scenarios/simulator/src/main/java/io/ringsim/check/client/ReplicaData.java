@@ -1,0 +1,479 @@
+package io.ringsim.check.client;
+
+import io.ringsim.check.DataLocator;
+import io.ringsim.check.exemption.WriteExemptions;
+import io.ringsim.client.ConsistencyLevel;
+import io.ringsim.data.Amounts;
+import io.ringsim.data.Partition;
+import io.ringsim.deployment.RingOperation;
+import io.ringsim.deployment.RunningRing;
+import io.ringsim.hardware.RowsNodeDisk;
+import io.ringsim.operation.ClearSnapshot;
+import io.ringsim.operation.Replace;
+import io.ringsim.operation.TakeSnapshot;
+import io.ringsim.ring.NaiveReplicas;
+import io.ringsim.ring.NodeId;
+import io.ringsim.ring.TokenRing;
+import io.ringsim.storage.Coverage;
+import io.ringsim.verdict.CheckResult;
+import io.ringsim.verdict.CheckTally;
+import io.ringsim.verdict.DataLocation;
+import io.ringsim.verdict.Violation;
+import io.ringsim.workload.Attempt;
+import io.ringsim.workload.Attempt.Acknowledged;
+import io.ringsim.workload.Attempt.Found;
+import io.ringsim.workload.Attempt.Refused;
+import io.ringsim.workload.History;
+import io.ringsim.workload.RunningWorkload;
+import io.ringsim.workload.TableRequests;
+import io.ringsim.workload.Version;
+import io.ringsim.workload.WorkloadRequest;
+import io.ringsim.workload.WorkloadRequest.Write;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableSet;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.BiFunction;
+import java.util.stream.Stream;
+
+/**
+ * Checks the data on each replica's disk after the clients have stopped. A quorum read hides a write that one replica
+ * lacks. Inspecting the disks reveals every write that was lost in transit, on disk or in a merge. Each write also
+ * leaves a marker, so a later write cannot hide the loss.
+ */
+public final class ReplicaData {
+    /**
+     * Why a check asks whether a replica has a write.
+     *
+     * @param exemption why the replica may lack the write nevertheless; empty if it must have it
+     */
+    private record Requirement(String reason, Optional<String> exemption) {}
+
+    /** A key on one replica. */
+    private record Place(NodeId replica, int key) {}
+
+    /**
+     * The data that a replica has for a key.
+     *
+     * @param value the value, encoded as in {@link Found#value}
+     * @param marks the numbers of the writes whose markers are present
+     * @param oldestMark the lowest timestamp among those writes
+     */
+    private record StoredData(long value, NavigableSet<Long> marks, long oldestMark) {}
+
+    private final RunningRing ring;
+    private final RunningWorkload clients;
+    private final History history;
+    private final Map<Long, Write> writes = new TreeMap<>();
+    private final Map<Integer, NavigableSet<Version>> deletions = new TreeMap<>();
+    private final Map<Integer, List<NodeId>> replicas = new TreeMap<>();
+    /** The cached disk reads. An entry is empty if the disk cannot be inspected. */
+    private final Map<Place, Optional<StoredData>> seen = new HashMap<>();
+
+    public ReplicaData(RunningRing ring, RunningWorkload clients) {
+        this.ring = ring;
+        this.clients = clients;
+        this.history = clients.history();
+        for (var attempt : history.attempts()) {
+            if (attempt.request() instanceof Write write && !(attempt.result() instanceof Refused)) {
+                writes.put(write.number(), write);
+                if (write.version().isDeletion()) {
+                    deletions
+                            .computeIfAbsent(write.key(), any -> new TreeSet<>())
+                            .add(write.version());
+                }
+            }
+        }
+    }
+
+    /**
+     * Finds replicas that lack an acknowledged write although nothing prevented its delivery.
+     *
+     * @see WriteExemptions#fromDelivery
+     */
+    public CheckResult missed(TokenRing members, Optional<Duration> firstFault, boolean hasOnlyCrashes) {
+        String expiry = hintExpiry();
+        var exemptions = new WriteExemptions(ring, clients, members, this::contains);
+        return lacking(
+                members,
+                (write, replica) -> Optional.of(new Requirement(
+                        write.replicas() + " acknowledged it" + expiry,
+                        exemptions.fromDelivery(write, replica, firstFault, hasOnlyCrashes))));
+    }
+
+    /** Describes the hints that have expired, if any. Expiry exempts no write: the replica is stale until a repair. */
+    private String hintExpiry() {
+        long expired = ring.requests().expiredHints();
+        var gcGrace = ring.design().rowTables().stream()
+                .filter(table -> table.id().equals(clients.table().table()))
+                .map(table -> ", gc_grace " + Amounts.duration(table.gcGrace()))
+                .findFirst()
+                .orElse("");
+        return expired == 0
+                ? ""
+                : "; " + Amounts.count(expired, "hint") + " expired in this run (max_hint_window "
+                        + Amounts.duration(ring.settings().requests().hints().window()) + gcGrace + ")";
+    }
+
+    /** Finds replicas that lack a write that they acknowledged. */
+    public CheckResult dropped(TokenRing members) {
+        var exemptions = new WriteExemptions(ring, clients, members, this::contains);
+        return lacking(
+                members,
+                (write, replica) -> clients.isAcknowledgedBy(write, replica)
+                        ? Optional.of(new Requirement(
+                                "this replica had acknowledged the write", exemptions.fromDurability(write, replica)))
+                        : Optional.empty());
+    }
+
+    /** Finds replicas that lack a write that was acknowledged before a repair of one of the key's replicas. */
+    public CheckResult missedByRepairs(TokenRing members) {
+        var exemptions = new WriteExemptions(ring, clients, members, this::contains);
+        var repairs =
+                ring.operations().stream().filter(RingOperation::hasRepaired).toList();
+        return lacking(
+                members,
+                (write, replica) -> repairs.stream()
+                        .filter(repair ->
+                                replicas(members, write.request().key()).contains(repair.node())
+                                        && repair.started().compareTo(write.ended()) > 0)
+                        .map(repair -> new Requirement(
+                                repair.node() + " was repaired at " + Amounts.timestamp(repair.started()),
+                                exemptions.fromRepair(write, replica, repair)))
+                        .reduce((earlier, later) -> earlier.exemption().isEmpty() ? earlier : later));
+    }
+
+    /** Checks that each completed snapshot is on its disk, with the writes that its node had acknowledged before. */
+    public CheckResult missedBySnapshots() {
+        var tally = new CheckTally();
+        for (var operation : ring.operations()) {
+            operation
+                    .request(TakeSnapshot.class)
+                    .filter(request -> operation.hasCompleted()
+                            && request.scope().includes(clients.table().table()))
+                    .ifPresent(request -> checkSnapshot(request, operation.started(), tally));
+        }
+        return tally.result();
+    }
+
+    private void checkSnapshot(TakeSnapshot request, Duration started, CheckTally tally) {
+        var node = ring.node(request.node());
+        var name = request.scope().name();
+        var disk = (RowsNodeDisk) node.disk();
+        var snapshot = disk.snapshot(name);
+        if (snapshot.isEmpty()) {
+            boolean mayBeGone = !request.ttl().isZero()
+                    || node.hasLostDisk()
+                    || ring.operations().stream()
+                            .anyMatch(other -> other.node().equals(node.id())
+                                    && (other.is(ClearSnapshot.class) || other.is(Replace.class)));
+            if (mayBeGone) {
+                tally.skip("a snapshot was cleared, has expired, or was on a lost disk");
+            } else {
+                tally.violation(node + " has lost its snapshot " + name);
+            }
+            return;
+        }
+        var table = clients.table();
+        var exemptions = new WriteExemptions(ring, clients, ring.latestMembers(), this::contains);
+        var owned = Coverage.of(snapshot.get().spec().ranges().stream()
+                .filter(each -> each.keyspace().equals(table.table().keyspace()))
+                .flatMap(each -> each.ranges().stream())
+                .toList());
+        for (var attempt : history.attempts()) {
+            if (attempt.request() instanceof Write write
+                    && attempt.result() instanceof Acknowledged
+                    && attempt.ended().compareTo(started) < 0
+                    && clients.isAcknowledgedBy(attempt, node.id())
+                    && owned.contains(table.keys().get(write.key()).token())) {
+                var exemption = exemptions.fromDurability(attempt, node.id());
+                exemption.ifPresentOrElse(tally::skip, () -> tally.examined(1));
+                var held = stored(
+                        disk.read(snapshot.get(), table.table(), table.keys().get(write.key())));
+                if (exemption.isEmpty() && lacks(held, write)) {
+                    tally.violation("in its snapshot " + name + ", " + lack(node.id(), held, attempt));
+                }
+            }
+        }
+    }
+
+    /**
+     * Finds logged batches that were only partly applied. A batch with a write that a deletion may have removed cannot
+     * be judged.
+     */
+    public CheckResult torn(TokenRing members) {
+        var exemptions = new WriteExemptions(ring, clients, members, this::contains);
+        var tally = new CheckTally();
+        for (var attempt : history.attempts()) {
+            if (attempt.request() instanceof Write write && !write.together().isEmpty()) {
+                var parts = new ArrayList<>(write.together());
+                parts.add(write);
+                if (parts.stream().anyMatch(this::isDeleted)) {
+                    tally.skip("later deletions hide whether some batches were applied");
+                    continue;
+                }
+                long presentParts = parts.stream()
+                        .filter(part -> isOnAnyNode(members, part))
+                        .count();
+                var exemption = exemptions.fromAtomicity(attempt, parts);
+                exemption.ifPresentOrElse(tally::skip, () -> tally.examined(1));
+                if (presentParts > 0 && presentParts < parts.size()) {
+                    var violation = Violation.at(
+                            locateMissing(members, attempt, parts),
+                            "the batch that client " + attempt.client() + " wrote through "
+                                    + attempt.coordinator()
+                                    + " at " + Amounts.timestamp(attempt.began()) + " is incomplete: only "
+                                    + presentParts
+                                    + " of "
+                                    + parts.size()
+                                    + " writes were applied");
+                    exemption.ifPresentOrElse(
+                            reason -> tally.tolerate(violation.message(), reason), () -> tally.violation(violation));
+                }
+            }
+        }
+        return tally.result();
+    }
+
+    private boolean isOnAnyNode(TokenRing members, Write write) {
+        return replicas(members, write.key()).stream()
+                .flatMap(replica -> held(replica, write.key()).stream())
+                .anyMatch(held -> held.marks().contains(write.number()));
+    }
+
+    /**
+     * Finds the replicas that lack acknowledged writes, and reports the last missing write for each replica and key.
+     *
+     * @param requirement returns empty if the check is not about the write on that replica
+     */
+    private CheckResult lacking(TokenRing members, BiFunction<Attempt, NodeId, Optional<Requirement>> requirement) {
+        var tally = new CheckTally();
+        var violations = new TreeMap<String, Violation>();
+        var tolerated = new TreeMap<String, CheckResult.Tolerated>();
+        for (var attempt : history.attempts()) {
+            if (!(attempt.request() instanceof Write write && attempt.result() instanceof Acknowledged)) {
+                continue;
+            }
+            for (var replica : replicas(members, write.key())) {
+                requirement
+                        .apply(attempt, replica)
+                        .ifPresent(required -> inspect(replica, write.key(), tally)
+                                .ifPresent(held -> {
+                                    required.exemption().ifPresentOrElse(tally::skip, () -> tally.examined(1));
+                                    if (lacks(held, write)) {
+                                        var place = replica + " " + write.key();
+                                        var violation = Violation.at(
+                                                locate(members, attempt, replica),
+                                                lack(replica, held, attempt) + "; " + required.reason());
+                                        required.exemption()
+                                                .ifPresentOrElse(
+                                                        reason -> tolerated.put(
+                                                                place,
+                                                                new CheckResult.Tolerated(violation.message(), reason)),
+                                                        () -> violations.put(place, violation));
+                                    }
+                                }));
+            }
+        }
+        violations.values().forEach(tally::violation);
+        tolerated.values().forEach(one -> tally.tolerate(one.anomaly(), one.reason()));
+        return tally.result();
+    }
+
+    /** Returns the data of a running replica, or records why it cannot be inspected. */
+    private Optional<StoredData> inspect(NodeId replica, int key, CheckTally tally) {
+        boolean isRunning =
+                ring.node(replica).isRunning() && !ring.node(replica).hasLostDisk();
+        var held = isRunning ? held(replica, key) : Optional.<StoredData>empty();
+        if (held.isEmpty()) {
+            tally.skip(replica + (isRunning ? " cannot read the table" : " is down"));
+        }
+        return held;
+    }
+
+    private boolean lacks(StoredData held, Write write) {
+        var version = write.version();
+        if (isOlder(write.key(), held.value(), version)) {
+            return true;
+        }
+        return version.isDeletion()
+                ? TableRequests.deletesMarks(version) && held.oldestMark() <= version.timestamp()
+                : !held.marks().contains(write.number()) && !isDeleted(write);
+    }
+
+    private boolean isDeleted(long mark, Version deletion) {
+        var write = writes.get(mark);
+        return write != null && write.version().timestamp() <= deletion.timestamp();
+    }
+
+    /** Returns whether a deletion may have removed the write's marker. */
+    private boolean isDeleted(Write write) {
+        return deletions.getOrDefault(write.key(), new TreeSet<>()).descendingSet().stream()
+                .filter(TableRequests::deletesMarks)
+                .limit(1)
+                .anyMatch(newest -> isDeleted(write.number(), newest));
+    }
+
+    /** Locates a write. Its coordinator should have sent it, unless the replica got the key's range by a later stream. */
+    private DataLocation locate(TokenRing members, Attempt write, NodeId replica) {
+        var table = clients.table();
+        var key = table.keys().get(write.request().key());
+        var locator = new DataLocator(ring, members, table.replication(), table.table());
+        var senders = locator.isDueFromCoordinator(write, replica)
+                ? List.of(write.coordinator())
+                : locator.sources(key.token(), replica);
+        return locate(members, write.request().key()).sentBy(senders, replica);
+    }
+
+    private DataLocation locate(TokenRing members, int key) {
+        return DataLocation.of(
+                clients.table().table(), clients.table().keys().get(key), members, replicas(members, key));
+    }
+
+    /** Locates the first write of a batch that no replica has. */
+    private DataLocation locateMissing(TokenRing members, Attempt batch, List<Write> parts) {
+        var missing = parts.stream()
+                .filter(part -> !isOnAnyNode(members, part))
+                .findFirst()
+                .orElseThrow();
+        var location = locate(members, missing.key());
+        for (var replica : location.replicas()) {
+            location = location.sentBy(List.of(batch.coordinator()), replica);
+        }
+        return location;
+    }
+
+    private DataLocation locateRead(TokenRing members, Attempt read, NodeId replica) {
+        var key = clients.table().keys().get(read.request().key());
+        return DataLocation.of(
+                        clients.table().table(),
+                        key,
+                        members,
+                        members.nodes().stream().filter(read::wasKnownReplica).toList())
+                .sentBy(List.of(read.coordinator()), replica);
+    }
+
+    private String lack(NodeId replica, StoredData held, Attempt write) {
+        return replica + " has " + describe(held.value()) + " for key "
+                + history.keys().get(write.request().key()) + " and lacks "
+                + version(write) + ", which client " + write.client() + " wrote through " + write.coordinator() + " at "
+                + Amounts.timestamp(write.ended());
+    }
+
+    /**
+     * Finds replicas that lack the value returned by the final read at ALL, which read repair should have written to
+     * them.
+     */
+    public CheckResult unrepaired(TokenRing members) {
+        var tally = new CheckTally();
+        for (var read : history.attempts()) {
+            if (isLast(read) && read.result() instanceof Found found) {
+                int key = read.request().key();
+                // a range read also contacts the replicas of other keys
+                var replicas =
+                        found.replicas().stream().filter(read::wasKnownReplica).toList();
+                for (var replica : replicas) {
+                    tally.examined(held(replica, key).isPresent() ? 1 : 0);
+                    held(replica, key)
+                            .filter(held -> isBehind(key, held.value(), found.value()))
+                            .ifPresent(held -> tally.violation(Violation.at(
+                                    locateRead(members, read, replica),
+                                    replica + " has " + describe(held.value()) + " for key "
+                                            + history.keys().get(key) + ", although "
+                                            + describe(found.value()) + " was read from " + replicas + " at "
+                                            + Amounts.timestamp(read.ended())
+                                            + "; read repair should have updated it")));
+                }
+            }
+        }
+        return tally.result();
+    }
+
+    private boolean isLast(Attempt attempt) {
+        return attempt.request() instanceof WorkloadRequest.Read read
+                && read.number() > clients.workload().requests()
+                && read.level() == ConsistencyLevel.ALL;
+    }
+
+    private boolean isBehind(int key, long held, long found) {
+        if (found == Found.NOTHING) {
+            return held != Found.NOTHING && isAcknowledged(held);
+        }
+        var write = writes.get(found);
+        return write != null && isOlder(key, held, write.version());
+    }
+
+    private boolean isAcknowledged(long number) {
+        return history.attempts().stream()
+                .anyMatch(attempt -> attempt.request().number() == number && attempt.result() instanceof Acknowledged);
+    }
+
+    /**
+     * Returns whether the replica's value is older than the version. An absent value is not older if a deletion at
+     * least as new may have been applied.
+     */
+    private boolean isOlder(int key, long held, Version version) {
+        var write = writes.get(held);
+        if (write != null) {
+            return write.version().compareTo(version) < 0;
+        }
+        var deleted = deletions.get(key);
+        return held != Found.NOTHING || deleted == null || deleted.ceiling(version) == null;
+    }
+
+    private Optional<StoredData> held(NodeId replica, int key) {
+        return seen.computeIfAbsent(new Place(replica, key), any -> readFromDisk(replica, key));
+    }
+
+    private Optional<StoredData> readFromDisk(NodeId replica, int key) {
+        var table = clients.table();
+        return ring.node(replica)
+                .disk()
+                .read(table.table(), table.keys().get(key))
+                .map(this::stored);
+    }
+
+    private boolean contains(Partition copy, Write write) {
+        return !lacks(stored(copy), write);
+    }
+
+    private StoredData stored(Partition partition) {
+        long now = ring.simulation().clock().instant().getEpochSecond();
+        var marks = TableRequests.marks(partition, now);
+        long oldest = marks.stream()
+                .flatMap(mark -> Stream.ofNullable(writes.get(mark)))
+                .mapToLong(write -> write.version().timestamp())
+                .min()
+                .orElse(Long.MAX_VALUE);
+        return new StoredData(clients.table().number(partition, now), marks, oldest);
+    }
+
+    private List<NodeId> replicas(TokenRing members, int key) {
+        return replicas.computeIfAbsent(key, any -> find(members, key));
+    }
+
+    private List<NodeId> find(TokenRing members, int key) {
+        var table = clients.table();
+        var replication = ring.keyspaces().stream()
+                .filter(keyspace -> keyspace.name().equals(table.table().keyspace()))
+                .findFirst()
+                .orElseThrow()
+                .replication();
+        return NaiveReplicas.of(replication, members, table.keys().get(key).token());
+    }
+
+    private static Version version(Attempt write) {
+        return ((Write) write.request()).version();
+    }
+
+    private static String describe(long value) {
+        return value == Found.NOTHING
+                ? "nothing"
+                : value == Found.UNKNOWN ? "rows that match no write" : "value " + value;
+    }
+}

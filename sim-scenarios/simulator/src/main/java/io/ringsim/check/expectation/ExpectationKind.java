@@ -1,0 +1,45 @@
+package io.ringsim.check.expectation;
+
+import io.ringsim.input.Units;
+import io.ringsim.scenario.Expectation;
+import io.ringsim.scenario.syntax.Form;
+import io.ringsim.scenario.syntax.Key;
+import io.ringsim.scenario.syntax.KeyType;
+import io.ringsim.yaml.InlineYaml;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/**
+ * The scenario file syntax of one kind of expectation.
+ *
+ * @param form its keys, the first of which identifies the kind
+ * @param isOfKind tells the kinds of one type apart
+ */
+record ExpectationKind<E extends Expectation>(Class<E> type, Form<E> form, Predicate<E> isOfKind) {
+    /** The type of a key that only names its expectation. */
+    static final KeyType<Boolean> TRUE = KeyType.of("{ \"const\": true }", Units::flag, String::valueOf)
+            .checked((value, known) ->
+                    KeyType.require(value, "this expectation cannot be false", "use true, or remove the expectation"));
+
+    ExpectationKind(Class<E> type, Form<E> form) {
+        this(type, form, any -> true);
+    }
+
+    /** Returns the key that identifies a kind. It is never missing, because the kind is found by it. */
+    static <T> Key<T> key(String name, KeyType<T> type) {
+        return Key.required(name, type, "");
+    }
+
+    String key() {
+        return form.schema().keys().keySet().iterator().next();
+    }
+
+    /** Returns the keys of an expectation, or empty if it is of another kind. */
+    Optional<InlineYaml> write(Expectation expectation) {
+        return Optional.of(expectation)
+                .filter(type::isInstance)
+                .map(type::cast)
+                .filter(isOfKind)
+                .map(form::write);
+    }
+}

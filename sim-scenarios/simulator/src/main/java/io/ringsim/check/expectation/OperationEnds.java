@@ -1,0 +1,155 @@
+package io.ringsim.check.expectation;
+
+import static io.ringsim.check.expectation.ExpectationKind.key;
+
+import io.ringsim.deployment.RingOperation;
+import io.ringsim.input.MalformedText;
+import io.ringsim.input.Suggestion;
+import io.ringsim.ring.NodeId;
+import io.ringsim.scenario.Expectation;
+import io.ringsim.scenario.Observations;
+import io.ringsim.scenario.OperatorAction;
+import io.ringsim.scenario.ScenarioSymbols;
+import io.ringsim.scenario.syntax.Form;
+import io.ringsim.scenario.syntax.Key;
+import io.ringsim.scenario.syntax.KeyType;
+import io.ringsim.yaml.Keys;
+import io.ringsim.yaml.Yaml;
+import io.ringsim.yaml.YamlText;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Expects an operation on a node to end with the given outcome, or to hang if the outcome is {@code unfinished}.
+ *
+ * @param operation the name, as returned by {@link OperatorAction#name()}
+ * @param within the time limit, measured from the start of the operation
+ */
+public record OperationEnds(String operation, NodeId node, Outcome outcome, Optional<Duration> within)
+        implements Expectation {
+    static final String KEY = "operation";
+
+    private static final KeyType<Subject> SUBJECT = new KeyType<>(
+                    "operation", Subject::read, subject -> YamlText.quoted(subject.toString()))
+            .checked(Subject::requireStep);
+    private static final KeyType<Outcome> OUTCOME = KeyType.oneOf("outcome", List.of(Outcome.values()), Outcome::word);
+    private static final Form<OperationEnds> FORM = Form.of(
+            (subject, outcome, within) -> new OperationEnds(subject.operation, subject.node, outcome, within),
+            key(KEY, SUBJECT).from(ends -> new Subject(ends.operation, ends.node)),
+            Key.required("outcome", OUTCOME, "use outcome: completed").from(OperationEnds::outcome),
+            TimeLimits.WITHIN.from(OperationEnds::within));
+    static final ExpectationKind<OperationEnds> KIND =
+            new ExpectationKind<>(OperationEnds.class, FORM.checking(OperationEnds::rejectLimitOfHang));
+
+    /** An operation and its node: {@code bootstrap n7}. */
+    private record Subject(String operation, NodeId node) {
+        static Optional<Subject> read(Keys keys, String key, ScenarioSymbols known) {
+            return keys.read(key, OperationEnds::words).flatMap(words -> {
+                var name = new Yaml.Scalar(keys.placeOfValue(key), words[1], false, false, false);
+                return known.node(name, key).map(node -> new Subject(words[0], node));
+            });
+        }
+
+        void requireStep(ScenarioSymbols known) {
+            boolean isRun = known.timeline().stream().anyMatch(step -> OperatorAction.matches(step, operation, node));
+            KeyType.require(
+                    isRun || known.isInInvalidStep(node.value()),
+                    "no step runs " + this,
+                    "add the operation to the timeline, or change the expectation");
+        }
+
+        @Override
+        public String toString() {
+            return operation + " " + node;
+        }
+    }
+
+    private static String[] words(String text) {
+        var words = text.strip().split("\\s+", -1);
+        if (words.length != 2 || !OperatorAction.NAMES.contains(words[0])) {
+            throw new MalformedText(
+                    "'" + text + "' is not an operation followed by a node",
+                    Suggestion.closest(words[0], OperatorAction.NAMES)
+                            .map(word -> "use " + word + " n7")
+                            .orElse("use bootstrap n7"));
+        }
+        return words;
+    }
+
+    private static void rejectLimitOfHang(Keys keys) {
+        if (keys.has("within")
+                && keys.peekText("outcome")
+                        .filter("unfinished"::equalsIgnoreCase)
+                        .isPresent()) {
+            keys.error(
+                    "within", "an unfinished operation has no end to limit", "use outcome: unfinished without within");
+        }
+    }
+
+    @Override
+    public boolean expectsOutcome(String ended, NodeId on, Outcome as) {
+        return ended.equals(operation) && on.equals(node) && as == outcome;
+    }
+
+    @Override
+    public Premise premise() {
+        return outcome != Outcome.COMPLETED ? Premise.TIMELINE : within.isPresent() ? Premise.RING : Premise.NONE;
+    }
+
+    @Override
+    public Finding evaluate(Observations run) {
+        var name = operation + " " + node + " is " + outcome.word() + TimeLimits.format(within);
+        var attempts = run.startedOperations(operation, node);
+        for (var attempt : attempts) {
+            if (endedAsExpected(attempt, run)) {
+                return new Finding(name, true, false, describe(attempt, run)).since(attempt.ended());
+            }
+        }
+        if (attempts.isEmpty() && run.planned(operation, node) == 0) {
+            return new Finding(name, true, false, "left out, because " + node + " was not in the ring");
+        }
+        boolean isOpen = attempts.size() < run.planned(operation, node)
+                || attempts.stream()
+                        .anyMatch(attempt -> !attempt.isDone() && !TimeLimits.isLate(duration(attempt, run), within));
+        var detail =
+                attempts.isEmpty() ? "the operation never started" : describe(attempts.get(attempts.size() - 1), run);
+        return new Finding(name, false, isOpen, detail).since(decisionTime(attempts));
+    }
+
+    @Override
+    public boolean isOverdue(Observations run) {
+        return run.startedOperations(operation, node).stream()
+                        .anyMatch(attempt -> TimeLimits.isLate(duration(attempt, run), within))
+                && !run.isRetried(operation, node)
+                && evaluate(run).hasFailed();
+    }
+
+    /** Returns the time at which the last attempt ended or exceeded its time limit. */
+    private Optional<Duration> decisionTime(List<RingOperation> attempts) {
+        return attempts.stream()
+                .reduce((first, second) -> second)
+                .flatMap(last -> last.ended()
+                        .filter(end -> !TimeLimits.isLate(end.minus(last.started()), within))
+                        .or(() -> within.map(last.started()::plus)));
+    }
+
+    private boolean endedAsExpected(RingOperation attempt, Observations run) {
+        if (outcome == Outcome.UNFINISHED) {
+            return run.hangs(attempt);
+        }
+        return attempt.outcome().filter(end -> Outcome.of(end) == outcome).isPresent()
+                && !TimeLimits.isLate(duration(attempt, run), within);
+    }
+
+    private static String describe(RingOperation attempt, Observations run) {
+        return attempt.outcome()
+                .map(end -> Outcome.of(end).word() + " after " + TimeLimits.format(duration(attempt, run))
+                        + (end.reason().isEmpty() ? "" : ": " + end.reason()))
+                .orElseGet(() -> "the operation did not finish: " + attempt.step());
+    }
+
+    private static Duration duration(RingOperation attempt, Observations run) {
+        return attempt.ended().orElse(run.ring().now()).minus(attempt.started());
+    }
+}

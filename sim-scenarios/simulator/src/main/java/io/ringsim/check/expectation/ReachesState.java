@@ -1,0 +1,90 @@
+package io.ringsim.check.expectation;
+
+import static io.ringsim.check.expectation.ExpectationKind.key;
+
+import io.ringsim.deployment.RingOperation;
+import io.ringsim.ring.NodeId;
+import io.ringsim.scenario.Expectation;
+import io.ringsim.scenario.NodeState;
+import io.ringsim.scenario.Observations;
+import io.ringsim.scenario.OperatorAction;
+import io.ringsim.scenario.ScenarioSymbols;
+import io.ringsim.scenario.syntax.Form;
+import io.ringsim.scenario.syntax.Key;
+import io.ringsim.scenario.syntax.KeyType;
+import io.ringsim.yaml.MappingSchema;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Expects a node to reach a state no later than {@code within} after the start of the run, and to still be in that
+ * state at the end.
+ */
+public record ReachesState(NodeId node, NodeState state, Optional<Duration> within) implements Expectation {
+    static final String KEY = "node";
+    private static final KeyType<NodeState> STATE = KeyType.of(
+                    MappingSchema.enumOf(Stream.of(NodeState.values())
+                            .map(NodeState::toString)
+                            .toList()),
+                    NodeState::read,
+                    NodeState::toString)
+            .checked(ReachesState::requirePossible);
+    static final ExpectationKind<ReachesState> KIND = new ExpectationKind<>(
+            ReachesState.class,
+            Form.of(
+                    ReachesState::new,
+                    key(KEY, KeyType.NODE).from(ReachesState::node),
+                    Key.required("state", STATE, "use state: NORMAL").from(ReachesState::state),
+                    TimeLimits.WITHIN.from(ReachesState::within)));
+
+    private static void requirePossible(NodeState state, ScenarioSymbols known) {
+        boolean isMoved = known.timeline().stream()
+                .anyMatch(step ->
+                        step.action() instanceof OperatorAction operation && operation.leadsTo(NodeState.MOVING));
+        KeyType.require(state != NodeState.MOVING || isMoved, "no step makes a node MOVING", "expect another state");
+    }
+
+    @Override
+    public Premise premise() {
+        return state == NodeState.NORMAL || state == NodeState.LEFT ? Premise.RING : Premise.TIMELINE;
+    }
+
+    @Override
+    public Finding evaluate(Observations run) {
+        var name = node + " is " + state + TimeLimits.format(within);
+        var removed = run.removalOf(node).flatMap(RingOperation::ended);
+        if (removed.isPresent() && state == NodeState.LEFT) {
+            return new Finding(
+                            name,
+                            !TimeLimits.isLate(removed.get(), within),
+                            false,
+                            "removed at " + TimeLimits.format(removed.get()))
+                    .since(removed);
+        }
+        boolean isOpen = !TimeLimits.isLate(run.ring().now(), within);
+        var history = run.modesOf(node);
+        if (history.isEmpty()) {
+            return new Finding(name, false, isOpen, node + " never started");
+        }
+        var last = history.get(history.size() - 1);
+        if (last.mode() != state.mode()) {
+            return new Finding(
+                            name,
+                            false,
+                            isOpen,
+                            "the node has been " + last.mode() + " since " + TimeLimits.format(last.at()))
+                    .since(within.filter(late -> late.compareTo(run.ring().now()) < 0));
+        }
+        boolean isInTime = !TimeLimits.isLate(last.at(), within);
+        var detail = isInTime
+                ? "since " + TimeLimits.format(last.at())
+                : "only since " + TimeLimits.format(last.at()) + "; within counts from the start of the run";
+        return new Finding(name, isInTime, isInTime, detail).since(isInTime ? Optional.of(last.at()) : within);
+    }
+
+    @Override
+    public boolean isOverdue(Observations run) {
+        return TimeLimits.isLate(run.ring().now(), within) && evaluate(run).hasFailed();
+    }
+}

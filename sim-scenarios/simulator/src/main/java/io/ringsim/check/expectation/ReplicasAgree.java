@@ -1,0 +1,40 @@
+package io.ringsim.check.expectation;
+
+import static io.ringsim.check.expectation.ExpectationKind.key;
+
+import io.ringsim.check.Invariant;
+import io.ringsim.scenario.Expectation;
+import io.ringsim.scenario.Observations;
+import io.ringsim.verdict.Violation;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Expects every replica to hold the data of its token ranges at the end of the run, and all replicas to have the same
+ * contents: the same live rows or, for size-only tables, whole copies of the initial bytes.
+ */
+public record ReplicasAgree() implements Expectation {
+
+    static final ExpectationKind<ReplicasAgree> KIND = new ExpectationKind<>(
+            ReplicasAgree.class,
+            key("replicas_agree", ExpectationKind.TRUE).map(any -> new ReplicasAgree(), any -> true));
+
+    @Override
+    public Premise premise() {
+        return Premise.NONE;
+    }
+
+    @Override
+    public Finding evaluate(Observations run) {
+        var violations = Stream.of(
+                        Invariant.replicasHoldTheirRanges(), Invariant.replicasAgree(), Invariant.bytesAreConserved())
+                .flatMap(invariant -> invariant.check(run.ring()).violations().stream())
+                .distinct()
+                .toList();
+        var detail = violations.stream().map(Violation::message).collect(Collectors.joining("; "));
+        return new Finding("replicas agree", violations.isEmpty(), true, detail)
+                .about(violations.stream()
+                        .flatMap(violation -> violation.location().stream())
+                        .findFirst());
+    }
+}

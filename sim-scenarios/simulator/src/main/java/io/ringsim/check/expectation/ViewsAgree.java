@@ -1,0 +1,51 @@
+package io.ringsim.check.expectation;
+
+import static io.ringsim.check.expectation.ExpectationKind.key;
+
+import io.ringsim.check.Invariant;
+import io.ringsim.scenario.Expectation;
+import io.ringsim.scenario.Observations;
+import io.ringsim.scenario.syntax.Form;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Expects all running nodes to have the same ring view at the end of the run, and also at the virtual time
+ * {@code within}, if given.
+ */
+public record ViewsAgree(Optional<Duration> within) implements Expectation {
+
+    static final ExpectationKind<ViewsAgree> KIND = new ExpectationKind<>(
+            ViewsAgree.class,
+            Form.of(
+                    (expected, within) -> new ViewsAgree(within),
+                    key("views_agree", ExpectationKind.TRUE).from(any -> true),
+                    TimeLimits.WITHIN.from(ViewsAgree::within)));
+
+    @Override
+    public Optional<Duration> comparesViewsAt() {
+        return within;
+    }
+
+    @Override
+    public Premise premise() {
+        return within.isEmpty() ? Premise.NONE : Premise.TIMELINE;
+    }
+
+    @Override
+    public Finding evaluate(Observations run) {
+        var name = "views agree" + TimeLimits.format(within);
+        var early = within.map(run::disagreementsAt).orElse(List.of());
+        if (!early.isEmpty()) {
+            return new Finding(
+                            name,
+                            false,
+                            false,
+                            "ring views still differed at the deadline: " + String.join("; ", early))
+                    .since(within);
+        }
+        var violations = Invariant.viewsAgree().violations(run.ring());
+        return new Finding(name, violations.isEmpty(), true, String.join("; ", violations));
+    }
+}

@@ -1,0 +1,54 @@
+package io.ringsim.check.expectation;
+
+import static io.ringsim.check.expectation.ExpectationKind.key;
+
+import io.ringsim.input.MalformedText;
+import io.ringsim.input.Suggestion;
+import io.ringsim.scenario.Expectation;
+import io.ringsim.scenario.Observations;
+import io.ringsim.scenario.syntax.KeyType;
+import io.ringsim.verdict.CheckResult;
+import io.ringsim.verdict.Violation;
+import io.ringsim.yaml.YamlText;
+import java.util.List;
+
+/**
+ * Expects the run to violate an invariant, for scenarios that demonstrate a failure. That violation does not fail the
+ * run.
+ *
+ * @param invariant the invariant's name, as printed in reports
+ */
+public record Violated(String invariant) implements Expectation {
+
+    private static final KeyType<Violated> CHECK = new KeyType<>(
+            "{ \"type\": \"string\" }",
+            (keys, key, known) -> keys.read(key, name -> parse(name, known.checks())),
+            violated -> YamlText.quoted(violated.invariant));
+    static final ExpectationKind<Violated> KIND = new ExpectationKind<>(Violated.class, key("violated", CHECK));
+
+    private static Violated parse(String name, List<String> checks) {
+        if (!checks.contains(name)) {
+            throw new MalformedText("'" + name + "' is not the name of a check", Suggestion.remedy(name, checks));
+        }
+        return new Violated(name);
+    }
+
+    @Override
+    public boolean allowsViolationOf(String name) {
+        return name.equals(invariant);
+    }
+
+    @Override
+    public Finding evaluate(Observations run) {
+        var result = run.checks().getOrDefault(invariant, CheckResult.of(0, List.of()));
+        var found = result.violations();
+        String otherwise =
+                result.status() == CheckResult.Status.PASSED ? "the check passed" : "the check examined nothing";
+        return new Finding(
+                        "the check '" + invariant + "' fails",
+                        !found.isEmpty(),
+                        found.isEmpty(),
+                        found.isEmpty() ? otherwise : found.get(0).message())
+                .about(found.stream().findFirst().flatMap(Violation::location));
+    }
+}

@@ -1,0 +1,66 @@
+package io.ringsim.check.expectation;
+
+import static io.ringsim.check.expectation.ExpectationKind.key;
+
+import io.ringsim.data.Amounts;
+import io.ringsim.scenario.Expectation;
+import io.ringsim.scenario.Observations;
+import io.ringsim.scenario.syntax.KeyType;
+import io.ringsim.workload.Anomaly;
+import io.ringsim.workload.RunningWorkload;
+import io.ringsim.yaml.MappingSchema;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Expects the number of acknowledged writes that can no longer be read, for any reason, to be within bounds. */
+public record WritesLost(Bounds bounds) implements Expectation {
+
+    private static final KeyType<Bounds> BOUNDS = Bounds.orSingle(
+                    KeyType.COUNT, Bounds::atMost, "use acknowledged_writes_lost: 0")
+            .withSchema(MappingSchema.either("count", "bounds"))
+            .checked((bounds, known) -> KeyType.require(
+                    known.hasClients(),
+                    "the scenario has no workload, so no write can be lost",
+                    "add workload: {}, or remove the expectation"));
+    static final ExpectationKind<WritesLost> KIND = new ExpectationKind<>(
+            WritesLost.class, key("acknowledged_writes_lost", BOUNDS).map(WritesLost::new, WritesLost::bounds));
+
+    @Override
+    public boolean allowsLostWrites() {
+        return bounds.max() > 0;
+    }
+
+    @Override
+    public Premise premise() {
+        return bounds.min() == 0 ? Premise.NONE : Premise.TIMELINE;
+    }
+
+    @Override
+    public Finding evaluate(Observations run) {
+        var clients = run.clients();
+        var lost = clients.stream()
+                .flatMap(some -> some.anomalies().stream())
+                .filter(Anomaly::isLoss)
+                .toList();
+        var found = bounds.evaluate("acknowledged writes lost", lost.size());
+        var unread = clients.stream()
+                .flatMap(some -> some.history().unread().stream())
+                .toList();
+        var count = unread.isEmpty()
+                ? found.detail()
+                : "the number is unknown, because the final read of " + Amounts.count(unread.size(), "key")
+                        + " failed (first " + unread.get(0) + "); known to be lost: " + found.detail();
+        var detail = Stream.concat(Stream.of(count), lost.stream().limit(1).map(Anomaly::toString))
+                .collect(Collectors.joining("; "));
+        boolean isKnown = unread.isEmpty() || bounds.max() == Long.MAX_VALUE;
+        return new Finding(
+                        found.name(),
+                        found.holds() && isKnown,
+                        found.isOpen() && !clients.stream().allMatch(RunningWorkload::isDone),
+                        detail)
+                .about(lost.stream()
+                        .limit(1)
+                        .flatMap(first -> clients.stream().flatMap(some -> some.locationOf(first).stream()))
+                        .findFirst());
+    }
+}

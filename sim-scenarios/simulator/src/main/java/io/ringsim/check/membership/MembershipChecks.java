@@ -1,0 +1,320 @@
+package io.ringsim.check.membership;
+
+import io.ringsim.check.InvariantChecks;
+import io.ringsim.check.membership.Connectivity.Activity;
+import io.ringsim.data.Amounts;
+import io.ringsim.deployment.RingNode;
+import io.ringsim.deployment.RingObserver;
+import io.ringsim.deployment.RunningRing;
+import io.ringsim.deployment.SimulatedHost;
+import io.ringsim.network.simulated.Latency;
+import io.ringsim.network.simulated.LinkSet;
+import io.ringsim.node.Mode;
+import io.ringsim.node.Node;
+import io.ringsim.ring.Endpoint;
+import io.ringsim.ring.NodeId;
+import io.ringsim.scenario.Fault;
+import io.ringsim.scenario.Model;
+import io.ringsim.setup.RingSettings;
+import io.ringsim.spi.Membership;
+import io.ringsim.spi.NodeRecord;
+import io.ringsim.verdict.Check;
+import io.ringsim.verdict.CheckResult;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/**
+ * Compares the membership events of every node with what really happened to its peers and to the network.
+ *
+ * <p>While nothing changes, a wrong UP or DOWN mark only becomes more overdue. Marks are therefore judged at the last
+ * moment: before the mark changes, before a fault or a node starts or ends, and at the end of the run. That needs no
+ * timers, and does not change the schedule of the simulation.
+ */
+public final class MembershipChecks implements RingObserver {
+    /** The messages of the longest exchange: Syn, Ack and Ack2. */
+    private static final int HOPS = 3;
+
+    private final RunningRing ring;
+    private final InvariantChecks invariants;
+
+    private final boolean isNetworkReliable;
+    private final Connectivity links;
+    private final DetectionRules rules;
+
+    /** The view of each running process. */
+    private final SortedMap<NodeId, MembershipView> views = new TreeMap<>();
+
+    /** The newest state of each node that any process has seen. */
+    private final SortedMap<NodeId, Endpoint> latest = new TreeMap<>();
+
+    private final SortedMap<NodeId, Connectivity.Disturbance> pauses = new TreeMap<>();
+
+    /** The violations of failure detection so far, so that each is reported once. */
+    private final SortedSet<String> reported = new TreeSet<>();
+
+    private Duration reviewedAt = Duration.ZERO;
+    private long states;
+    private long downMarks;
+    private long detections;
+
+    public MembershipChecks(RunningRing ring, RingSettings settings, Model model, InvariantChecks invariants) {
+        var members = new TreeSet<>(ring.design().ring().nodes());
+        this.ring = ring;
+        this.invariants = invariants;
+
+        this.links = new Connectivity(members);
+        this.rules = new DetectionRules(settings, links);
+        for (var node : members) {
+            if (ring.node(node).isRunning()) {
+                views.put(node, new MembershipView(members));
+            } else {
+                links.set(node, Activity.STOPPED, Duration.ZERO);
+            }
+        }
+        this.isNetworkReliable = model.networks().noneMatch(this::isUnreliable);
+        if (!isNetworkReliable) {
+            links.disturb(LinkSet.all(), false, Duration.ZERO, Duration.ZERO);
+            var reason = "the network's own loss or latency can affect any heartbeat";
+            invariants.skip(Check.REACHABLE_PEERS_ARE_UP, reason);
+            invariants.skip(Check.UNREACHABLE_PEERS_ARE_DOWN, reason);
+        }
+    }
+
+    private boolean isUnreliable(Model.Network network) {
+        var slowest = Connectivity.max(high(network.latency()), high(network.interDcLatency()));
+        return network.loss() > 0 || slowest.compareTo(rules.harmlessDelay()) > 0;
+    }
+
+    private static Duration high(Latency latency) {
+        if (latency instanceof Latency.Exponential exponential) {
+            return exponential.mean().multipliedBy(5); // about its p99
+        }
+        return latency instanceof Latency.LogNormal skewed
+                ? skewed.p99()
+                : latency instanceof Latency.Uniform uniform ? uniform.max() : latency.median();
+    }
+
+    /** Records the start of a fault, and returns the action that records its end. */
+    public Runnable onFault(Fault fault) {
+        review();
+        var disturbance = disturbance(fault);
+        return () -> disturbance.ifPresent(ending -> {
+            review();
+            ending.end(ring.now());
+        });
+    }
+
+    /** Records the effect of a fault on heartbeats. Duplication, reordering and corruption have none. */
+    private Optional<Connectivity.Disturbance> disturbance(Fault fault) {
+        var now = ring.now();
+        var affected = fault.linkSet();
+        return switch (fault.impact()) {
+            case PARTITION, HOLD -> Optional.of(links.disturb(affected, true, Duration.ZERO, now));
+            case LOSS, BANDWIDTH, MEMBERSHIP_MESSAGES ->
+                Optional.of(links.disturb(affected, false, fault.delay(), now));
+            case DELAY ->
+                fault.delay().compareTo(rules.harmlessDelay()) > 0
+                        ? Optional.of(
+                                links.disturb(affected, false, fault.delay().multipliedBy(HOPS), now))
+                        : Optional.empty();
+            case STOPPED, DOWN, PAUSED -> Optional.empty(); // onProcessChanged records them
+            case NONE, RESET, DISK, FILES, REORDER, CORRUPTION, STREAM_MESSAGES, REQUEST_MESSAGES -> Optional.empty();
+        };
+    }
+
+    @Override
+    public void onEvent(Duration now, Node.Event event) {
+        if (event instanceof Node.ModeChanged changed) {
+            updateActivity(changed.node(), now);
+        }
+    }
+
+    @Override
+    public void onProcessChanged(Duration now, RingNode node) {
+        review();
+        var id = node.id();
+        if (!node.isRunning()) {
+            views.remove(id);
+        } else {
+            views.computeIfAbsent(id, any -> new MembershipView(Collections.emptySortedSet()));
+        }
+        if (node.isPaused() && node.isRunning()) {
+            pauses.put(id, links.disturb(LinkSet.around(List.of(id)), true, Duration.ZERO, now));
+        } else {
+            Optional.ofNullable(pauses.remove(id)).ifPresent(pause -> pause.end(now));
+        }
+        updateActivity(id, now);
+    }
+
+    private void updateActivity(NodeId node, Duration now) {
+        var view = views.get(node);
+        boolean isDraining =
+                ring.node(node).host().filter(SimulatedHost::isShuttingDown).isPresent();
+        var activity = view == null && !isDraining
+                ? Activity.STOPPED
+                : view != null && takesPart(node) ? Activity.ACTIVE : Activity.IDLE;
+        if (activity != links.activity(node)) {
+            review();
+            links.set(node, activity, now);
+        }
+    }
+
+    /** A peer can have announced the node's removal without the node's knowledge. */
+    private boolean takesPart(NodeId node) {
+        var mode = ring.node(node).mode();
+        var state = latest.get(node);
+        return mode != Mode.STARTING
+                && !mode.hasLeft()
+                && !pauses.containsKey(node)
+                && (state == null || state.status().isTakingPart());
+    }
+
+    @Override
+    public void onMembershipEvent(Duration now, NodeId node, Membership.Event event) {
+        var view = views.get(node);
+        if (view == null) {
+            return; // the process has been killed, and its actor is about to stop
+        }
+        if (event instanceof Membership.EndpointsChanged changed) {
+            changed.endpoints().forEach(endpoint -> onState(node, view, endpoint, now));
+        } else if (event instanceof Membership.PeersUp up) {
+            for (var peer : up.peers()) {
+                judge(node, view, peer);
+                view.markUp(peer, Optional.ofNullable(latest.get(peer)), now);
+            }
+        } else if (event instanceof Membership.PeersDown down) {
+            for (var peer : down.peers()) {
+                judge(node, view, peer);
+                view.down().putIfAbsent(peer, now);
+                downMarks++;
+                detections += links.unreachableSince(node, peer).isPresent() ? 1 : 0;
+            }
+        } else if (event instanceof Membership.EndpointRemoved removed) {
+            invariants.reportAlways(
+                    Check.HEALTHY_NODES_ARE_KEPT,
+                    CheckResult.of(
+                            1,
+                            wrongEviction(node, view, removed.node(), now).stream()
+                                    .toList()));
+            judge(node, view, removed.node());
+            view.evict(removed.node());
+        }
+    }
+
+    private void onState(NodeId observer, MembershipView view, Endpoint next, Duration now) {
+        var node = next.node();
+        states++;
+        view.endpoint(node)
+                .ifPresent(last -> StateRegressions.regression(last, next, view.wasEvicted(node))
+                        .map(problem -> observer + " saw " + node + " go from " + text(last) + " to " + text(next)
+                                + " at " + Amounts.timestamp(now) + ", but " + problem)
+                        .ifPresent(violation -> invariants.reportAlways(
+                                Check.STATE_NEVER_GOES_BACK, CheckResult.of(0, List.of(violation)))));
+        judge(observer, view, node);
+        view.update(next, now);
+        latest.merge(node, next, (one, other) -> other.isNewerThan(one) ? other : one);
+        updateActivity(node, now);
+    }
+
+    private static String text(Endpoint state) {
+        return state.status() + " (generation " + state.generation() + ", version " + state.version() + ")";
+    }
+
+    /**
+     * A member is evicted only after it has left or lost its tokens; being unreachable is never enough. A joining node
+     * is evicted only if it is unreachable.
+     */
+    private Optional<String> wrongEviction(NodeId observer, MembershipView view, NodeId node, Duration now) {
+        var status = view.status(node);
+        var eviction = observer + " evicted " + node + " at " + Amounts.timestamp(now) + ", but " + node;
+        if (status.hasLeft() || hasLostItsPlace(node)) {
+            return Optional.empty();
+        }
+        if (status.isBootstrapping()) {
+            boolean isHealthy = (isFaultless() && links.activity(node) == Activity.ACTIVE)
+                    || rules.mustBeUp(observer, node, view.knownSince(node), now);
+            return isHealthy ? Optional.of(eviction + " was joining, running and reachable") : Optional.empty();
+        }
+        return ring.node(node).disk().stage() == NodeRecord.Stage.COMPLETED
+                ? Optional.of(eviction + " is a member that has not left, and was not removed or replaced")
+                : Optional.empty();
+    }
+
+    /** Returns whether no heartbeat has been lost or delayed so far, and no process has ended. */
+    private boolean isFaultless() {
+        return links.disturbances().isEmpty()
+                && ring.nodes().stream().allMatch(any -> any.isRunning() && any.starts() == 1);
+    }
+
+    private boolean hasLostItsPlace(NodeId node) {
+        var tokens = ring.node(node).tokens();
+        return ring.operations().stream()
+                        .anyMatch(operation -> operation.isBegun()
+                                && operation.dead().filter(node::equals).isPresent())
+                || ring.nodes().stream()
+                        .anyMatch(other -> !other.id().equals(node) && !Collections.disjoint(other.tokens(), tokens));
+    }
+
+    /** Judges all marks that can be wrong, once per instant. */
+    private void review() {
+        if (reviewedAt.equals(ring.now())) {
+            return;
+        }
+        reviewedAt = ring.now();
+        var suspects = links.isAnyLinkBlocked() ? links.nodes() : links.stopped();
+        views.forEach((observer, view) -> {
+            view.down().keySet().forEach(peer -> judge(observer, view, peer));
+            suspects.forEach(peer -> judge(observer, view, peer));
+        });
+    }
+
+    private void judge(NodeId observer, MembershipView view, NodeId peer) {
+        if (observer.equals(peer) || !view.knows(peer) || links.activity(observer) != Activity.ACTIVE) {
+            return;
+        }
+        var now = ring.now();
+        var downSince = view.down().get(peer);
+        if (downSince == null) {
+            rules.mustBeDown(observer, peer, view.knownSince(peer), now)
+                    .ifPresent(deadline -> report(
+                            Check.UNREACHABLE_PEERS_ARE_DOWN,
+                            observer + " " + peer,
+                            observer + " still marked " + peer + " UP at " + Amounts.timestamp(now) + ", but " + peer
+                                    + " had been "
+                                    + (links.activity(peer) == Activity.STOPPED ? "stopped" : "unreachable")
+                                    + " since "
+                                    + Amounts.timestamp(links.unreachableSince(observer, peer)
+                                            .orElseThrow())
+                                    + ", and detection takes at most " + Amounts.duration(deadline)));
+        } else if (!view.status(peer).isDead() && rules.mustBeUp(observer, peer, view.knownSince(peer), now)) {
+            report(
+                    Check.REACHABLE_PEERS_ARE_UP,
+                    observer + " " + peer,
+                    observer + " marked " + peer + " DOWN from " + Amounts.timestamp(downSince) + " until at least "
+                            + Amounts.timestamp(now) + ", but " + peer + " had by then been running and reachable for "
+                            + Amounts.duration(rules.spreadingTime()) + " or more");
+        }
+    }
+
+    private void report(Check check, String pair, String violation) {
+        if (reported.add(check + " " + pair)) {
+            invariants.reportAlways(check, CheckResult.of(0, List.of(violation)));
+        }
+    }
+
+    /** Judges the marks that stand at the end of the run, and reports how much was examined. */
+    public void finish() {
+        review();
+        invariants.report(Check.STATE_NEVER_GOES_BACK, CheckResult.of(states, List.of()));
+        if (isNetworkReliable) {
+            invariants.report(Check.REACHABLE_PEERS_ARE_UP, CheckResult.of(downMarks, List.of()));
+            invariants.report(Check.UNREACHABLE_PEERS_ARE_DOWN, CheckResult.of(detections, List.of()));
+        }
+    }
+}

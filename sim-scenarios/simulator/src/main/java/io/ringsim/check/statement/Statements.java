@@ -1,0 +1,405 @@
+package io.ringsim.check.statement;
+
+import static java.util.Objects.requireNonNull;
+
+import io.ringsim.check.InvariantChecks;
+import io.ringsim.check.MetadataChecks;
+import io.ringsim.check.availability.AvailabilityChecker;
+import io.ringsim.client.ConsistencyLevel;
+import io.ringsim.client.RequestListener;
+import io.ringsim.data.Amounts;
+import io.ringsim.data.Key;
+import io.ringsim.data.TableId;
+import io.ringsim.deployment.RingNode;
+import io.ringsim.deployment.RunningRing;
+import io.ringsim.history.RequestCounts;
+import io.ringsim.history.RunEvent;
+import io.ringsim.history.RunLog;
+import io.ringsim.host.Profile;
+import io.ringsim.ring.NodeId;
+import io.ringsim.scenario.Scenario;
+import io.ringsim.scenario.Statement;
+import io.ringsim.verdict.Check;
+import io.ringsim.verdict.CheckResult;
+import io.ringsim.workload.CqlReply;
+import io.ringsim.workload.CqlRequest;
+import io.ringsim.workload.MeasuredRequest;
+import io.ringsim.workload.RequestType;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+
+/**
+ * The client that sends the {@link Statement} steps of a run, and the checks of its responses. Once the ring has settled,
+ * it waits for the hints, writes to a new table through every node, and reads every table through every node.
+ */
+public final class Statements {
+
+    /** The interval between the rows of one step. */
+    private static final Duration ROW_INTERVAL = Duration.ofMillis(5);
+
+    /** How long a step with {@code retry} is repeated. */
+    private static final Duration RETRYING_MAX = Duration.ofMinutes(2);
+
+    private static final Duration HINTS_MAX = Duration.ofMinutes(5);
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(2);
+
+    /** The table that proves that the settled ring accepts schema changes and writes. Steps cannot choose this name. */
+    private static final String PROBE = "Probe";
+
+    private final Scenario scenario;
+    private final Duration clientTimeout;
+    private final RunningRing ring;
+    private final RunLog log;
+    private final InvariantChecks invariants;
+    private final Health health;
+    private final Supplier<Optional<AvailabilityChecker>> availability;
+    private final List<Call> calls = new ArrayList<>();
+    private final List<OwedWrites.Write> writes = new ArrayList<>();
+    private final List<MeasuredRequest> measured = new ArrayList<>();
+
+    /** The numbers of the calls that had to succeed. */
+    private final BitSet required = new BitSet();
+
+    private Optional<Duration> settled = Optional.empty();
+    private int sent;
+    private int openSteps;
+    private boolean hasEndedStep;
+    private long lastTimestamp;
+
+    /**
+     * Creates the client.
+     *
+     * @param availability returns the checker of the workloads, if there is one
+     */
+    public Statements(
+            Scenario scenario,
+            RunningRing ring,
+            RunLog log,
+            InvariantChecks invariants,
+            Supplier<Optional<AvailabilityChecker>> availability) {
+        this.availability = availability;
+        this.scenario = scenario;
+        this.clientTimeout = scenario.clientTimeout();
+        this.ring = ring;
+        this.log = log;
+        this.invariants = invariants;
+        this.health = new Health(ring, log::faults);
+        ring.listen(health);
+    }
+
+    /** Returns the requests of the steps that have ended. */
+    public List<MeasuredRequest> measured() {
+        return List.copyOf(measured);
+    }
+
+    public boolean isIdle() {
+        return openSteps == 0;
+    }
+
+    /** Returns whether a step has ended since the previous call. */
+    public boolean poll() {
+        boolean ended = hasEndedStep;
+        hasEndedStep = false;
+        return ended;
+    }
+
+    /** Starts a step, and returns the time at which it has ended; empty until then. */
+    public Supplier<Optional<Duration>> start(Statement step, Optional<Duration> retry) {
+        int requests = Math.max(1, step.rows());
+        var ends = new ArrayList<Duration>();
+        Runnable ended = () -> {
+            ends.add(ring.now());
+            if (ends.size() == requests) {
+                openSteps--;
+                hasEndedStep = true;
+            }
+        };
+        openSteps++;
+        invariants.statementsStarted();
+        for (int row = 0; row < requests; row++) {
+            int key = step.kind().changesRows() ? step.first() + row : Call.ALL_KEYS;
+            after(ROW_INTERVAL.multipliedBy(row), () -> attempt(step, key, retry, ring.now(), 0, ended));
+        }
+        return () -> ends.stream().skip(requests - 1).findFirst();
+    }
+
+    private void after(Duration delay, Runnable task) {
+        ring.simulation().events().schedule(delay.toNanos(), task);
+    }
+
+    private void attempt(
+            Statement step, int key, Optional<Duration> retry, Duration arrival, int retries, Runnable ended) {
+        var table = new Call.Table(step.table(), Optional.of(replication()).filter(any -> step.ownsKeyspace()));
+        send(step.kind(), table, key, step.node(), ConsistencyLevel.QUORUM, call -> {
+            boolean isDecided = call.isAcknowledged() || call.response().status() == CqlReply.Status.INVALID;
+            if (!isDecided && retry.isPresent() && ring.now().compareTo(arrival.plus(RETRYING_MAX)) < 0) {
+                after(retry.get(), () -> attempt(step, key, retry, arrival, retries + 1, ended));
+                return;
+            }
+            var type = step.kind().changesTable()
+                    ? RequestType.SCHEMA
+                    : step.kind().changesRows() ? RequestType.WRITE : RequestType.SCAN;
+            measured.add(new MeasuredRequest(
+                    Statement.WORKLOAD,
+                    type,
+                    ConsistencyLevel.QUORUM,
+                    ring.find(step.node())
+                            .map(node -> node.location().datacenter())
+                            .orElse("none"),
+                    arrival,
+                    ring.now(),
+                    retries,
+                    call.response().errorKind(),
+                    Optional.empty()));
+            ended.run();
+        });
+    }
+
+    /** Returns the replication of the scenario's first keyspace, as a CQL map. */
+    private String replication() {
+        var first = scenario.keyspaces().get(0).replication();
+        return first.options().entrySet().stream()
+                .map(option -> ", '" + option.getKey() + "': '" + option.getValue() + "'")
+                .collect(Collectors.joining("", "{'class': '" + first.className() + "'", "}"));
+    }
+
+    private void send(
+            Statement.Kind kind,
+            Call.Table table,
+            int key,
+            NodeId via,
+            ConsistencyLevel level,
+            Consumer<Call> callback) {
+        var call = new Call(++sent, kind, table, key, via, ring.now(), ring.now(), CqlReply.DONE);
+        long timestamp = Math.max(
+                lastTimestamp + 1,
+                ChronoUnit.MICROS.between(
+                        Instant.EPOCH, ring.simulation().clock().instant()));
+        lastTimestamp = timestamp;
+        var replicas = kind.changesRows() ? OwedWrites.replicas(ring, via, table.id(), key) : List.<NodeId>of();
+        var byReplicas = requirement(call, level);
+        Consumer<CqlReply> end = reply -> {
+            var ended = call.ended(ring.now(), reply);
+            calls.add(ended);
+            required.set(
+                    ended.number(),
+                    byReplicas.test(reply.outcome())
+                            || (health.requires(ended) && (level == ConsistencyLevel.QUORUM || areAllRunning())));
+            if (kind.changesRows()) {
+                writes.add(new OwedWrites.Write(ended, timestamp, replicas));
+            }
+            log.statementEnded(new RunEvent.StatementEnded(
+                    ended.end(),
+                    via,
+                    ended.start(),
+                    ended.cql().replace("\"", ""),
+                    Optional.of(key).filter(any -> kind.changesRows()),
+                    reply.status().name().toLowerCase(Locale.ROOT),
+                    kind == Statement.Kind.READ && ended.isAcknowledged()
+                            ? Amounts.count(reply.rows().size(), "row")
+                            : reply.error()));
+            callback.accept(ended);
+        };
+        call.prerequisite()
+                .ifPresentOrElse(
+                        first -> query(via, first, level, timestamp, reply -> {
+                            if (reply.status() == CqlReply.Status.OK) {
+                                query(via, call.cql(), level, timestamp, end);
+                            } else {
+                                end.accept(reply);
+                            }
+                        }),
+                        () -> query(via, call.cql(), level, timestamp, end));
+    }
+
+    /** Returns the test of whether the replicas of a request to rows were healthy, whatever happens elsewhere in the ring. */
+    private Predicate<RequestListener.Outcome> requirement(Call call, ConsistencyLevel level) {
+        boolean isWrite = call.kind().changesRows();
+        var keys = isWrite ? List.of(OwedWrites.keyOf(ring, call.key())) : List.<Key>of();
+        var request = new CqlRequest(
+                call.cql(),
+                isWrite ? RequestType.WRITE : RequestType.SCAN,
+                call.table().id(),
+                keys,
+                level,
+                CqlRequest.Paging.NONE);
+        return availability
+                .get()
+                .filter(any -> !call.kind().changesTable()
+                        && ring.find(call.via())
+                                .filter(RingNode::acceptsClients)
+                                .isPresent())
+                .map(checker -> checker.requirement(call.via(), request))
+                // A process that ends fails its open statements before the checker hears of it.
+                .map(test -> test.and(outcome -> ring.node(call.via()).isRunning()))
+                .orElse(outcome -> false);
+    }
+
+    /** Sends a statement, and calls back exactly once. */
+    private void query(NodeId via, String cql, ConsistencyLevel level, long timestamp, Consumer<CqlReply> callback) {
+        var reply = new CompletableFuture<CqlReply>();
+        ring.find(via)
+                .filter(RingNode::isRunning)
+                .ifPresentOrElse(
+                        node -> node.cql()
+                                .send(
+                                        cql,
+                                        level,
+                                        timestamp,
+                                        CqlRequest.Paging.NONE,
+                                        first -> end(reply, first, callback)),
+                        () -> end(reply, CqlReply.notSent(via + " is not running"), callback));
+        after(
+                clientTimeout,
+                () -> end(
+                        reply,
+                        CqlReply.failed(
+                                CqlReply.Status.UNKNOWN,
+                                MeasuredRequest.CLIENT_TIMEOUT,
+                                "no response before the client's timeout"),
+                        callback));
+    }
+
+    private static void end(CompletableFuture<CqlReply> first, CqlReply reply, Consumer<CqlReply> callback) {
+        if (first.complete(reply)) {
+            callback.accept(reply);
+        }
+    }
+
+    private boolean areAllRunning() {
+        return ring.nodes().stream().noneMatch(node -> node.ownsTokens() && !node.isRunning());
+    }
+
+    /**
+     * Makes the last requests to a settled ring without faults.
+     *
+     * @param runFor runs the ring for a time, and returns false if the run has been interrupted
+     */
+    public void finish(Predicate<Duration> runFor) {
+        if ((calls.isEmpty() && scenario.ring().hosts().isEmpty())
+                || scenario.keyspaces().isEmpty()) {
+            return;
+        }
+        if (!await(() -> health.isSteadySince(ring.now()), HINTS_MAX, runFor)) {
+            return;
+        }
+        if (!health.isSteadySince(ring.now())) {
+            var violation =
+                    "nodes still change their modes or marks " + Amounts.duration(HINTS_MAX) + " after the last fault";
+            invariants.report(Check.REQUESTS_SUCCEED, CheckResult.of(1, List.of(violation)));
+        }
+        settled = Optional.of(ring.now());
+        var histories = histories();
+        var owed = new OwedWrites(ring, health, writes, table -> requireNonNull(histories.get(table)));
+        if (!await(owed::areDelivered, HINTS_MAX, runFor)) {
+            return;
+        }
+        invariants.report(Check.WRITES_REACH_REPLICAS, owed.result());
+        var nodes = ring.nodes().stream()
+                .filter(node -> node.acceptsClients() && node.isPresent())
+                .map(RingNode::id)
+                .toList();
+        var probe = new Call.Table(new TableId(scenario.keyspaces().get(0).name(), PROBE), Optional.empty());
+        nodes.stream()
+                .limit(1)
+                .forEach(node ->
+                        send(Statement.Kind.CREATE, probe, Call.ALL_KEYS, node, ConsistencyLevel.QUORUM, call -> {}));
+        awaitResponses(runFor);
+        if (!runFor.test(TableHistory.SPREADING)) {
+            return;
+        }
+        nodes.forEach(node ->
+                send(Statement.Kind.WRITE, probe, nodes.indexOf(node), node, ConsistencyLevel.QUORUM, call -> {}));
+        awaitResponses(runFor);
+        var tables = calls.stream().map(Call::table).distinct().toList();
+        nodes.forEach(node -> tables.forEach(
+                table -> send(Statement.Kind.READ, table, Call.ALL_KEYS, node, ConsistencyLevel.QUORUM, call -> {})));
+        awaitResponses(runFor);
+        nodes.stream()
+                .limit(areAllRunning() ? 1 : 0)
+                .forEach(node -> tables.forEach(table ->
+                        send(Statement.Kind.READ, table, Call.ALL_KEYS, node, ConsistencyLevel.ALL, call -> {})));
+        awaitResponses(runFor);
+        // The last schema change may have completed an earlier one of unknown outcome.
+        if (await(() -> MetadataChecks.schemas(ring).violations().isEmpty(), Health.RECOVERY, runFor)) {
+
+            histories().values().forEach(table -> invariants.report(Check.SCHEMA_CHANGES_SURVIVE, table.checkSchema()));
+        }
+    }
+
+    /** Records that {@link #finish} cannot make its checks. */
+    public void skipFinish(String reason) {
+        if (!calls.isEmpty()) {
+            List.of(Check.WRITES_REACH_REPLICAS, Check.SCHEMA_CHANGES_SURVIVE)
+                    .forEach(check -> invariants.skip(check, reason));
+        }
+    }
+
+    private void awaitResponses(Predicate<Duration> runFor) {
+        await(() -> calls.size() == sent, clientTimeout.multipliedBy(2), runFor);
+    }
+
+    /** Runs until a condition holds or the timeout expires. Returns false if the run has been interrupted. */
+    private boolean await(BooleanSupplier condition, Duration timeout, Predicate<Duration> runFor) {
+        var end = ring.now().plus(timeout);
+        while (!condition.getAsBoolean() && ring.now().compareTo(end) < 0) {
+            if (!runFor.test(POLL_INTERVAL)) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private SortedMap<TableId, TableHistory> histories() {
+        var losses = DataLoss.of(ring, scenario.profile() == Profile.RINGSIM);
+        var histories = new TreeMap<TableId, TableHistory>();
+        calls.forEach(call -> histories.computeIfAbsent(
+                call.table().id(), table -> new TableHistory(table, calls, settled.orElse(ring.now()), losses)));
+        return histories;
+    }
+
+    /** Checks the responses, which needs all of them. Returns how many of each kind succeeded, and had to. */
+    public List<RequestCounts> check() {
+        var counts = new TreeMap<Statement.Kind, RequestCounts>();
+        if (calls.isEmpty()) {
+            return List.of();
+        }
+        calls.forEach(call -> counts.merge(
+                call.kind(),
+                new RequestCounts(call.kind().word() + " statement", 1, call.isAcknowledged() ? 1 : 0, 0, 0, 0),
+                RequestCounts::plus));
+        for (var table : histories().values()) {
+            var reads = table.checkReads();
+            invariants.report(Check.READS_ARE_CONSISTENT, reads.writes());
+            invariants.report(Check.READS_ARE_CONSISTENT, reads.deletes());
+            var availability = table.checkAvailability(call -> required.get(call.number()), calls);
+            invariants.report(Check.REQUESTS_SUCCEED, availability.result());
+            availability
+                    .required()
+                    .forEach(call -> counts.merge(
+                            call.kind(),
+                            new RequestCounts(call.kind().word() + " statement", 0, 0, 1, 0, 0),
+                            RequestCounts::plus));
+        }
+        if (required.cardinality() < calls.size()) {
+            invariants.skip(
+                    Check.REQUESTS_SUCCEED,
+                    "statements during a fault, or within " + Amounts.duration(Health.RECOVERY) + " of a change");
+        }
+        return List.copyOf(counts.values());
+    }
+}

@@ -1,0 +1,332 @@
+package io.ringsim.check.statement;
+
+import io.ringsim.data.Amounts;
+import io.ringsim.data.TableId;
+import io.ringsim.scenario.Statement.Kind;
+import io.ringsim.verdict.CheckResult;
+import io.ringsim.verdict.CheckTally;
+import io.ringsim.workload.CqlReply.Status;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * The requests to one table name, across drops, and the checks of their responses. Immutable.
+ *
+ * <p>A request takes effect between its start and its response. If its outcome is unknown, it takes effect never, or at
+ * any time until the ring has settled. A response is a violation only if no such order explains it.
+ */
+final class TableHistory {
+    /** How long after a change of the table other requests to it may fail, while the change reaches all nodes. */
+    static final Duration SPREADING = Duration.ofSeconds(5);
+
+    /** The results of checking the reads. */
+    record Reads(CheckResult writes, CheckResult deletes) {}
+
+    private final String name;
+    private final List<Call> calls;
+    private final List<Call> changes;
+    private final SortedMap<Integer, List<Call>> mutations = new TreeMap<>();
+    private final Duration settled;
+    private final List<DataLoss> losses;
+
+    /**
+     * Selects the requests to a table.
+     *
+     * @param settled the time from which no request of unknown outcome takes effect
+     */
+    TableHistory(TableId table, List<Call> all, Duration settled, List<DataLoss> losses) {
+        this.name = table.toString();
+        this.calls = all.stream()
+                .filter(call -> call.table().id().equals(table))
+                .sorted(Comparator.comparing(Call::number))
+                .toList();
+        this.changes = calls.stream().filter(call -> call.kind().changesTable()).toList();
+        this.settled = settled;
+        this.losses = losses;
+        calls.stream()
+                .filter(call -> call.kind().changesRows())
+                .forEach(call -> mutations
+                        .computeIfAbsent(call.key(), any -> new ArrayList<>())
+                        .add(call));
+    }
+
+    /** Returns the latest time at which a request can take effect. */
+    private Duration deadline(Call call) {
+        return call.isAcknowledged() || isBefore(settled, call.end()) ? call.end() : settled;
+    }
+
+    private static boolean isBefore(Duration one, Duration other) {
+        return one.compareTo(other) < 0;
+    }
+
+    private Stream<Call> possible(Kind kind) {
+        return changes.stream().filter(call -> call.kind() == kind && call.isPossible());
+    }
+
+    private Stream<Call> acknowledged(Kind kind) {
+        return possible(kind).filter(Call::isAcknowledged);
+    }
+
+    /** Returns whether a request of this kind can have taken effect between the two times. */
+    private boolean mayHappen(Kind kind, Duration from, Duration until) {
+        return possible(kind).anyMatch(call -> !isBefore(deadline(call), from) && !isBefore(until, call.start()));
+    }
+
+    /** Returns whether a DROP or TRUNCATE can have removed the effect of a write or delete. */
+    boolean mayBeCleared(Call mutation) {
+        return mayHappen(Kind.TRUNCATE, mutation.start(), settled) || mayHappen(Kind.DROP, mutation.start(), settled);
+    }
+
+    /** Returns the CREATE of the table that a read saw. */
+    private Optional<Call> creatorOf(Call read) {
+        return changes.stream()
+                .filter(call ->
+                        call.kind() == Kind.CREATE && read.response().columns().contains(call.column()))
+                .findFirst();
+    }
+
+    /** Returns the time by which a CREATE had taken effect, given that it did. */
+    private Duration createdBy(Call create) {
+        return calls.stream()
+                .filter(call -> call.response().columns().contains(create.column()))
+                .map(Call::end)
+                .reduce(deadline(create), (one, other) -> isBefore(one, other) ? one : other);
+    }
+
+    /** Checks that each read returns the acknowledged writes, and no row that was deleted, dropped or truncated. */
+    Reads checkReads() {
+        var writes = new Findings("misses acknowledged writes");
+        var deletes = new Findings("returns deleted rows");
+        for (var read : calls) {
+            if (read.kind() != Kind.READ || !read.isAcknowledged()) {
+                continue;
+            }
+            var rows = read.rows();
+            var keys = new TreeSet<>(rows.keySet());
+            keys.addAll(read.key() == Call.ALL_KEYS ? mutations.keySet() : List.of(read.key()));
+            var created = creatorOf(read).map(this::createdBy).orElse(Duration.ZERO);
+            keys.forEach(key -> checkRow(read, key, Optional.ofNullable(rows.get(key)), created, writes, deletes));
+            writes.endRead(read);
+            deletes.endRead(read);
+        }
+        return new Reads(writes.tally.result(), deletes.tally.result());
+    }
+
+    private void checkRow(
+            Call read, int key, Optional<Integer> value, Duration created, Findings writes, Findings deletes) {
+        var earlier = mutations.getOrDefault(key, List.of()).stream()
+                .filter(call -> call.isPossible() && !isBefore(read.end(), call.start()))
+                .toList();
+
+        var source = earlier.stream()
+                .filter(call -> call.kind() == Kind.WRITE && value.equals(Optional.of(call.number())))
+                .findFirst();
+        if (value.isPresent() && source.isEmpty()) {
+            writes.tally.violation("a read of " + name + " returns a value that no accepted write stored (" + read
+                    + " returned v = " + value.get() + " for id " + key + ")");
+            return;
+        }
+        var wasCleared = earlier.stream().anyMatch(call -> clearedBy(call, read).isPresent());
+        deletes.tally.examined(wasCleared ? 1 : 0);
+        source.ifPresent(write ->
+                clearedBy(write, read).ifPresent(clear -> deletes.add(write, write + " is returned after " + clear)));
+        var last = earlier.stream()
+                .filter(call -> call.isAcknowledged() && isBefore(call.end(), read.start()))
+                .reduce((one, later) -> later)
+                .filter(call -> isBefore(created, call.start())
+                        && !mayHappen(Kind.TRUNCATE, call.start(), read.end())
+                        && !mayHappen(Kind.DROP, read.start(), read.end()));
+        if (last.isEmpty()) {
+            return;
+        }
+        var required = last.get();
+        var findings = required.kind() == Kind.DELETE ? deletes : writes;
+        boolean isCurrent = source.map(write -> write.number() >= required.number())
+                .orElseGet(() -> earlier.stream()
+                        .anyMatch(call -> call.kind() == Kind.DELETE && call.number() >= required.number()));
+        var anomaly = required + " was acknowledged, but the read returns "
+                + source.map(write -> "v = " + write.number()).orElse("no row");
+        var toleranceReason = isCurrent ? Optional.<String>empty() : toleranceReason(required, read.start());
+        if (toleranceReason.isPresent()) {
+            findings.tally.tolerate(read + ": " + anomaly, toleranceReason.get());
+            return;
+        }
+        findings.tally.examined(1);
+        if (!isCurrent) {
+            findings.add(required, anomaly);
+        }
+    }
+
+    /** Returns a DROP or TRUNCATE that certainly came between a write and a read. */
+    private Optional<Call> clearedBy(Call write, Call read) {
+        return Stream.concat(acknowledged(Kind.DROP), acknowledged(Kind.TRUNCATE))
+                .filter(clear -> write.kind() == Kind.WRITE
+                        && isBefore(deadline(write), clear.start())
+                        && isBefore(clear.end(), read.start()))
+                .findFirst();
+    }
+
+    /** Returns why a quorum can lack an acknowledged write or delete at the given time. */
+    Optional<String> toleranceReason(Call mutation, Duration time) {
+        for (var loss : losses) {
+            var host = loss.process().get(0);
+            if (!isBefore(mutation.start(), loss.at())
+                    || isBefore(mutation.end(), loss.from())
+                    || isBefore(time, loss.at())) {
+                continue;
+            }
+            if (losses.stream()
+                    .anyMatch(other -> !other.process().equals(loss.process()) && other.isOpenAt(loss.at()))) {
+                return Optional.of(host + " lost its data before the loss of another replica was made up for");
+            } else if (loss.streamed().isEmpty() && loss.isOpenAt(time)) {
+                return Optional.of(host + " lost its copy at " + Amounts.timestamp(loss.at())
+                        + ", streaming was not reported as complete, and the ring had not been repaired yet");
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** Returns why a single replica can lack an acknowledged write or delete at the end of the run. */
+    Optional<String> replicaToleranceReason(Call mutation, Duration end) {
+        return toleranceReason(mutation, end)
+                .or(() -> losses.stream()
+                        .filter(loss -> loss.repaired().isEmpty()
+                                && isBefore(mutation.start(), loss.streamed().orElse(end))
+                                && !isBefore(mutation.end(), loss.from()))
+                        .findFirst()
+                        .map(loss -> "writes before the data of "
+                                + loss.process().get(0) + " was restored, which only a repair brings to all replicas"));
+    }
+
+    /** Collects the anomalies of one read into one violation. Each write or delete is reported once. */
+    private final class Findings {
+        private final CheckTally tally = new CheckTally();
+        private final SortedSet<Integer> reported = new TreeSet<>();
+        private final List<String> anomalies = new ArrayList<>();
+        private final String symptom;
+
+        private Findings(String symptom) {
+            this.symptom = symptom;
+        }
+
+        void add(Call mutation, String anomaly) {
+            if (reported.add(mutation.number())) {
+                anomalies.add(anomaly);
+            }
+        }
+
+        void endRead(Call read) {
+            if (!anomalies.isEmpty()) {
+                tally.violation("a read of " + name + " through " + read.via() + " at "
+                        + Amounts.timestamp(read.start()) + " " + symptom + " ("
+                        + Amounts.count(anomalies.size(), "row") + "; the first: " + anomalies.get(0) + ")");
+                anomalies.clear();
+            }
+        }
+    }
+
+    /** Checks the table's definition, as the reads after the ring has settled show it, against the schema changes. */
+    CheckResult checkSchema() {
+        var violations = calls.stream()
+                .filter(call -> call.kind() == Kind.READ && !isBefore(call.start(), settled))
+                .flatMap(read -> read.isAcknowledged()
+                        ? schemaViolations(read)
+                        : read.response().status() == Status.INVALID ? lostCreates() : Stream.empty())
+                .distinct()
+                .toList();
+        long examined = changes.stream()
+                .filter(call -> call.isAcknowledged() && call.kind() != Kind.TRUNCATE)
+                .count();
+        return CheckResult.of(examined, violations);
+    }
+
+    private Stream<String> lostCreates() {
+        return acknowledged(Kind.CREATE)
+                .filter(create -> !mayHappen(Kind.DROP, create.start(), settled))
+                .map(create -> name + " is missing (" + create + " was acknowledged)");
+    }
+
+    private Stream<String> schemaViolations(Call read) {
+        var columns = read.response().columns();
+        var found = creatorOf(read).filter(Call::isPossible);
+        if (found.isEmpty()) {
+            return Stream.of(name + " exists, but no accepted CREATE made it (its columns are " + columns + ")");
+        }
+        var create = found.get();
+        var created = createdBy(create);
+        var undropped = acknowledged(Kind.DROP)
+                .filter(drop -> isBefore(created, drop.start()))
+                .map(drop -> name + " is back after it was dropped (" + drop + " was acknowledged)");
+        var missing = Stream.concat(acknowledged(Kind.CREATE), acknowledged(Kind.ALTER))
+                .filter(change -> !columns.contains(change.column()))
+                .filter(change -> isBefore(created, change.start()) || !mayHappen(Kind.DROP, change.start(), created))
+                .map(change -> name + " lacks the column " + change.column() + " (" + change + " was acknowledged)");
+        var foreign = changes.stream()
+                .filter(change -> change.kind() == Kind.ALTER && columns.contains(change.column()))
+                .filter(alter -> !alter.isPossible() || isBefore(deadline(alter), create.start()))
+                .map(alter -> name + " has the column " + alter.column() + " (" + alter
+                        + (alter.isPossible() ? " changed an earlier table)" : " was rejected)"));
+        return Stream.of(undropped, missing, foreign).flatMap(violations -> violations);
+    }
+
+    /**
+     * The result of checking availability.
+     *
+     * @param required the requests that had to succeed
+     */
+    record Availability(List<Call> required, CheckResult result) {}
+
+    /**
+     * Checks that the requests to a healthy ring succeeded. A request may fail while
+     * another one changes the table. Schema changes may also fail while any other one is in progress.
+     *
+     * @param isDue selects the requests during which the ring was healthy
+     * @param all the requests to all tables
+     */
+    Availability checkAvailability(Predicate<Call> isDue, List<Call> all) {
+        var tally = new CheckTally();
+        var allChanges = all.stream().filter(call -> call.kind().changesTable()).toList();
+        var required = new ArrayList<Call>();
+        for (var call : calls) {
+
+            boolean isInvalid = call.response().status() == Status.INVALID;
+            if (!isDue.test(call) || (isInvalid && (call.kind() == Kind.CREATE || !certainlyExists(call)))) {
+                continue;
+            }
+            var conflicting = call.kind().changesTable() ? allChanges : changes;
+            if (!call.isAcknowledged()
+                    && conflicting.stream()
+                            .anyMatch(other -> other.number() != call.number() && overlaps(other, call))) {
+                tally.tolerate(call + " failed: " + call.response().error(), "a schema change was in progress");
+            } else {
+                required.add(call);
+            }
+        }
+        var failed = required.stream().filter(call -> !call.isAcknowledged()).toList();
+        if (!failed.isEmpty()) {
+            tally.violation(
+                    "requests to " + name + " fail (" + Amounts.count(failed.size(), "request") + "; the first: "
+                            + failed.get(0) + ": " + failed.get(0).response().error() + ")");
+        }
+        return new Availability(required, tally.examined(required.size()).result());
+    }
+
+    private boolean certainlyExists(Call during) {
+        return acknowledged(Kind.CREATE)
+                .anyMatch(create ->
+                        isBefore(create.end(), during.start()) && !mayHappen(Kind.DROP, create.start(), during.end()));
+    }
+
+    private static boolean overlaps(Call change, Call call) {
+        return !isBefore(call.end(), change.start()) && !isBefore(change.end().plus(SPREADING), call.start());
+    }
+}

@@ -1,0 +1,453 @@
+package io.ringsim.deployment;
+
+import static java.util.Objects.requireNonNull;
+
+import io.ringsim.coordinator.HintSettings;
+import io.ringsim.coordinator.StorageMessage;
+import io.ringsim.data.Amounts;
+import io.ringsim.data.TableId;
+import io.ringsim.hardware.NodeDisks;
+import io.ringsim.network.simulated.CutLinks;
+import io.ringsim.network.simulated.NetworkObserver;
+import io.ringsim.network.simulated.SimulatedNetwork.MessageRate;
+import io.ringsim.node.Node;
+import io.ringsim.resource.Arrivals;
+import io.ringsim.resource.ResourceQueue;
+import io.ringsim.resource.SharedArrivals;
+import io.ringsim.ring.NodeId;
+import io.ringsim.ring.RingView;
+import io.ringsim.schema.Schema;
+import io.ringsim.setup.RingDesign;
+import io.ringsim.setup.RingSettings;
+import io.ringsim.setup.ServiceCosts;
+import io.ringsim.setup.TableTraffic;
+import io.ringsim.storage.Coverage;
+import io.ringsim.storage.disk.DiskQueue;
+import io.ringsim.storage.engine.SyncMode;
+import io.ringsim.workload.NodeTimelines.Role;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
+
+/**
+ * Applies the {@link TableTraffic} of size-only tables to the nodes. Once per virtual second it routes the traffic,
+ * advances hints, table growth and compaction, and sets the background load of each CPU, disk and network interface.
+ */
+public final class BackgroundTraffic implements NetworkObserver {
+    private static final long SECOND = 1_000_000_000;
+    private static final long MEBIBYTE = 1 << 20;
+
+    /** The size of a read request or an acknowledgement, and the overhead of a message or log entry with a row. */
+    private static final int HEADER_BYTES = 100;
+
+    private static final int SECONDS_PER_FLUSH = 10;
+
+    /** The inputs of the routing. */
+    private record Topology(
+            RingView view,
+            Schema schema,
+            List<NodeId> serving,
+            SortedSet<NodeId> responding,
+            List<NodeId> slow,
+            int partitions) {}
+
+    /** The state of one table on one node. */
+    private static final class Replica {
+        private final CompactionBacklog backlog;
+        private double hints;
+        private int secondsDown;
+        private double unflushed;
+        private long rewritten;
+
+        Replica(CompactionBacklog backlog) {
+            this.backlog = backlog;
+        }
+    }
+
+    /** The work of one node in the coming second. */
+    private static final class Work {
+        private final List<Arrivals> disk = new ArrayList<>();
+        private final List<CompactionBacklog> backlogs = new ArrayList<>();
+        private final List<MessageRate> sent = new ArrayList<>();
+        private final List<MessageRate> received = new ArrayList<>();
+
+        /** The part of the requests that other replicas get at the same times. */
+        private double sharedRequests;
+
+        private double writes;
+        private double bytesRead;
+        private double bytesWritten;
+
+        private double reads;
+        /** The SSTables that the reads visit. */
+        private double sstables;
+
+        /** Returns the mean over the background reads or, if there are none, the highest value of any table. */
+        double sstablesPerRead() {
+            return reads > 0
+                    ? sstables / reads
+                    : backlogs.stream()
+                            .mapToDouble(CompactionBacklog::sstablesPerRead)
+                            .max()
+                            .orElse(1);
+        }
+    }
+
+    private final RunningRing ring;
+    private final RingSettings settings;
+    private final long arrivalSeed;
+    private final List<RingDesign.Table> tables;
+    private final Map<NodeId, Node.State> states = new HashMap<>();
+    private final Map<TableId, TrafficShares> shares = new HashMap<>();
+    private final Map<TableId, Map<NodeId, Replica>> replicas = new HashMap<>();
+    private Optional<Topology> routed = Optional.empty();
+    private Optional<String> failure = Optional.empty();
+    private double commonRate;
+    private double requestRate;
+    private double pendingHints;
+    private int partitions;
+    private long seconds;
+    private boolean isStopped;
+
+    BackgroundTraffic(RunningRing ring) {
+        this.ring = ring;
+        this.settings = ring.settings();
+        this.arrivalSeed =
+                ring.simulation().randomness().fork("shared arrivals").nextLong();
+        this.tables = ring.design().tables().stream()
+                .filter(table -> !table.traffic().isIdle())
+                .toList();
+        this.isStopped = tables.isEmpty();
+    }
+
+    /** Returns the table for the rows that traffic adds. They are kept apart, so that checks of the initial data stay exact. */
+    public static TableId newRowsOf(TableId table) {
+        return new TableId(table.keyspace(), table.table() + "+new");
+    }
+
+    boolean isActive() {
+        return !isStopped;
+    }
+
+    Optional<String> failure() {
+        return failure;
+    }
+
+    /** Returns the requests per second that clients send to all tables. */
+    double requestRate() {
+        return requestRate;
+    }
+
+    /** Returns the bytes that the node's compaction has yet to rewrite. The value stays when the traffic stops. */
+    long compactionBacklog(NodeId node) {
+        return Math.round(tables.stream()
+                .flatMap(table -> Stream.ofNullable(replicas.getOrDefault(table.id(), Collections.emptyMap())
+                        .get(node)))
+                .mapToDouble(replica -> replica.backlog.flushedBytes() + replica.backlog.streamedBytes())
+                .sum());
+    }
+
+    /** Returns the node's part of the hints, which all serving nodes store equally. */
+    long pendingHints(NodeId node) {
+        if (pendingHints == 0) {
+            return 0;
+        }
+        var serving = routed.map(Topology::serving).orElse(List.of());
+        return serving.contains(node) ? Math.round(pendingHints / serving.size()) : 0;
+    }
+
+    void start() {
+        if (isActive()) {
+            ring.network().observe(this);
+            ring.simulation().events().schedule(1, this::tick);
+        }
+    }
+
+    void stop() {
+        if (isActive()) {
+            isStopped = true;
+            requestRate = 0;
+            ring.nodes().forEach(node -> apply(node, new Work()));
+        }
+    }
+
+    void onState(Node.State state) {
+        states.put(state.node(), state);
+    }
+
+    @Override
+    public void partitioned(CutLinks partition) {
+        partitions++;
+    }
+
+    @Override
+    public void healed(CutLinks partition) {
+        partitions++;
+    }
+
+    private void tick() {
+        if (isStopped) {
+            return;
+        }
+        seconds++;
+        requestRate = tables.stream()
+                .mapToDouble(table -> table.traffic().reads().at(elapsed())
+                        + table.traffic().writes().at(elapsed()))
+                .sum();
+        var topology = topology();
+        if (!topology.equals(routed) || !tables.stream().allMatch(this::hasCurrentShares)) {
+            topology.ifPresent(this::route);
+        }
+        routed = topology;
+        pendingHints = 0;
+        var work = new LinkedHashMap<RingNode, Work>();
+        ring.nodes().forEach(node -> work.put(node, new Work()));
+        topology.ifPresent(current -> tables.forEach(table -> advance(table, current, work)));
+        work.forEach(this::apply);
+        ring.simulation().events().schedule(SECOND, this::tick);
+    }
+
+    /** Returns the time from the start of the traffic to the middle of the coming second. */
+    private Duration elapsed() {
+        return Duration.ofSeconds(seconds).minusMillis(500);
+    }
+
+    private boolean hasCurrentShares(RingDesign.Table table) {
+        var known = shares.get(table.id());
+        return known != null && known.isCurrent(table.traffic(), elapsed());
+    }
+
+    private static Role roleOf(RingNode node) {
+        return node.isRunning() && !node.isPaused() ? Role.of(node.mode()) : Role.STOPPED;
+    }
+
+    /** Returns the ring as the best connected member knows it, or empty if no member is running. */
+    private Optional<Topology> topology() {
+        var serving = new ArrayList<NodeId>();
+        var responding = new TreeSet<NodeId>();
+        for (var node : ring.nodes()) {
+            var role = roleOf(node);
+            if (role == Role.SERVING) {
+                serving.add(node.id());
+            }
+            if (role == Role.SERVING || role == Role.JOINING) {
+                responding.add(node.id());
+            }
+        }
+        return serving.stream()
+                .flatMap(node -> Stream.ofNullable(states.get(node)))
+                .filter(state -> state.knowledge().view().ring().isMember(state.node()))
+                .max(Comparator.comparingInt(state -> state.knowledge().up().size()))
+                .map(state -> new Topology(
+                        state.knowledge().view(), state.schema(), serving, responding, slow(serving), partitions));
+    }
+
+    /** Returns the nodes that the dynamic snitch would avoid, because a read takes their disk much longer than the median. */
+    private List<NodeId> slow(List<NodeId> serving) {
+        if (!settings.requests().routing().dynamicSnitch()) {
+            return List.of();
+        }
+        long now = ring.simulation().clock().nanos();
+        ToLongFunction<NodeId> readTime =
+                node -> ring.node(node).sizedDisk().queue().readNanos(now, readNanos(ring.node(node), 0));
+        long median = serving.stream().mapToLong(readTime).sorted().toArray()[(serving.size() - 1) / 2];
+        return serving.stream()
+                .filter(node -> readTime.applyAsLong(node)
+                        > (1 + settings.requests().routing().badnessThreshold()) * median)
+                .toList();
+    }
+
+    private static long readNanos(RingNode node, int bytes) {
+        return node.settings().costs().readNanos(bytes, node.settings().storage());
+    }
+
+    private void route(Topology topology) {
+        var nodes = ring.nodes().stream().map(RingNode::id).toList();
+        for (var table : tables) {
+            var keyspace = topology.schema()
+                    .keyspace(table.id().keyspace())
+                    .orElseThrow()
+                    .keyspace();
+            shares.put(
+                    table.id(),
+                    new TrafficShares(
+                            table.traffic(),
+                            elapsed(),
+                            topology.view(),
+                            keyspace,
+                            topology.serving(),
+                            nodes,
+                            topology.slow(),
+                            (from, to) -> topology.responding().contains(to)
+                                    && !ring.network().isCut(from, to)
+                                    && !ring.network().isCut(to, from)));
+        }
+        commonRate = tables.stream()
+                .mapToDouble(table -> requireNonNull(shares.get(table.id())).commonRate())
+                .sum();
+    }
+
+    private void advance(RingDesign.Table table, Topology topology, Map<RingNode, Work> all) {
+        int rowBytes = table.traffic().rowBytes();
+        int entryBytes = rowBytes + HEADER_BYTES;
+        var hints = topology.serving().stream()
+                .map(node -> ring.node(node).tuningAt(ring.now()).requests().hints())
+                .toList();
+        double throttle = hints.stream()
+                .mapToDouble(own -> orUnlimited(own.bytesPerSecond()))
+                .average()
+                .orElseThrow();
+        var ofTable = requireNonNull(shares.get(table.id()));
+        var known = replicas.computeIfAbsent(table.id(), any -> new HashMap<>());
+        double stored = 0;
+        double delivered = 0;
+        for (var entry : all.entrySet()) {
+            var node = entry.getKey();
+            var share = ofTable.of(node.id());
+            var replica = known.computeIfAbsent(
+                    node.id(), any -> new Replica(new CompactionBacklog(table.compaction(), settings.engine())));
+            replica.secondsDown = share.missed > 0 ? replica.secondsDown + 1 : 0;
+            double hinted = share.missed > 0 ? share.missed * hinting(hints, replica.secondsDown) : 0;
+            boolean isReached = ofTable.hasWrites()
+                    ? share.writes > 0
+                    : topology.responding().contains(node.id());
+            // Cassandra divides the throttle among the senders (HintsDispatchExecutor), so it limits each receiver.
+            double replayed =
+                    share.missed == 0 && isReached ? Math.min(replica.hints, throttle / entryBytes / tables.size()) : 0;
+            // The hints for a node that has left the ring are discarded.
+            replica.hints = share.ranges.isEmpty() ? 0 : replica.hints + hinted - replayed;
+            pendingHints += replica.hints;
+            stored += hinted;
+            delivered += replayed;
+
+            var work = entry.getValue();
+            double writes = share.writes + replayed;
+            double sstables = replica.backlog.sstablesPerRead();
+            work.backlogs.add(replica.backlog);
+            work.reads += share.reads;
+            work.sstables += share.reads * sstables;
+            work.sharedRequests += Math.min(ofTable.commonRate(), share.reads + share.writes);
+            work.writes += writes;
+            work.disk.add(Arrivals.of(share.reads, (long) (readNanos(node, rowBytes) * sstables)));
+            work.bytesWritten += writes * (entryBytes + rowBytes); // the commit log, and the flush
+            exchange(work.sent, work.received, share.rowsSent, entryBytes);
+            exchange(work.received, work.sent, share.rowsReceived + replayed, entryBytes);
+            replica.unflushed += writes * rowBytes;
+            var store = node.sizedDisk().store();
+            replica.backlog.addFlushed(
+                    writes * rowBytes,
+                    store.table(table.id()).bytes()
+                            + store.table(newRowsOf(table.id())).bytes());
+            if (seconds % SECONDS_PER_FLUSH == 0) {
+                replica.backlog.addStreamed(flush(node, table.id(), share.ranges, replica));
+            }
+        }
+        for (int i = 0; stored + delivered > 0 && i < topology.serving().size(); i++) {
+            var work = requireNonNull(all.get(ring.node(topology.serving().get(i))));
+            double part = 1.0 / topology.serving().size();
+            work.bytesWritten += stored * part * entryBytes;
+            work.bytesRead += delivered * part * entryBytes;
+            exchange(work.sent, work.received, delivered * part, entryBytes);
+        }
+    }
+
+    /** Returns the fraction of the coordinators that store hints for a replica that has been down for so long. */
+    private static double hinting(List<HintSettings> coordinators, int secondsDown) {
+        return (double) coordinators.stream()
+                        .filter(hints -> secondsDown <= hints.window().toSeconds())
+                        .count()
+                / coordinators.size();
+    }
+
+    private static void exchange(List<MessageRate> rows, List<MessageRate> headers, double perSecond, int bytes) {
+        if (perSecond > 0) {
+            rows.add(new MessageRate(perSecond, bytes));
+            headers.add(new MessageRate(perSecond, HEADER_BYTES));
+        }
+    }
+
+    /** Grows the table, and returns the bytes that streams and cleanups have written since the previous flush. */
+    private long flush(RingNode node, TableId table, Coverage ranges, Replica replica) {
+        var disk = node.sizedDisk();
+        long bytes = Math.min(
+                (long) replica.unflushed, disk.free(node.settings().storage().capacityOf(node.id())));
+        if (bytes > 0 && !ranges.isEmpty() && !disk.faults().isReadOnly()) {
+            disk.grow(newRowsOf(table), ranges, bytes);
+        }
+        if (bytes < (long) replica.unflushed && !disk.faults().isFull() && failure.isEmpty()) {
+            failure = Optional.of(node + " had no space left for the writes to " + table + " at "
+                    + Amounts.timestamp(ring.now()) + "; raise model.disk.capacity or lower writes");
+        }
+        replica.unflushed %= 1;
+        long before = replica.rewritten;
+        replica.rewritten = disk.rewritten(table) + disk.rewritten(newRowsOf(table));
+        return Math.max(0, replica.rewritten - before);
+    }
+
+    private void apply(RingNode node, Work work) {
+        long now = ring.simulation().clock().nanos();
+        var disk = node.sizedDisk().queue().resource();
+        var cpu = node.cpu().queue();
+        var storage = node.settings().storage();
+        double perRead = 1 / orUnlimited(storage.readBytesPerSecond());
+        double perWritten = 1 / orUnlimited(storage.writeBytesPerSecond());
+        double cpuPerByte = (double) node.settings().costs().rewriteNanos(MEBIBYTE) / MEBIBYTE / SECOND;
+        double sequential = work.bytesRead * perRead
+                + work.bytesWritten * perWritten
+                + work.writes * NodeDisks.NANOS_PER_OPERATION / SECOND;
+
+        double possible = Math.min(
+                disk.availableToBackground(now) / (perRead + perWritten), cpu.availableToBackground(now) / cpuPerByte);
+        double throttle =
+                orUnlimited(node.tuningAt(ring.now()).engine().compaction().throughput());
+        double compacted = roleOf(node) == Role.STOPPED ? 0 : compact(work.backlogs, Math.min(possible, throttle));
+
+        // Unlike compaction, the commit log and flushes cannot be postponed, so they queue like requests.
+        long slice = DiskQueue.nanosFor(ResourceQueue.SLICE_BYTES, storage.readBytesPerSecond());
+        if (sequential > 0 && slice > 0) {
+            work.disk.add(Arrivals.of(sequential * SECOND / slice, slice));
+        }
+        disk.setBackground(now, work.disk, compacted * (perRead + perWritten));
+        double requests = work.reads + work.writes;
+        double sstables = work.sstablesPerRead();
+        double factor =
+                requests == 0 ? 1 : (work.reads * ServiceCosts.readCpuFactor(sstables) + work.writes) / requests;
+        cpu.setBackground(
+                now,
+                List.of(node.cpu().arrivals(requests - work.sharedRequests, factor)),
+                new SharedArrivals(arrivalSeed, commonRate, node.cpu().arrivals(work.sharedRequests, factor)),
+                compacted * cpuPerByte);
+        node.cpu().setSSTablesPerRead(sstables);
+        node.sizedDisk().queue().setSSTablesPerRead(sstables);
+        if (settings.engine().sync() instanceof SyncMode.Batch) {
+            node.cpu().awaitSyncsOf(work.writes, storage.syncTime());
+        }
+        ring.network().setBackground(node.id(), StorageMessage.CHANNEL, work.sent, work.received);
+    }
+
+    /** Compacts up to {@code limit} bytes, flushed data before streamed data, and returns the bytes compacted. */
+    private static double compact(List<CompactionBacklog> backlogs, double limit) {
+        double flushed =
+                backlogs.stream().mapToDouble(CompactionBacklog::flushedBytes).sum();
+        double streamed =
+                backlogs.stream().mapToDouble(CompactionBacklog::streamedBytes).sum();
+        double left = Math.max(0, limit - flushed);
+        backlogs.forEach(backlog ->
+                backlog.compact(flushed <= limit ? 1 : limit / flushed, streamed <= left ? 1 : left / streamed));
+        return Math.min(limit, flushed + streamed);
+    }
+
+    private static double orUnlimited(long bytesPerSecond) {
+        return (double) NodeDisks.orUnlimited(bytesPerSecond);
+    }
+}

@@ -1,0 +1,50 @@
+package io.ringsim.deployment;
+
+import io.ringsim.client.RequestListener;
+import io.ringsim.ring.NodeId;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Receives what the coordinators of a ring report besides the outcomes of requests. */
+public final class CoordinatorReports implements RequestListener {
+    private final List<RingObserver> listeners;
+    private final Map<NodeId, Integer> hints = new HashMap<>();
+    private long expiredHints;
+
+    /** Creates the listener of all coordinators. The list may change later. */
+    CoordinatorReports(List<RingObserver> listeners) {
+        this.listeners = listeners;
+    }
+
+    /** Returns the number of hints of real requests that a node has last reported. */
+    int pendingHints(NodeId node) {
+        return hints.getOrDefault(node, 0);
+    }
+
+    /** Returns the number of hints that all nodes have discarded because of the hint window or {@code gc_grace_seconds}. */
+    public long expiredHints() {
+        return expiredHints;
+    }
+
+    @Override
+    public void onDiscarded(Discard reason, int count) {
+        if (reason == Discard.EXPIRED) {
+            expiredHints += count;
+        }
+    }
+
+    @Override
+    public void onCompleted(Kind kind, Result result, long nanos) {}
+
+    @Override
+    public void onPendingHints(NodeId node, int count, long bytes) {
+        hints.put(node, count);
+    }
+
+    @Override
+    public void onReadExpired(NodeId coordinator, NodeId replica, long nanos) {
+        listeners.forEach(listener -> listener.onReadExpired(coordinator, replica, Duration.ofNanos(nanos)));
+    }
+}

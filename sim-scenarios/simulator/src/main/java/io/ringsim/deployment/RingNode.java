@@ -1,0 +1,832 @@
+package io.ringsim.deployment;
+
+import static java.util.Objects.requireNonNull;
+
+import akka.actor.typed.ActorRef;
+import akka.actor.typed.Behavior;
+import io.ringsim.client.ConsistencyLevel;
+import io.ringsim.client.ReadOutcome;
+import io.ringsim.client.WriteOutcome;
+import io.ringsim.data.Amounts;
+import io.ringsim.data.Mutation;
+import io.ringsim.data.PartitionQuery;
+import io.ringsim.hardware.NodeBacklog;
+import io.ringsim.hardware.NodeCpu;
+import io.ringsim.hardware.NodeDisk;
+import io.ringsim.hardware.NodeResource;
+import io.ringsim.hardware.RowsNodeDisk;
+import io.ringsim.hardware.SizedNodeDisk;
+import io.ringsim.host.HostSettings.Tuning;
+import io.ringsim.host.SettingTable;
+import io.ringsim.input.Units;
+import io.ringsim.node.ClientCommand;
+import io.ringsim.node.Launch;
+import io.ringsim.node.Mode;
+import io.ringsim.node.Node;
+import io.ringsim.operation.Bootstrap;
+import io.ringsim.operation.Decommission;
+import io.ringsim.operation.RemoveNode;
+import io.ringsim.operation.Repair;
+import io.ringsim.operation.RepairOptions;
+import io.ringsim.operation.Replace;
+import io.ringsim.operation.Request;
+import io.ringsim.ring.Location;
+import io.ringsim.ring.NodeId;
+import io.ringsim.ring.NodeSet;
+import io.ringsim.ring.Token;
+import io.ringsim.setup.RingSettings;
+import io.ringsim.spi.LocalStore;
+import io.ringsim.spi.Membership;
+import io.ringsim.spi.StartupLog;
+import io.ringsim.storage.sized.SizedDisk;
+import io.ringsim.streaming.Streamer;
+import io.ringsim.workload.CqlClient;
+import io.ringsim.workload.CqlSocket;
+import io.ringsim.workload.DirectCqlClient;
+import io.ringsim.workload.NodeTimelines;
+import io.ringsim.yaml.YamlText;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import org.apiguardian.api.API;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A handle to one node of a {@link RunningRing}, used to run operations, send requests and inject faults. The handle
+ * and the node's disk survive crashes and restarts.
+ *
+ * <p>Methods that start an operation or a request return immediately; run the ring to make progress. Not thread-safe.
+ */
+public final class RingNode {
+    /** Cassandra's {@code Gossiper.waitToSettle} waits 5 s, and then for three polls in a row without a change. */
+    private static final Duration SETTLE_WAIT = Duration.ofSeconds(5);
+
+    private static final Duration SETTLE_POLL = Duration.ofSeconds(1);
+    private static final int SETTLE_POLLS = 3;
+
+    /** The peers that the process marks up. */
+    private NodeSet peersUp = NodeSet.EMPTY;
+
+    private Optional<RingNode> lastObserver = Optional.empty();
+
+    private final RunningRing ring;
+    private final NodeId id;
+    private final Location location;
+    private final NodeCpu cpu;
+    private final DiscardHistory discards = new DiscardHistory();
+    private final RingSettings settings;
+
+    /** The settings of the node, by the time from which they applied. */
+    private final NavigableMap<Duration, Tuning> tunings = new TreeMap<>();
+
+    private List<Token> tokens;
+    private NodeDisk disk;
+    private Mode mode = Mode.STARTING;
+    private int starts;
+    private @Nullable ActorRef<Node.Command> process;
+    private @Nullable RingOperation operation;
+    private @Nullable NodeId replaced;
+    private @Nullable Request unfinishedJoin;
+    private Optional<Boolean> resetBootstrapProgress = Optional.empty();
+    private @Nullable Runnable pause;
+    private @Nullable CqlClient cql;
+    private boolean startsAgain;
+    private boolean isMember;
+    private boolean hasJoined;
+    private boolean hasBeenNormal;
+    private boolean isOpenToClients = true;
+    private boolean isSettled = true;
+    private boolean isEvicted;
+    private boolean hasLostDisk;
+    private Duration clockAhead = Duration.ZERO;
+    private Optional<Duration> clockSetAt = Optional.empty();
+    private StartupLog startupLog = StartupLog.discarding();
+
+    RingNode(
+            RunningRing ring,
+            NodeId id,
+            Location location,
+            List<Token> tokens,
+            NodeDisk disk,
+            NodeCpu cpu,
+            RingSettings settings) {
+        this.settings = settings;
+        this.cpu = cpu;
+        this.ring = ring;
+        this.id = id;
+
+        this.location = location;
+        this.tokens = List.copyOf(tokens);
+        this.disk = disk;
+        tunings.put(Duration.ZERO, ring.settings().tuning());
+    }
+
+    /** {@return the node's name} */
+    public NodeId id() {
+        return id;
+    }
+
+    /** {@return the node's datacenter and rack} */
+    public Location location() {
+        return location;
+    }
+
+    /** {@return the tokens that the node owns or will bootstrap with} */
+    public List<Token> tokens() {
+        return tokens;
+    }
+
+    /** {@return the node's current disk} */
+    @API(status = API.Status.INTERNAL)
+    public NodeDisk disk() {
+        return disk;
+    }
+
+    /** {@return the bytes of data on the node's disk} */
+    public long diskBytes() {
+        return disk().bytes();
+    }
+
+    /** {@return the last operation mode that the node reported, even if it has crashed since} */
+    public Mode mode() {
+        return mode;
+    }
+
+    /** {@return whether the node's process is running} A paused node counts as running. */
+    public boolean isRunning() {
+        return process != null;
+    }
+
+    /** {@return whether the node's process terminated by itself and is about to be restarted automatically} */
+    @API(status = API.Status.INTERNAL)
+    public boolean startsAgain() {
+        return startsAgain;
+    }
+
+    void startsAgain(boolean soon) {
+        startsAgain = soon;
+    }
+
+    /**
+     * Starts a bootstrap, which streams the node's data and joins the ring. A failed bootstrap resumes where it
+     * stopped.
+     *
+     * @throws IllegalStateException if the node is not running
+     */
+    public RingOperation bootstrap() {
+        replaced = null;
+        return operate(new Bootstrap(id, location, tokens));
+    }
+
+    /**
+     * Starts replacing a dead member: this node takes over its tokens and streams its data. A failed replacement
+     * resumes where it stopped. A node that lost its disk can replace itself.
+     *
+     * @param dead the name of the dead member
+     * @throws IllegalArgumentException if the ring has no node with that name
+     * @throws IllegalStateException if this node is not running
+     */
+    public RingOperation replace(String dead) {
+        replaced = new NodeId(dead);
+        tokens = ring.node(replaced).tokens();
+        return operate(new Replace(id, replaced, location));
+    }
+
+    /**
+     * Resumes the last bootstrap, replacement or decommission where it stopped. Profiles 0.6 and 2.1 stream all ranges
+     * again, and profile 5.0 refuses to resume a join. If a restart has already repeated the join, this method returns
+     * that attempt.
+     *
+     * @throws IllegalStateException if the node is not running
+     */
+    public RingOperation resumeOperation() {
+        if (mode == Mode.LEAVING) {
+            return decommission();
+        }
+        return replaced == null ? bootstrap() : replace(replaced.value());
+    }
+
+    /**
+     * Starts a decommission, as {@code nodetool decommission} does. A failed decommission resumes where it stopped.
+     *
+     * @throws IllegalStateException if the node is not running
+     */
+    public RingOperation decommission() {
+        return decommission(false);
+    }
+
+    /**
+     * Starts a decommission, optionally forced.
+     *
+     * @param force whether to leave even if fewer nodes than the replication factor remain
+     * @throws IllegalStateException if the node is not running
+     */
+    public RingOperation decommission(boolean force) {
+        return operate(new Decommission(id, force));
+    }
+
+    /**
+     * Starts removing a dead member, as {@code nodetool removenode} does. The operation completes when the member's
+     * ranges have been re-replicated.
+     *
+     * @throws IllegalStateException if this node is not running
+     */
+    public RingOperation remove(NodeId dead) {
+        return operate(new RemoveNode(dead));
+    }
+
+    /**
+     * Starts removing a dead member, as {@link #remove(NodeId)} does.
+     *
+     * @param dead the name of the member to remove
+     * @throws IllegalArgumentException if the ring has no node with that name
+     * @throws IllegalStateException if this node is not running
+     */
+    public RingOperation remove(String dead) {
+        return remove(ring.node(dead).id());
+    }
+
+    /**
+     * Starts a full repair of all ranges of the node, as {@code nodetool repair -full} does.
+     *
+     * @throws IllegalStateException if the node is not running
+     */
+    public RingOperation repair() {
+        return operate(new Repair(id, RepairOptions.ALL));
+    }
+
+    /**
+     * Starts any operation on this node.
+     *
+     * @throws IllegalStateException if the node is not running
+     */
+    public RingOperation operate(Request request) {
+        return ring.route(run -> run.operate(this, request), () -> ring.operate(this, request));
+    }
+
+    /**
+     * Forces the removal that this node coordinates to complete without waiting for streaming, as {@code nodetool
+     * removenode force} does.
+     *
+     * @throws IllegalStateException if the node is not running
+     */
+    public void forceRemoval() {
+        var running = process();
+        var dead = operation().map(RingOperation::node).orElse(id);
+        ring.perform(
+                run -> run.step("do: remove, force: true, node: " + YamlText.quoted(dead.value())),
+                () -> running.tell(new Node.ForceRemoval()));
+    }
+
+    /**
+     * Sends a write with this node as the coordinator. Only rings with real rows store the data.
+     *
+     * @throws IllegalStateException if the node is not running
+     */
+    @API(status = API.Status.INTERNAL)
+    public ClientRequest<WriteOutcome> write(Mutation mutation, ConsistencyLevel level) {
+        return ring.request(this, WriteOutcome.class, replyTo -> new ClientCommand.Write(mutation, level, replyTo));
+    }
+
+    /**
+     * Sends a read with this node as the coordinator.
+     *
+     * @param query the partition to read
+     * @throws IllegalStateException if the node is not running
+     */
+    @API(status = API.Status.INTERNAL)
+    public ClientRequest<ReadOutcome> read(PartitionQuery query, ConsistencyLevel level) {
+        return ring.request(this, ReadOutcome.class, replyTo -> new ClientCommand.Read(query, level, replyTo));
+    }
+
+    /**
+     * Sends the node any command that has exactly one reply.
+     *
+     * @param request creates the command from the reply address
+     * @throws IllegalStateException if the node is not running
+     */
+    public <T> ClientRequest<T> ask(Class<T> outcome, Function<ActorRef<? super T>, Node.Command> request) {
+        return ring.request(this, outcome, request);
+    }
+
+    /**
+     * Deletes the data of ranges that the node no longer replicates, as {@code nodetool cleanup} does. Runs the
+     * simulation until the cleanup ends, for at most one day of virtual time.
+     *
+     * @throws IllegalStateException if the node is not running, or the cleanup does not complete
+     */
+    public void cleanUp() {
+        ring.cleanUp(this);
+    }
+
+    /**
+     * Pauses the process, as a long GC pause does, until {@link #resume} or {@link #crash}. Messages to and from the
+     * node are held back.
+     *
+     * @return the fault, whose end resumes the node
+     * @throws IllegalStateException if the node is already paused, or is not running
+     */
+    public InjectedFault pause() {
+        process();
+        if (pause != null) {
+            throw new IllegalStateException(id + " is already paused");
+        }
+        return ring.route(run -> run.step(fault("pause")), () -> {
+            var own = ring.pause(this);
+            setPause(own);
+            return ring.endingWith(() -> {
+                if (own.equals(pause)) {
+                    resume();
+                }
+            });
+        });
+    }
+
+    /** {@return whether the node is paused} */
+    public boolean isPaused() {
+        return pause != null;
+    }
+
+    /** Resumes a paused node, and delivers the messages that were held back. Does nothing if the node is not paused. */
+    public void resume() {
+        ring.perform(run -> run.clear("pause", id), this::endPause);
+    }
+
+    private void endPause() {
+        if (pause != null) {
+            pause.run();
+            setPause(null);
+        }
+    }
+
+    private void setPause(@Nullable Runnable resume) {
+        for (var node : sharingProcess()) {
+            node.pause = resume;
+            ring.onProcessChanged(node);
+        }
+    }
+
+    /**
+     * Skews the node's wall clock by a constant offset, which survives restarts.
+     *
+     * @param ahead the offset from the simulation's clock; negative if the node is behind, zero to clear the skew
+     */
+    public void setClock(Duration ahead) {
+        ring.perform(
+                run -> {
+                    run.clear("wrong-clock", id);
+                    if (!ahead.isZero()) {
+                        run.step(fault("wrong-clock")
+                                + (ahead.isNegative() ? ", behind: " : ", ahead: ")
+                                + Units.formatDuration(ahead.abs()));
+                    }
+                },
+                () -> skewClock(ahead));
+    }
+
+    private void skewClock(Duration ahead) {
+        for (var node : sharingProcess()) {
+            node.clockAhead = ahead;
+            node.clockSetAt = Optional.of(ring.now());
+        }
+        if (process != null) {
+            ring.deployment().setClock(this);
+        }
+    }
+
+    public boolean hadRightClockSince(Duration time) {
+        return clockAhead.isZero()
+                && clockSetAt.filter(set -> set.compareTo(time) >= 0).isEmpty();
+    }
+
+    /** Returns the offset of the node's wall clock. */
+    public Duration clockAhead() {
+        return clockAhead;
+    }
+
+    /**
+     * Kills the process immediately, as a power loss does. Data that was not fsynced is lost, and the node's running
+     * operations fail.
+     *
+     * @return the fault, whose end restarts the node
+     * @throws IllegalStateException if the node is not running
+     */
+    public InjectedFault crash() {
+        process();
+        return ring.route(run -> run.step(fault("crash")), () -> stop(Shutdown.POWER_LOSS));
+    }
+
+    /**
+     * Ends the process of a running node.
+     *
+     * @return the fault, whose end restarts the node
+     */
+    @API(status = API.Status.INTERNAL)
+    public InjectedFault stop(Shutdown shutdown) {
+        startsAgain = false;
+        resume();
+        ring.crash(this, shutdown);
+        int crashed = starts;
+        return ring.endingWith(() -> {
+            if (starts == crashed) {
+                ring.spawn(this);
+            }
+        });
+    }
+
+    /** {@return the nodes of this node's process, including this node} They start, pause and stop together. */
+    @API(status = API.Status.INTERNAL)
+    public List<RingNode> sharingProcess() {
+        return ring.deployment().sharingProcess(this);
+    }
+
+    /** {@return the whole host that runs the node, or empty if the ring has no hosts} */
+    @API(status = API.Status.INTERNAL)
+    public Optional<SimulatedHost> host() {
+        return ring.deployment() instanceof WholeHosts hosts ? Optional.of(hosts.hostOf(this)) : Optional.empty();
+    }
+
+    /** {@return an open connection for CQL statements} On a host it uses the native protocol. */
+    @API(status = API.Status.INTERNAL)
+    public CqlClient cql() {
+        if (cql == null || cql.isClosed()) {
+            cql = host().<CqlClient>map(host -> new CqlSocket(ring.system(), host.cqlAddress(this)))
+                    .orElseGet(() -> new DirectCqlClient(ring, this));
+        }
+        return cql;
+    }
+
+    /** Returns whether the node has been a member since its process started. */
+    boolean hasBeenNormal() {
+        return hasBeenNormal;
+    }
+
+    /**
+     * Replaces the node's disk with an empty one.
+     *
+     * @throws IllegalStateException if the node is running
+     */
+    public void loseDisk() {
+        if (isRunning()) {
+            throw new IllegalStateException(id + " is running; crash it first");
+        }
+        ring.deployment().erase(this);
+        ring.directly(() -> sharingProcess().forEach(node -> {
+            node.disk = ring.emptyDisk(node.id, node.location);
+            node.hasLostDisk = true;
+        }));
+    }
+
+    /** Returns whether the node has lost its disk, and has not become a serving member since. */
+    public boolean hasLostDisk() {
+        return hasLostDisk;
+    }
+
+    /** Returns whether the node's disk holds a complete snapshot of that name. */
+    @API(status = API.Status.INTERNAL)
+    public boolean hasSnapshot(String name) {
+        return disk instanceof RowsNodeDisk rows && rows.snapshot(name).isPresent();
+    }
+
+    /**
+     * Starts the process again from the data on its disk. In a Cassandra profile, an unfinished join begins again.
+     *
+     * @throws IllegalStateException if the node is already running
+     */
+    public void restart() {
+        if (isRunning()) {
+            throw new IllegalStateException(id + " is already running");
+        }
+        ring.perform(run -> run.step("do: start, node: " + YamlText.quoted(id.value())), () -> ring.start(this));
+    }
+
+    /**
+     * Starts an orderly restart: the node stops accepting clients, drains, stops, and starts again. The operation
+     * completes when the node {@linkplain #isUp is up}. It is refused if the node is not a member, or runs another operation.
+     *
+     * @param downtime the virtual time between the stop and the start of the process
+     * @return the running operation
+     * @throws IllegalArgumentException if the downtime is negative
+     * @throws IllegalStateException if the node is not running
+     */
+    public RingOperation drainAndRestart(Duration downtime) {
+        if (downtime.isNegative()) {
+            throw new IllegalArgumentException(
+                    "the downtime must not be negative, but is " + Amounts.duration(downtime));
+        }
+        process();
+        return ring.route(run -> run.restart(this, downtime), () -> ring.restart(this, downtime));
+    }
+
+    /** {@return the node's current or most recent operation, or empty if it has had none} */
+    public Optional<RingOperation> operation() {
+        return Optional.ofNullable(operation);
+    }
+
+    /**
+     * Applies the {@linkplain SettingTable#changeableAtRunTime changeable} settings of a tuning until the process ends.
+     *
+     * @throws IllegalStateException if the node is not running
+     */
+    @API(status = API.Status.INTERNAL)
+    public void reconfigure(Tuning changed) {
+        var throttles = new Streamer.SetThroughput(changed.streaming().throughput());
+        process()
+                .tell(new Node.Reconfigure(
+                        changed.requests(),
+                        throttles,
+                        changed.engine().compaction().throughput()));
+        tunings.put(ring.now(), changed);
+    }
+
+    /** Records that the node's next start uses the configured settings. */
+    void resetTuning() {
+        if (!tuningAt(ring.now()).equals(ring.settings().tuning())) {
+            tunings.put(ring.now(), ring.settings().tuning());
+        }
+    }
+
+    /** {@return the settings that applied at a time of the run} */
+    @API(status = API.Status.INTERNAL)
+    public Tuning tuningAt(Duration time) {
+        return requireNonNull(tunings.floorEntry(time)).getValue();
+    }
+
+    /** {@return the settings that applied during a period, each by the time from which it applied} */
+    @API(status = API.Status.INTERNAL)
+    public NavigableMap<Duration, Tuning> tunings(Duration from, Duration until) {
+        return Collections.unmodifiableNavigableMap(tunings.subMap(tunings.floorKey(from), true, until, true));
+    }
+
+    @Override
+    public String toString() {
+        return id.toString();
+    }
+
+    NodeCpu cpu() {
+        return cpu;
+    }
+
+    /** Returns the store of a new process, behind this node's CPU. */
+    Behavior<LocalStore.Command> running(Behavior<LocalStore.Command> store) {
+        return cpu.running(
+                store, discard -> discards.add(ring.now(), discard, sizedDisk().store()));
+    }
+
+    public DiscardHistory discards() {
+        return discards;
+    }
+
+    /** Returns the configured settings, with the node's own hardware. */
+    RingSettings settings() {
+        return settings;
+    }
+
+    public SizedDisk sizedDisk() {
+        return (disk instanceof RowsNodeDisk rows ? rows.sized() : (SizedNodeDisk) disk).disk();
+    }
+
+    /** {@return the nanoseconds during which the running process had work pending on its CPU, plus those on its disk} */
+    @API(status = API.Status.INTERNAL)
+    public long busyNanos() {
+        return cpu.busyNanos() + disk.busyNanos();
+    }
+
+    /**
+     * {@return the cumulative service time that was asked of a resource, in nanoseconds} It grows faster than the clock
+     * under overload.
+     */
+    @API(status = API.Status.INTERNAL)
+    public long demandNanos(NodeResource resource) {
+        long now = ring.simulation().clock().nanos();
+        return switch (resource) {
+            case CPU -> cpu.queue().demandNanos(now);
+            case DISK -> sizedDisk().queue().resource().demandNanos(now);
+            case NETWORK_IN -> ring.network().demandNanos(id, false);
+            case NETWORK_OUT -> ring.network().demandNanos(id, true);
+        };
+    }
+
+    /** {@return the size of a backlog, or 0 while the node is not running} */
+    @API(status = API.Status.INTERNAL)
+    public long backlog(NodeBacklog backlog) {
+        if (!isRunning()) {
+            return 0;
+        }
+        return switch (backlog) {
+            case COMPACTION_BACKLOG -> ring.traffic().compactionBacklog(id);
+            case PENDING_HINTS ->
+                ring.traffic().pendingHints(id) + ring.requests().pendingHints(id);
+        };
+    }
+
+    public ActorRef<Node.Command> process() {
+        var running = process;
+        if (running == null) {
+            throw new IllegalStateException(id + " is not running");
+        }
+        return running;
+    }
+
+    /** {@return the number of times the process has been started} */
+    public int starts() {
+        return starts;
+    }
+
+    String nextProcessName() {
+        starts++;
+        startupLog = ring.hasHosts()
+                ? StartupLog.discarding()
+                : StartupLog.begin(id, ring.simulation().clock(), ring::onStartupStep);
+        peersUp = NodeSet.EMPTY;
+        isOpenToClients = true;
+        isSettled = !hasJoined || ring.hasHosts();
+        hasBeenNormal = false;
+        return URLEncoder.encode(id.value(), StandardCharsets.UTF_8) + "-" + starts; // a valid actor name
+    }
+
+    /** Returns the log of the node's latest start. */
+    StartupLog startupLog() {
+        return startupLog;
+    }
+
+    Launch.TokenOrigin tokenOrigin() {
+        return ring.tokenOrigin(id);
+    }
+
+    private void reportClientServer(String detail) {
+        if (acceptsClients()) {
+            startupLog.ended(StartupLog.Step.CLIENT_SERVER, detail);
+        }
+    }
+
+    void started(ActorRef<Node.Command> started) {
+        process = started;
+        ring.deployment().setClock(this);
+        ring.started(this);
+        ring.onProcessChanged(this);
+    }
+
+    void stopped() {
+        process = null;
+        resetTuning();
+        if (cql != null) {
+            cql.close("the node has stopped"); // after a power loss, only a driver's heartbeat would notice
+        }
+        ring.onProcessChanged(this);
+    }
+
+    void become(Mode next) {
+        if (mode == Mode.STARTING && next != Mode.STARTING && !isSettled) {
+            pollGossip(SETTLE_WAIT, SETTLE_POLLS + 1);
+        }
+        mode = next;
+        hasJoined |= next == Mode.NORMAL;
+        unfinishedJoin = next == Mode.NORMAL ? null : unfinishedJoin;
+        hasBeenNormal |= next == Mode.NORMAL;
+        hasLostDisk &= next != Mode.NORMAL;
+        isMember = next == Mode.NORMAL || (isMember && !next.hasLeft());
+        isEvicted &= next != Mode.JOINING;
+        reportClientServer("accepts simulated clients");
+    }
+
+    private void pollGossip(Duration delay, int pollsLeft) {
+        int start = starts;
+        int peers = peersUp.size();
+        ring.simulation().events().schedule(delay.toNanos(), () -> {
+            if (starts == start) {
+                int left = peersUp.size() == peers ? pollsLeft - 1 : SETTLE_POLLS;
+                isSettled = left == 0;
+                reportClientServer("accepts simulated clients, after waiting for gossip to settle");
+                if (!isSettled) {
+                    pollGossip(SETTLE_POLL, left);
+                }
+            }
+        });
+    }
+
+    void onMembershipEvent(Membership.Event event) {
+        if (event instanceof Membership.PeersUp up) {
+            peersUp = peersUp.with(up.peers());
+        } else if (event instanceof Membership.PeersDown down) {
+            peersUp = peersUp.without(down.peers());
+        }
+    }
+
+    void openToClients(boolean isOpen) {
+        isOpenToClients = isOpen;
+    }
+
+    private boolean isServing() {
+        return isRunning() && NodeTimelines.Role.of(mode) == NodeTimelines.Role.SERVING;
+    }
+
+    /** {@return whether workloads use the node as a coordinator} After a restart, gossip must settle first. */
+    public boolean acceptsClients() {
+        return isServing() && isOpenToClients && isSettled;
+    }
+
+    /** {@return whether the node accepts clients, and every other running member marks it up} */
+    public boolean isUp() {
+        return acceptsClients() && !isPaused() && !anyObserver(peer -> !peer.peersUp.contains(id));
+    }
+
+    /**
+     * {@return whether every other running member marks the node down}
+     *
+     * @param ignored the members whose marks do not count; if no member remains, the node must have stopped
+     */
+    @API(status = API.Status.INTERNAL)
+    public boolean isDown(Collection<NodeId> ignored) {
+        return !anyObserver(peer -> peer.peersUp.contains(id) && !ignored.contains(peer.id))
+                && (!isRunning() || anyObserver(peer -> !ignored.contains(peer.id)));
+    }
+
+    /** Tests the other running members. A step's condition asks after every turn, so the last match is tried first. */
+    private boolean anyObserver(Predicate<RingNode> test) {
+        Predicate<RingNode> matches = peer ->
+                !peer.id.equals(id) && peer.isServing() && peer.isPresent() && !peer.isPaused() && test.test(peer);
+        lastObserver = lastObserver
+                .filter(matches)
+                .or(() -> ring.nodes().stream().filter(matches).findFirst());
+        return lastObserver.isPresent();
+    }
+
+    /** {@return whether the node has not been decommissioned, removed or replaced} */
+    @API(status = API.Status.INTERNAL)
+    public boolean isPresent() {
+        return !isEvicted && mode != Mode.DECOMMISSIONED;
+    }
+
+    /** {@return whether the node has joined and not left, even if it is down or drained} */
+    @API(status = API.Status.INTERNAL)
+    public boolean ownsTokens() {
+        return hasJoined && isPresent();
+    }
+
+    /** Records the tokens that the node owns or will bootstrap with. */
+    @API(status = API.Status.INTERNAL)
+    public void setTokens(List<Token> own) {
+        tokens = List.copyOf(own);
+    }
+
+    /** {@return whether the node's attempt to join has ended, and no peer sees its tokens any more} */
+    @API(status = API.Status.INTERNAL)
+    public boolean hasAbandonedJoin() {
+        return !hasJoined
+                && operation().filter(RingOperation::isDone).isPresent()
+                && (mode != Mode.JOINING || !isRunning());
+    }
+
+    public boolean isMember() {
+        return isMember && !isEvicted;
+    }
+
+    /** Records that the node has been removed or replaced, which the node itself may never learn. */
+    void evict() {
+        isMember = false;
+        isEvicted = true;
+    }
+
+    private String fault(String kind) {
+        return "fault: " + kind + ", node: " + YamlText.quoted(id.value());
+    }
+
+    void operating(RingOperation next) {
+        operation = next;
+    }
+
+    void joining(Request request) {
+        unfinishedJoin = request;
+    }
+
+    /** {@return the bootstrap or replacement that the node has been started for, until the node has completed it} */
+    @API(status = API.Status.INTERNAL)
+    public Optional<Request> unfinishedJoin() {
+        return Optional.ofNullable(unfinishedJoin);
+    }
+
+    /** Sets {@code cassandra.reset_bootstrap_progress} for all later starts of the node. */
+    @API(status = API.Status.INTERNAL)
+    public void setResetBootstrapProgress(boolean reset) {
+        resetBootstrapProgress = Optional.of(reset);
+    }
+
+    Optional<Boolean> resetBootstrapProgress() {
+        return resetBootstrapProgress;
+    }
+
+    /** {@return whether a cleanup is rewriting an SSTable of a size-only table} */
+    @API(status = API.Status.INTERNAL)
+    public boolean isCleaning() {
+        return sizedDisk().isCleaning();
+    }
+}

@@ -1,0 +1,73 @@
+package io.ringsim.deployment;
+
+import io.ringsim.metadata.MetadataStep;
+import io.ringsim.metadata.SavedMetadata;
+import io.ringsim.node.Node;
+import io.ringsim.ring.NodeId;
+import io.ringsim.spi.Membership;
+import io.ringsim.spi.StartupLog;
+import java.time.Duration;
+import org.apiguardian.api.API;
+
+/**
+ * Receives the events of a simulated ring's nodes as they occur, on the thread that runs the ring. A listener may
+ * inspect the ring, but must not advance the simulation.
+ */
+@FunctionalInterface
+public interface RingObserver {
+    /**
+     * Called when a node emits an event.
+     *
+     * @param now the ring's virtual time
+     */
+    void onEvent(Duration now, Node.Event event);
+
+    /**
+     * Called when a node receives a membership event about its peers. Does nothing by default.
+     *
+     * @param now the ring's virtual time
+     * @param node the node that received the event
+     */
+    @API(status = API.Status.INTERNAL)
+    default void onMembershipEvent(Duration now, NodeId node, Membership.Event event) {}
+
+    /**
+     * Called after a node's process has started, ended, been paused or resumed. Does nothing by default.
+     *
+     * @param now the ring's virtual time
+     */
+    @API(status = API.Status.INTERNAL)
+    default void onProcessChanged(Duration now, RingNode node) {}
+
+    /**
+     * Called when a node has ended a start-up step. Does nothing by default.
+     *
+     * @param step the step, whose time is that of the simulation's clock
+     */
+    @API(status = API.Status.INTERNAL)
+    default void onStartupStep(StartupLog.Entry step) {}
+
+    /**
+     * Called when an orderly restart reaches its next {@linkplain RingOperation#step step}.
+     *
+     * @param now the virtual time
+     */
+    @API(status = API.Status.INTERNAL)
+    default void onRestartStep(Duration now, RingOperation restart) {}
+
+    /** Called when a node begins an attempt to join that no caller has requested. */
+    @API(status = API.Status.INTERNAL)
+    default void onAutomaticOperation(Duration now, RingOperation operation) {}
+
+    /** Called before the process of a node ends by itself. It is started again. */
+    @API(status = API.Status.INTERNAL)
+    default void onProcessExit(Duration now, RingNode node, String reason) {}
+
+    /** Called when a coordinator stops waiting for a replica that has not responded to a read request. */
+    @API(status = API.Status.INTERNAL)
+    default void onReadExpired(NodeId coordinator, NodeId replica, Duration waited) {}
+
+    /** Called when a node has loaded, learned or fsynced an entry of the metadata log. */
+    @API(status = API.Status.INTERNAL)
+    default void onMetadata(Duration now, NodeId node, MetadataStep step, SavedMetadata state) {}
+}

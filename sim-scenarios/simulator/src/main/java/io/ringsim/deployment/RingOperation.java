@@ -1,0 +1,332 @@
+package io.ringsim.deployment;
+
+import io.ringsim.operation.Alter;
+import io.ringsim.operation.Operation;
+import io.ringsim.operation.Operation.Completed;
+import io.ringsim.operation.Operation.Outcome;
+import io.ringsim.operation.Operation.Refused;
+import io.ringsim.operation.OperationKind.Effect;
+import io.ringsim.operation.Repair;
+import io.ringsim.operation.RepairOptions;
+import io.ringsim.operation.Request;
+import io.ringsim.ring.NodeId;
+import io.ringsim.ring.Status;
+import java.time.Duration;
+import java.util.Optional;
+import org.apiguardian.api.API;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A handle to an operation requested from a node. It is updated as the simulation runs, and remains valid after the
+ * operation has ended. Not thread-safe.
+ *
+ * <p>In a {@code @RingTest}, an operation that does not complete fails the test, unless the test has seen that outcome
+ * through {@link #awaitFailure}, {@link #outcome}, {@link #isCompleted}, or an error of {@link #await} that it caught.
+ */
+public final class RingOperation {
+    private final RunningRing ring;
+    private final String name;
+    private final Optional<Request> request;
+    private final NodeId node;
+    private final Duration started;
+    private final StreamProgress progress = new StreamProgress();
+    private boolean wasInterrupted;
+    private boolean wasInspected;
+    private boolean isAutomatic;
+    private Optional<Throwable> thrown = Optional.empty();
+    private String step = "";
+    private Duration ended = Duration.ZERO;
+    private @Nullable Outcome outcome;
+
+    private RingOperation(RunningRing ring, String name, NodeId node, Optional<Request> request) {
+        this.ring = ring;
+        this.name = name;
+        this.node = node;
+        this.request = request;
+        this.started = ring.now();
+    }
+
+    static RingOperation of(RunningRing ring, Request request) {
+        return new RingOperation(ring, request.name(), request.node(), Optional.of(request));
+    }
+
+    static RingOperation automatic(RunningRing ring, Request request) {
+        var operation = of(ring, request);
+        operation.isAutomatic = true;
+        return operation;
+    }
+
+    /** {@return whether the node has begun the operation by itself} A host retries a join until it succeeds, and a
+     * Cassandra node repeats an unfinished join at each start. */
+    @API(status = API.Status.INTERNAL)
+    public boolean isAutomatic() {
+        return isAutomatic;
+    }
+
+    static RingOperation restartOf(RunningRing ring, NodeId node) {
+        return new RingOperation(ring, OrderlyRestart.NAME, node, Optional.empty());
+    }
+
+    /** {@return whether this is an orderly restart} */
+    @API(status = API.Status.INTERNAL)
+    public boolean isRestart() {
+        return name.equals(OrderlyRestart.NAME);
+    }
+
+    /**
+     * Creates an operation that was rejected before it reached a node.
+     *
+     * @return an operation that is already done
+     */
+    @API(status = API.Status.INTERNAL)
+    public static RingOperation refused(String name, NodeId node, RunningRing ring, String reason) {
+        var operation = new RingOperation(ring, name, node, Optional.empty());
+        operation.end(new Refused(reason), ring.now());
+        return operation;
+    }
+
+    /**
+     * Runs the simulation until the operation has completed. A scenario waits as long as the operation makes progress, and
+     * a standalone ring for one virtual day.
+     *
+     * @throws AssertionError if the operation fails, is refused, leaves data missing, or hangs
+     */
+    public void await() {
+        ring.waitFor(this + " to complete", this::isDone, Optional.empty());
+        requireSuccess();
+    }
+
+    /**
+     * Runs the simulation until the operation has completed.
+     *
+     * @param within the timeout, in virtual time from now
+     * @throws AssertionError if the operation fails, is refused, leaves data missing, or does not end in time
+     */
+    public void await(Duration within) {
+        ring.await(this + " to complete", this::isDone, within);
+        requireSuccess();
+    }
+
+    /**
+     * Runs the simulation until the operation has streamed at least a share of the bytes of its prepared sessions.
+     *
+     * @param percent the share, from 1 to 100
+     * @throws AssertionError if the operation fails, hangs, or completes without streaming
+     * @throws IllegalArgumentException if the share is out of range
+     */
+    public void awaitPercent(int percent) {
+        if (percent < 1 || percent > 100) {
+            throw new IllegalArgumentException("percent must be from 1 to 100, but is " + percent);
+        }
+        ring.waitFor(
+                this + " to stream " + percent + "%", () -> isDone() || progress.hasReached(percent), Optional.empty());
+        if (isDone()) {
+            requireSuccess();
+            if (progress.bytes() == 0) {
+                throw ring.failure(this + " completed without streaming, so it never reached " + percent + "%");
+            }
+        }
+    }
+
+    /**
+     * Runs the simulation until the operation has failed, has been refused, or has ended with data missing.
+     *
+     * @return the reason
+     * @throws AssertionError if the operation completes with all its data, or hangs
+     */
+    public String awaitFailure() {
+        ring.waitFor(this + " to fail", this::isDone, Optional.empty());
+        if (hasSucceeded()) {
+            throw ring.failure(this + " completed, but was expected to fail");
+        }
+        return outcome().orElseThrow().reason();
+    }
+
+    private boolean hasSucceeded() {
+        return outcome instanceof Completed completed && completed.missing().isEmpty();
+    }
+
+    private void requireSuccess() {
+        if (!hasSucceeded()) {
+            var summary = hasCompleted() ? " left data missing: " : isBegun() ? " failed: " : " was refused: ";
+            var error = ring.failure(this + summary + outcome().orElseThrow().reason());
+            thrown = Optional.of(error);
+            throw error;
+        }
+    }
+
+    /**
+     * {@return whether the test has seen the outcome, and did not fail by awaiting it}
+     *
+     * @param testFailure the exception that ended the test, if any
+     */
+    @API(status = API.Status.INTERNAL)
+    public boolean wasHandled(Optional<Throwable> testFailure) {
+        return wasInspected && (testFailure.isEmpty() || !testFailure.equals(thrown));
+    }
+
+    /** {@return the bytes that the operation's stream sessions have received so far} */
+    public long bytesReceived() {
+        return progress.received();
+    }
+
+    /** {@return the bytes that the operation's stream sessions have sent so far} */
+    public long bytesSent() {
+        return progress.bytes() - progress.received();
+    }
+
+    String describeWait() {
+        var open = progress.openSessions();
+        return this
+                + (step.isEmpty() ? " waits for its node to accept the request" : " is at step '" + step + "'")
+                + (open.isEmpty() ? "" : ", and waits for its streams with " + String.join(", ", open));
+    }
+
+    /** Returns the other node that this operation has removed or replaced. */
+    Optional<NodeId> evicted() {
+        return request.filter(any -> hasCompleted())
+                .flatMap(done -> done.isRunByAnotherNode()
+                        ? Optional.of(node)
+                        : done.dead().filter(dead -> !dead.equals(node)));
+    }
+
+    @Override
+    public String toString() {
+        return name + " " + node;
+    }
+
+    /** {@return the operation's name, as in {@link Request#name}} */
+    public String name() {
+        return name;
+    }
+
+    /** {@return whether the operation's request is of the given type} */
+    public boolean is(Class<? extends Request> kind) {
+        return request.filter(kind::isInstance).isPresent();
+    }
+
+    /** Returns the request, if the operation has one of that type. */
+    public <R extends Request> Optional<R> request(Class<R> kind) {
+        return request.filter(kind::isInstance).map(kind::cast);
+    }
+
+    /** {@return whether the operation has a request whose kind has the given effect} */
+    @API(status = API.Status.INTERNAL)
+    public boolean has(Effect effect) {
+        return request.filter(requested -> requested.kind().has(effect)).isPresent();
+    }
+
+    /** {@return whether the operation can change replica placement, which is true of all but repair, cleanup and flush} */
+    @API(status = API.Status.INTERNAL)
+    public boolean movesRanges() {
+        return !has(Effect.MAINTENANCE) && !isRestart();
+    }
+
+    /** {@return whether this is a completed repair of all the node's data} */
+    @API(status = API.Status.INTERNAL)
+    public boolean hasRepaired() {
+        return hasCompleted() && isFor(new Repair(node, RepairOptions.ALL));
+    }
+
+    /** {@return whether the operation's node has the given status once the operation has completed} */
+    @API(status = API.Status.INTERNAL)
+    public boolean leadsTo(Status status) {
+        return request.map(Request::statuses)
+                .filter(statuses -> !statuses.isEmpty() && statuses.get(statuses.size() - 1) == status)
+                .isPresent();
+    }
+
+    boolean isFor(Request other) {
+        return request.filter(other::equals).isPresent();
+    }
+
+    /** {@return the dead member that the operation replaces or removes, if any} */
+    public Optional<NodeId> dead() {
+        return request.flatMap(Request::dead);
+    }
+
+    /** {@return the node that the operation applies to} For a removal this is the dead node, not the coordinator. */
+    public NodeId node() {
+        return node;
+    }
+
+    /** {@return the virtual time at which the operation was requested} */
+    public Duration started() {
+        return started;
+    }
+
+    /** {@return the virtual time at which the operation ended, or empty while it is running} */
+    public Optional<Duration> ended() {
+        return outcome == null ? Optional.empty() : Optional.of(ended);
+    }
+
+    /** {@return whether the operation has ended, with any outcome} */
+    public boolean isDone() {
+        return outcome != null;
+    }
+
+    /** {@return whether the operation has not been refused, and so may have changed the ring} */
+    public boolean isBegun() {
+        return !(outcome instanceof Refused);
+    }
+
+    /**
+     * {@return whether the node that ran the operation stopped before the operation ended} Such an operation counts as
+     * failed, although it may already have changed the ring.
+     */
+    public boolean wasInterrupted() {
+        return wasInterrupted;
+    }
+
+    void markInterrupted() {
+        wasInterrupted = true;
+    }
+
+    /** {@return whether the operation has ended successfully} */
+    public boolean isCompleted() {
+        wasInspected |= ring.isCalledByTest() && isDone() && !hasCompleted();
+        return hasCompleted();
+    }
+
+    /** Like {@link #isCompleted}, for invariants: their calls do not count as an inspection by the test. */
+    public boolean hasCompleted() {
+        return outcome instanceof Completed;
+    }
+
+    /** {@return the outcome, or empty while the operation is running} */
+    public Optional<Outcome> outcome() {
+        wasInspected |= ring.isCalledByTest() && isDone();
+        return Optional.ofNullable(outcome);
+    }
+
+    /** {@return the description of the last step reached, or an empty string before the first step} */
+    public String step() {
+        return step;
+    }
+
+    /** {@return the live progress of the operation's streams} */
+    public StreamProgress progress() {
+        return progress;
+    }
+
+    void onEvent(Duration now, Operation.Event event) {
+        if (event instanceof Operation.Step reached) {
+            step = reached.text();
+        } else if (event instanceof Operation.Streaming streaming) {
+            progress.add(now, streaming.event());
+        }
+    }
+
+    void end(Outcome result, Duration now) {
+        outcome = result;
+        ended = now;
+    }
+
+    /** {@return whether the operation can affect a keyspace, which a change of another keyspace's replication cannot} */
+    @API(status = API.Status.INTERNAL)
+    public boolean concerns(String keyspace) {
+        return request.filter(any -> any instanceof Alter alter
+                        && !alter.keyspace().orElse(keyspace).equals(keyspace))
+                .isEmpty();
+    }
+}

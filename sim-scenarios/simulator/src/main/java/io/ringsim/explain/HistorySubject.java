@@ -1,0 +1,150 @@
+package io.ringsim.explain;
+
+import io.ringsim.data.Key;
+import io.ringsim.data.TableId;
+import io.ringsim.deployment.RunningRing;
+import io.ringsim.history.RunResult;
+import io.ringsim.input.BadInput;
+import io.ringsim.input.Suggestion;
+import io.ringsim.ring.Partitioner;
+import io.ringsim.ring.ReplicationStrategy;
+import io.ringsim.ring.Token;
+import io.ringsim.ring.TokenRange;
+import io.ringsim.ring.TokenRing;
+import io.ringsim.ring.movement.Transfer;
+import io.ringsim.trace.RunKeys;
+import io.ringsim.verdict.DataLocation;
+import io.ringsim.workload.Clients;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * The data whose history is recorded.
+ *
+ * @param key the key; empty if the table models only sizes
+ * @param range the observed range of a size-only table, or the key's range in the initial ring
+ */
+record HistorySubject(TableId table, Optional<Key> key, TokenRange range) {
+    private static final Pattern RANGE = Pattern.compile("\\s*(?:range )?\\((.*), ?(.*)],?\\s*");
+
+    /**
+     * Resolves the options of {@code ringsim explain}. An empty option takes its value from the run's offender.
+     *
+     * @throws BadInput if the run has no such table or key, or no offender that supplies a missing key
+     */
+    static HistorySubject of(RunningRing ring, RunResult run, String keyText, String tableText) {
+        var tables = tables(ring, tableText);
+        var offender = Offender.all(run)
+                .map(Offender::location)
+                .filter(location ->
+                        tables.stream().anyMatch(table -> table.toString().equals(location.table())))
+                .filter(location -> keyText.isEmpty() || keyText.equals(location.subject()))
+                .findFirst();
+        if (offender.isEmpty() && keyText.isEmpty()) {
+            throw BadInput.in(
+                    "--key",
+                    "no data check of this run names a key" + (tableText.isEmpty() ? "" : " of " + tableText)
+                            + ", so there is nothing to explain",
+                    "use for example --key " + example(ring, tables));
+        }
+        String text = offender.map(DataLocation::subject).orElse(keyText);
+        var candidates =
+                offender.map(location -> tables(ring, location.table())).orElse(tables);
+        var withRows =
+                candidates.stream().filter(table -> !ring.keys(table).isEmpty()).toList();
+        var sized =
+                candidates.stream().filter(table -> !withRows.contains(table)).toList();
+        return withRows.isEmpty() || (!sized.isEmpty() && RANGE.matcher(text).matches())
+                ? ofRange(ring, sized, text)
+                : ofKey(ring, withRows, text);
+    }
+
+    Token token() {
+        return key.map(Key::token).orElseGet(range::right);
+    }
+
+    boolean isIn(Transfer transfer) {
+        return transfer.keyspace().equals(table.keyspace())
+                && (key.isPresent()
+                        ? transfer.range().contains(token())
+                        : transfer.range().intersects(range));
+    }
+
+    /** Returns the location of the data in a ring. */
+    DataLocation in(TokenRing ring, ReplicationStrategy replication) {
+        var replicas = replication.replicas(ring, token());
+        return key.map(found -> DataLocation.of(table, found, ring, replicas))
+                .orElseGet(() -> DataLocation.of(table, range, replicas));
+    }
+
+    private static List<TableId> tables(RunningRing ring, String text) {
+        var design = ring.design();
+        var declared = design.keyspaces().stream().flatMap(keyspace -> design.tablesOf(keyspace.name()).stream());
+        var all = Stream.concat(declared, ring.workloadTables().stream())
+                .distinct()
+                .toList();
+        var named = all.stream()
+                .filter(table -> text.isEmpty() || text.equals(table.toString()) || text.equals(table.table()))
+                .toList();
+        if (all.isEmpty()) {
+            throw BadInput.in(
+                    "RUN", "this run has no tables, so there is nothing to explain", "use a scenario with tables");
+        }
+        if (named.isEmpty()) {
+            throw BadInput.in(
+                    "--table",
+                    "this run has no table " + text,
+                    Suggestion.remedy(text, all.stream().map(TableId::toString).toList()));
+        }
+        return named;
+    }
+
+    private static String example(RunningRing ring, List<TableId> tables) {
+        return tables.stream()
+                .flatMap(table -> ring.keys(table).stream())
+                .findFirst()
+                .map(Clients::name)
+                .orElseGet(() -> "'" + ring.design().ring().ranges().get(0) + "'");
+    }
+
+    private static HistorySubject ofKey(RunningRing ring, List<TableId> tables, String text) {
+        var key = RunKeys.of(ring).parse(text);
+        var having =
+                tables.stream().filter(table -> ring.keys(table).contains(key)).toList();
+        if (having.isEmpty()) {
+            throw BadInput.in("--table", "key " + Clients.name(key) + " is not in " + tables.get(0), "omit --table");
+        }
+        return new HistorySubject(
+                only(having), Optional.of(key), ring.design().ring().primaryRange(key.token()));
+    }
+
+    private static HistorySubject ofRange(RunningRing ring, List<TableId> tables, String text) {
+        var partitioner = ring.design().partitioner();
+        var ends = RANGE.matcher(text);
+        TokenRange range;
+        try {
+            range = ends.matches()
+                    ? new TokenRange(token(partitioner, ends.group(1)), token(partitioner, ends.group(2)))
+                    : ring.design().ring().primaryRange(token(partitioner, text));
+        } catch (IllegalArgumentException notAToken) {
+            throw BadInput.in(
+                    "--key",
+                    "'" + text + "' is neither a token nor a range, and the tables of this run model only sizes",
+                    "use for example --key " + example(ring, tables));
+        }
+        return new HistorySubject(only(tables), Optional.empty(), range);
+    }
+
+    private static Token token(Partitioner partitioner, String text) {
+        return text.equals(partitioner.minimum().toString()) ? partitioner.minimum() : partitioner.parse(text);
+    }
+
+    private static TableId only(List<TableId> tables) {
+        if (tables.size() > 1) {
+            throw BadInput.in("--table", "several tables match: " + tables, "use for example --table " + tables.get(0));
+        }
+        return tables.get(0);
+    }
+}

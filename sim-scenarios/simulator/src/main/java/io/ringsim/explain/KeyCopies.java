@@ -1,0 +1,257 @@
+package io.ringsim.explain;
+
+import io.ringsim.client.ConditionalOutcome;
+import io.ringsim.client.ReadOutcome;
+import io.ringsim.client.RequestListener;
+import io.ringsim.client.WriteOutcome;
+import io.ringsim.coordinator.Coordinator;
+import io.ringsim.coordinator.KeyRequests;
+import io.ringsim.data.Bytes;
+import io.ringsim.data.ComparatorType;
+import io.ringsim.data.Key;
+import io.ringsim.data.Partition;
+import io.ringsim.data.Position;
+import io.ringsim.data.RangePage;
+import io.ringsim.data.RangeQuery;
+import io.ringsim.data.Slice;
+import io.ringsim.data.TableId;
+import io.ringsim.explain.KeyHistory.Kind;
+import io.ringsim.hardware.DiskObserver;
+import io.ringsim.network.Channel;
+import io.ringsim.network.WireMessage;
+import io.ringsim.network.simulated.NetworkObserver;
+import io.ringsim.ring.NodeId;
+import io.ringsim.ring.ReplicationStrategy;
+import io.ringsim.storage.ReceiveId;
+import io.ringsim.storage.disk.SimulatedDisk;
+import io.ringsim.storage.engine.StorageEngine;
+import io.ringsim.storage.sized.SizedStore;
+import io.ringsim.workload.StoredValues;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+
+/** Records the requests and messages for one key, and passes the events of each node's disk to its {@link KeyCopy}. */
+final class KeyCopies implements DiskObserver, NetworkObserver, KeyRequests.Listener {
+    private record InFlight(NodeId to, WireMessage message, HistoryDraft.Line line, String detail) {}
+
+    private record Missed(NodeId coordinator, NodeId replica, Partition update, HistoryDraft.Line line) {}
+
+    private final TableId table;
+    private final Key key;
+    private final HistoryDraft draft;
+    private final RangeStreams streams;
+    private final Supplier<ReplicationStrategy> replication;
+    private final KeyRequests requests;
+    private final Map<NodeId, KeyCopy> copies = new TreeMap<>();
+    private final List<InFlight> inFlight = new ArrayList<>();
+    private final List<Missed> unhinted = new ArrayList<>();
+
+    /** The rows that the key has had. A range read of other rows says nothing about the key. */
+    private final SortedSet<Bytes> rows = new TreeSet<>();
+
+    KeyCopies(
+            TableId table,
+            Key key,
+            HistoryDraft draft,
+            RangeStreams streams,
+            Supplier<ReplicationStrategy> replication) {
+        this.table = table;
+        this.key = key;
+        this.draft = draft;
+        this.streams = streams;
+        this.replication = replication;
+        this.requests = new KeyRequests(table, key, this);
+    }
+
+    KeyRequests requests() {
+        return requests;
+    }
+
+    private KeyCopy copy(NodeId node) {
+        return copies.computeIfAbsent(node, any -> new KeyCopy(node, table, key, draft, streams, this));
+    }
+
+    void rememberRows(Partition version) {
+        version.rows().forEach(row -> rows.add(row.clustering()));
+    }
+
+    /** Returns the key's data in a replica's page, or empty if the page does not cover the key. */
+    Optional<Partition> inPage(RangeQuery query, RangePage page) {
+        return isSelectedBy(query)
+                ? requests.inPage(page.partitions(), page.end().map(query::from))
+                : Optional.empty();
+    }
+
+    @Override
+    public boolean isSelectedBy(RangeQuery query) {
+        return query.table().named().equals(table)
+                && query.candidates().isEmpty()
+                && query.remainingRanges().stream()
+                        .anyMatch(part -> part.contains(key.token())
+                                && query.after()
+                                        .filter(end -> part.contains(end.key().token()) && isPast(end))
+                                        .isEmpty())
+                && query.slices().stream().anyMatch(this::hasRowIn);
+    }
+
+    private boolean isPast(RangeQuery.PagingPosition end) {
+        return end.key().equals(key) ? end.clustering().isEmpty() : end.key().compareTo(key) > 0;
+    }
+
+    private boolean hasRowIn(Slice slice) {
+        return rows.stream()
+                .map(Position::of)
+                .anyMatch(row -> slice.from().compareTo(row, ComparatorType.BYTES) < 0
+                        && row.compareTo(slice.to(), ComparatorType.BYTES) < 0);
+    }
+
+    @Override
+    public void opened(NodeId node, StorageEngine engine, SimulatedDisk disk) {
+        copy(node).opened(engine, disk);
+    }
+
+    @Override
+    public void loaded(NodeId node, SizedStore store) {
+        // Size-only tables on the same disk have no keys.
+    }
+
+    @Override
+    public void resized(NodeId node, SizedStore store, Optional<ReceiveId> received) {
+        // Size-only tables on the same disk have no keys.
+    }
+
+    @Override
+    public void crashed(NodeId node) {
+        copy(node).crashed();
+    }
+
+    @Override
+    public void erased(NodeId node) {
+        copy(node).erased();
+    }
+
+    @Override
+    public void requested(
+            NodeId coordinator, String request, Optional<Partition> update, Coordinator.RingSnapshot ring) {
+        var natural = replication.get().replicas(ring.view().ring(), key.token());
+        String replicas = ring.view().writeTargets(replication.get(), key.token()).stream()
+                .map(node -> node
+                        + (natural.contains(node) ? "" : " (pending)")
+                        + (node.equals(coordinator) || ring.up().contains(node) ? "" : " (down)"))
+                .collect(Collectors.joining(", "));
+        draft.add(coordinator, Kind.REQUESTED, update, request + "; replicas " + replicas);
+    }
+
+    @Override
+    public void answered(
+            NodeId coordinator, String request, RequestListener.Outcome outcome, Optional<Partition> data) {
+        draft.add(coordinator, Kind.ANSWERED, data, request + describe(outcome));
+    }
+
+    private static String describe(RequestListener.Outcome outcome) {
+        if (outcome instanceof WriteOutcome.Written written) {
+            return " succeeded" + nodes(", acknowledged by ", written.replicas());
+        } else if (outcome instanceof ReadOutcome.Found found) {
+            return " succeeded" + nodes(", from ", found.replicas());
+        } else if (outcome instanceof ReadOutcome.Page page) {
+            return " succeeded" + nodes(", from ", page.replicas());
+        } else if (outcome instanceof ConditionalOutcome.Decided decided) {
+            return decided.applied() ? " was applied to this value" : " was not applied to this value";
+        }
+        return " failed: " + outcome;
+    }
+
+    private static String nodes(String prefix, List<NodeId> nodes) {
+        return nodes.isEmpty() ? "" : nodes.stream().map(NodeId::value).collect(Collectors.joining(", ", prefix, ""));
+    }
+
+    @Override
+    public void sent(NodeId from, NodeId to, Channel<?> channel, WireMessage message) {
+        requests.onSent(from, to, message);
+    }
+
+    @Override
+    public void sent(NodeId from, NodeId to, WireMessage message, String purpose, Partition update) {
+        String detail = purpose + " to " + to;
+        var line = draft.add(from, Kind.SENT, Optional.of(update), detail + ", never delivered");
+        inFlight.add(new InFlight(to, message, line, detail));
+    }
+
+    @Override
+    public void dropped(NodeId from, NodeId to, Channel<?> channel, WireMessage message, String reason) {
+        find(to, message)
+                .ifPresent(sent -> sent.line().amend(Kind.SENT, sent.detail() + ", never delivered (" + reason + ")"));
+    }
+
+    @Override
+    public void delivered(NodeId from, NodeId to, Channel<?> channel, WireMessage message) {
+        find(to, message).ifPresent(sent -> {
+            sent.line().amend(Kind.SENT, sent.detail());
+            inFlight.remove(sent);
+        });
+    }
+
+    private Optional<InFlight> find(NodeId to, WireMessage message) {
+        return inFlight.stream()
+                .filter(sent -> sent.message() == message && sent.to().equals(to))
+                .findFirst();
+    }
+
+    @Override
+    public void applying(NodeId node, NodeId from, String purpose, Partition update) {
+        var kind = purpose.equals(KeyRequests.READ_REPAIR) ? Kind.REPAIRED : Kind.LOGGED;
+        copy(node).applying(update, kind, purpose + " from " + from);
+    }
+
+    @Override
+    public void missed(NodeId coordinator, NodeId replica, Partition update) {
+        var line = draft.add(
+                coordinator,
+                Kind.UNHINTED,
+                Optional.of(update),
+                "the hint for " + replica + " was neither stored nor sent");
+        unhinted.add(new Missed(coordinator, replica, update, line));
+    }
+
+    @Override
+    public void hinted(NodeId coordinator, NodeId replica, Partition update) {
+        unhinted.stream()
+                .filter(missed -> missed.coordinator().equals(coordinator)
+                        && missed.replica().equals(replica)
+                        && missed.update().equals(update))
+                .findFirst()
+                .ifPresent(missed -> {
+                    missed.line().amend(Kind.HINTED, "for " + replica);
+                    unhinted.remove(missed);
+                });
+    }
+
+    @Override
+    public void promised(NodeId replica, boolean isGranted, long ballot, NodeId proposer) {
+        draft.add(
+                replica,
+                isGranted ? Kind.PROMISED : Kind.REJECTED,
+                "",
+                Optional.of(ballot),
+                "Paxos ballot of " + proposer);
+    }
+
+    @Override
+    public void accepted(NodeId replica, boolean isGranted, long ballot, NodeId proposer, Optional<Partition> update) {
+        String value =
+                update.map(proposal -> StoredValues.of(proposal).toString()).orElse("no update");
+        draft.add(
+                replica,
+                isGranted ? Kind.ACCEPTED : Kind.REJECTED,
+                value,
+                Optional.of(ballot),
+                "Paxos proposal of " + proposer);
+    }
+}

@@ -1,0 +1,134 @@
+package io.ringsim.explain;
+
+import io.ringsim.deployment.RingObserver;
+import io.ringsim.deployment.RunningRing;
+import io.ringsim.history.RunEvent;
+import io.ringsim.history.RunListener;
+import io.ringsim.history.RunResult;
+import io.ringsim.metadata.ClusterMetadata;
+import io.ringsim.metadata.LogHistory;
+import io.ringsim.metadata.MetadataStep;
+import io.ringsim.metadata.SavedMetadata;
+import io.ringsim.node.Node;
+import io.ringsim.ring.NodeId;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/** Records the entries of the metadata log while a stored run is replayed. It sends no message. */
+public final class MetadataRecorder implements RunListener {
+    /**
+     * The entries of a run, in the order in which they were first seen. Immutable.
+     *
+     * @param schema the version of the JSON form
+     * @param events the entries between the faults and operations, and the first failure, in time order
+     */
+    public record Log(String schema, String scenario, long seed, List<Entry> entries, List<KeyHistory.Entry> events) {}
+
+    /**
+     * One entry. Immutable.
+     *
+     * @param at the time at which the first node had the entry
+     * @param parent the hash of the previous entry; empty for entry 0
+     * @param node the first node that had the entry
+     * @param change the difference from the previous entry
+     */
+    public record Entry(Duration at, long epoch, String hash, String parent, NodeId node, String change) {
+        private KeyHistory.Entry asEvent() {
+            String detail = change + "; hash " + hash + (parent.isEmpty() ? "" : ", parent " + parent);
+            return new KeyHistory.Entry(
+                    at,
+                    Optional.of(node),
+                    KeyHistory.Kind.CHOSEN,
+                    "epoch " + epoch,
+                    Optional.empty(),
+                    Optional.empty(),
+                    detail,
+                    Optional.empty(),
+                    Optional.empty(),
+                    Optional.empty());
+        }
+    }
+
+    private final Map<LogHistory.Link, ClusterMetadata> seen = new TreeMap<>();
+    private final List<Entry> entries = new ArrayList<>();
+    private final List<RunEvent.InvariantViolated> violations = new ArrayList<>();
+
+    @Override
+    public void beforeStart(RunningRing ring) {
+        ring.listen(new RingObserver() {
+            @Override
+            public void onEvent(Duration now, Node.Event event) {}
+
+            @Override
+            public void onMetadata(Duration now, NodeId node, MetadataStep step, SavedMetadata state) {
+                state.committed().ifPresent(entry -> add(now, node, entry));
+            }
+        });
+    }
+
+    /** The clock is reset when the first members are up, so what they learned before has the time 0. */
+    @Override
+    public void onRing(RunningRing ring) {
+        entries.replaceAll(early ->
+                new Entry(Duration.ZERO, early.epoch(), early.hash(), early.parent(), early.node(), early.change()));
+    }
+
+    @Override
+    public void onEvent(RunEvent event) {
+        if (event instanceof RunEvent.InvariantViolated violation) {
+            violations.add(violation);
+        }
+    }
+
+    private void add(Duration now, NodeId node, ClusterMetadata entry) {
+        var links = entry.history().links();
+        if (seen.putIfAbsent(entry.history().newest(), entry) == null) {
+            var parent =
+                    links.size() == 1 ? Optional.<LogHistory.Link>empty() : Optional.of(links.get(links.size() - 2));
+            entries.add(new Entry(
+                    now,
+                    entry.epoch(),
+                    hash(entry.history().newest()),
+                    parent.map(MetadataRecorder::hash).orElse(""),
+                    node,
+                    parent.map(seen::get).map(entry::changesSince).orElseGet(() -> "voters " + entry.voterNames())));
+        }
+    }
+
+    private static String hash(LogHistory.Link link) {
+        return Long.toHexString(link.hash());
+    }
+
+    /** Returns the log after the replay. */
+    public Log log(RunResult replay) {
+        var events = new ArrayList<KeyHistory.Entry>();
+        replay.faults().forEach(fault -> events.addAll(HistoryRecorder.entries(fault, replay.virtualTime())));
+        replay.operations().forEach(operation -> events.add(HistoryRecorder.beginning(operation)));
+        entries.forEach(entry -> events.add(entry.asEvent()));
+        replay.operations().forEach(operation -> events.add(HistoryRecorder.ending(operation)));
+        failure(replay).ifPresent(events::add);
+        events.sort(Comparator.comparing(KeyHistory.Entry::at));
+        return new Log(
+                "ringsim/explain-metadata/1",
+                replay.scenario(),
+                replay.seed(),
+                List.copyOf(entries),
+                Excerpt.mark(events));
+    }
+
+    /** Returns the failure of the run, or else its first expected violation. */
+    private Optional<KeyHistory.Entry> failure(RunResult replay) {
+        boolean hasFailed = replay.outcome() == RunResult.Verdict.FAILED;
+        return violations.stream()
+                .filter(violation -> !hasFailed || replay.reason().contains(violation.detail()))
+                .findFirst()
+                .map(first -> HistoryRecorder.failure(first.at(), first.invariant() + ": " + first.detail()))
+                .or(() -> Optional.of(HistoryRecorder.failure(replay.virtualTime(), replay.reason()))
+                        .filter(any -> hasFailed));
+    }
+}

@@ -1,0 +1,86 @@
+package io.ringsim.explain;
+
+import io.ringsim.data.Amounts;
+import io.ringsim.data.TableId;
+import io.ringsim.explain.KeyHistory.Kind;
+import io.ringsim.hardware.DiskObserver;
+import io.ringsim.ring.NodeId;
+import io.ringsim.ring.TokenRange;
+import io.ringsim.storage.Coverage;
+import io.ringsim.storage.ReceiveId;
+import io.ringsim.storage.disk.SimulatedDisk;
+import io.ringsim.storage.engine.StorageEngine;
+import io.ringsim.storage.sized.SizedStore;
+import io.ringsim.workload.StoredValues;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/** Records how many bytes of one token range of a size-only table each node holds. */
+final class RangeCopies implements DiskObserver {
+    private final TableId table;
+    private final Coverage range;
+    private final HistoryDraft draft;
+    private final RangeStreams streams;
+    private final Map<NodeId, Long> held = new TreeMap<>();
+
+    RangeCopies(TableId table, TokenRange range, HistoryDraft draft, RangeStreams streams) {
+        this.table = table;
+        this.range = Coverage.of(List.of(range));
+        this.draft = draft;
+        this.streams = streams;
+    }
+
+    @Override
+    public void opened(NodeId node, StorageEngine engine, SimulatedDisk disk) {
+        // The engine stores only the tables with rows.
+    }
+
+    @Override
+    public void loaded(NodeId node, SizedStore store) {
+        long bytes = store.table(table).bytesIn(range);
+        if (bytes > 0) {
+            change(node, Kind.LOADED, bytes, "initial data");
+        }
+    }
+
+    @Override
+    public void resized(NodeId node, SizedStore store, Optional<ReceiveId> received) {
+        long bytes = store.table(table).bytesIn(range);
+        long before = held.getOrDefault(node, 0L);
+        if (received.isPresent() && bytes != before) {
+            var id = received.get();
+            change(node, streams.delivered(id.plan(), id.peer(), node), bytes, streams.describe(id.plan(), id.peer()));
+        } else if (before - bytes > store.table(table).sstables().size()) {
+            // A rewritten SSTable rounds its share of a range that it keeps by up to a byte.
+            change(node, Kind.CLEANED, bytes, "removed by cleanup");
+        } else if (bytes == 0 && before > 0) {
+            change(node, Kind.CLEANED, 0, "removed by cleanup");
+        }
+    }
+
+    @Override
+    public void crashed(NodeId node) {
+        // Committed files of a size-only disk are durable.
+    }
+
+    @Override
+    public void erased(NodeId node) {
+        if (held.getOrDefault(node, 0L) > 0) {
+            change(node, Kind.LOST, 0, "the disk is replaced with an empty one");
+        }
+    }
+
+    private void change(NodeId node, Kind kind, long bytes, String detail) {
+        long moved = Math.abs(bytes - held.getOrDefault(node, 0L));
+        held.put(node, bytes);
+        draft.stored(
+                node,
+                kind,
+                Amounts.bytes(moved),
+                Optional.empty(),
+                bytes == 0 ? StoredValues.NOTHING : Amounts.bytes(bytes),
+                detail);
+    }
+}

@@ -1,0 +1,60 @@
+package io.ringsim.explain;
+
+import io.ringsim.explain.KeyHistory.Kind;
+import io.ringsim.operation.Repair;
+import io.ringsim.ring.NodeId;
+import io.ringsim.ring.movement.Transfer;
+import io.ringsim.spi.RangeStreamer;
+import java.util.LinkedHashSet;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+
+/** Records the planned transfers of the observed data, and the sessions that end without delivering it. */
+final class RangeStreams {
+    private record Planned(String plan, NodeId from, NodeId to) {}
+
+    private final HistoryDraft draft;
+    private final Predicate<Transfer> isObserved;
+    private final Map<String, String> operations = new TreeMap<>();
+    private final Set<Planned> undelivered = new LinkedHashSet<>();
+
+    RangeStreams(HistoryDraft draft, Predicate<Transfer> isObserved) {
+        this.draft = draft;
+        this.isObserved = isObserved;
+    }
+
+    void onPlan(RangeStreamer.Stream plan) {
+        operations.put(plan.plan(), plan.operation());
+        for (var transfer : plan.transfers()) {
+            if (isObserved.test(transfer)
+                    && undelivered.add(new Planned(plan.plan(), transfer.from(), transfer.to()))) {
+                draft.add(
+                        transfer.to(),
+                        Kind.PLANNED,
+                        describe(plan.plan(), transfer.from()) + ", range " + transfer.range());
+            }
+        }
+    }
+
+    /** Records that a session has delivered the data, and returns the kind of that event. */
+    Kind delivered(String plan, NodeId from, NodeId to) {
+        undelivered.remove(new Planned(plan, from, to));
+        return Repair.STREAM_OPERATION.equals(operations.get(plan)) ? Kind.REPAIRED : Kind.STREAMED;
+    }
+
+    /** Returns the operation and the source of a session: {@code Bootstrap stream from n2}. */
+    String describe(String plan, NodeId from) {
+        return operations.getOrDefault(plan, plan) + " stream from " + from;
+    }
+
+    void onEnded(NodeId node, RangeStreamer.SessionEnded session) {
+        var result = session.result();
+        if (undelivered.remove(new Planned(session.plan(), result.peer(), node))) {
+            String end = result.completed() ? " completed without this data" : " failed: " + result.failure();
+            draft.add(node, Kind.STREAMED, "nothing", Optional.empty(), describe(session.plan(), result.peer()) + end);
+        }
+    }
+}

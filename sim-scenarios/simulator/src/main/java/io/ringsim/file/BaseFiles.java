@@ -1,0 +1,142 @@
+package io.ringsim.file;
+
+import io.ringsim.input.BadInput;
+import io.ringsim.input.Problems;
+import io.ringsim.input.Source;
+import io.ringsim.yaml.Keys;
+import io.ringsim.yaml.Overrides;
+import io.ringsim.yaml.Yaml;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/** Resolves {@code extends:}. Every value keeps its position in the file that it comes from. */
+final class BaseFiles {
+    static final String KEY = "extends";
+
+    private final Problems problems;
+    private final List<Path> chain = new ArrayList<>();
+
+    private BaseFiles(Problems problems) {
+        this.problems = problems;
+    }
+
+    /**
+     * Returns a document merged into its base files, without the key {@code extends}.
+     *
+     * @throws BadInput if a base is missing or is not a YAML mapping, or the files form a cycle
+     */
+    static Yaml resolve(Yaml document, Path folder, Problems problems) {
+        return new BaseFiles(problems).resolve(document, folder);
+    }
+
+    private Yaml resolve(Yaml document, Path folder) {
+        if (!(document instanceof Yaml.Mapping own) || !own.entries().containsKey(KEY)) {
+            return document;
+        }
+        var keys = new Keys(own, "", problems);
+        var file = keys.read(KEY, path -> folder.toAbsolutePath().resolve(path).normalize());
+        problems.throwIfAny();
+        var base = read(file.orElseThrow(), keys);
+        return merge(inherited(base, own), without(own, KEY));
+    }
+
+    /** Returns the base without its identity, and without the sweeps over what the file sets to one value. */
+    private static Yaml inherited(Yaml.Mapping base, Yaml.Mapping own) {
+        boolean hasSeeds = isSet(own, "seed") || isSet(own, "seeds");
+        var entries = new LinkedHashMap<>(without(base, "name", "description").entries());
+        if (hasSeeds) {
+            List.of("seed", "seeds").forEach(entries::remove);
+        }
+        entries.computeIfPresent(
+                "vary",
+                (key, vary) -> vary.value() instanceof Yaml.Mapping paths
+                        ? new Yaml.Entry(
+                                vary.key(),
+                                without(
+                                        paths,
+                                        paths.entries().keySet().stream()
+                                                .filter(path -> isSet(own, path))
+                                                .toArray(String[]::new)))
+                        : vary);
+        return new Yaml.Mapping(base.place(), entries);
+    }
+
+    private static boolean isSet(Yaml document, String path) {
+        var parts = path.split("\\.", 2);
+        var entry = document instanceof Yaml.Mapping mapping ? mapping.entries().get(parts[0]) : null;
+        return entry != null && (parts.length == 1 || isSet(entry.value(), parts[1]));
+    }
+
+    private Yaml.Mapping read(Path file, Keys child) {
+        var workingDirectory = Path.of("").toAbsolutePath();
+        var shown = file.startsWith(workingDirectory) && !file.equals(workingDirectory)
+                ? workingDirectory.relativize(file)
+                : file;
+        int first = chain.indexOf(shown);
+        chain.add(shown);
+        if (first >= 0) {
+            var cycle = chain.stream().skip(first).map(Path::toString).collect(Collectors.joining(" -> "));
+            throw BadInput.at(
+                    child.placeOfValue(KEY),
+                    "the files extend each other in a cycle: " + cycle,
+                    "remove extends from one of them");
+        }
+        Source source;
+        try {
+            source = Source.read(shown);
+        } catch (BadInput unreadable) {
+            var problem = unreadable.problems().get(0);
+            throw BadInput.at(
+                    child.placeOfValue(KEY),
+                    "base " + shown + ": " + problem.what(),
+                    "give the path of a YAML file, relative to this file");
+        }
+        var document = Yaml.read(source, problems);
+        document.ifPresent(root -> Keys.of(root, "a base file", problems));
+        problems.throwIfAny();
+        var folder = file.resolve("..").normalize();
+        return (Yaml.Mapping) resolve(withAbsoluteImports((Yaml.Mapping) document.orElseThrow(), folder), folder);
+    }
+
+    private Yaml withAbsoluteImports(Yaml.Mapping base, Path folder) {
+        var imports = base.entries().get("import");
+        if (imports == null || !(imports.value() instanceof Yaml.Mapping files)) {
+            return base;
+        }
+        var keys = new Keys(files, "import", problems);
+        Yaml changed = base;
+        for (var key : ImportReader.FILE_KEYS) {
+            var path = keys.peekText(key).flatMap(any -> keys.read(key, folder::resolve));
+            if (path.isPresent()) {
+                var value = new Yaml.Scalar(keys.placeOfValue(key), path.get().toString(), false, false, false);
+                changed = Overrides.set(changed, "import." + key, value, keys.placeOf(key), problems);
+            }
+        }
+        return changed;
+    }
+
+    /** Merges mappings at any depth. Null removes an inherited key, and any other value replaces the base's. */
+    private static Yaml merge(Yaml base, Yaml own) {
+        if (!(base instanceof Yaml.Mapping inherited) || !(own instanceof Yaml.Mapping changes)) {
+            return own;
+        }
+        var entries = new LinkedHashMap<>(inherited.entries());
+        changes.entries()
+                .forEach((key, entry) -> entries.merge(
+                        key,
+                        entry,
+                        (old, change) -> change.value() instanceof Yaml.Scalar scalar && scalar.isNull()
+                                ? null
+                                : new Yaml.Entry(change.key(), merge(old.value(), change.value()))));
+        return new Yaml.Mapping(own.place(), entries);
+    }
+
+    private static Yaml.Mapping without(Yaml.Mapping mapping, String... keys) {
+        var entries = new LinkedHashMap<>(mapping.entries());
+        List.of(keys).forEach(entries::remove);
+        return new Yaml.Mapping(mapping.place(), entries);
+    }
+}

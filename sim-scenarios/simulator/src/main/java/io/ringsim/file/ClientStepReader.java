@@ -1,0 +1,95 @@
+package io.ringsim.file;
+
+import io.ringsim.client.ConsistencyLevel;
+import io.ringsim.data.TableId;
+import io.ringsim.input.MalformedText;
+import io.ringsim.input.Suggestion;
+import io.ringsim.scenario.ClientStep;
+import io.ringsim.scenario.ScenarioSymbols;
+import io.ringsim.yaml.Keys;
+import io.ringsim.yaml.MappingSchema;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Reads the steps {@code read}, {@code write} and {@code wait}. */
+final class ClientStepReader {
+    private static final int TEXT_MAX = 200;
+
+    private ClientStepReader() {}
+
+    static MappingSchema shape(String name) {
+        if (name.equals("wait")) {
+            return MappingSchema.EMPTY;
+        }
+        var text = "{ \"type\": [ \"string\", \"number\" ] }";
+        var shape = MappingSchema.EMPTY
+                .requiredKey("node", "nodes")
+                .requiredKey("key", text)
+                .optionalKey("table", "word")
+                .optionalKey("consistency", MappingSchema.enumOf(levels(name)));
+        return name.equals("write") ? shape.requiredKey("value", text) : shape;
+    }
+
+    static Optional<ClientStep> read(String name, Keys step, ScenarioSymbols known) {
+        if (step.has("retry")) {
+            step.error("retry", "a " + name + " step cannot be retried", "remove retry");
+        }
+        if (name.equals("wait")) {
+            return Optional.of(new ClientStep.Wait());
+        }
+        step.require("node", "name the coordinator, such as node: n1");
+        var node = step.value("node").flatMap(value -> known.node(value, "node"));
+        var key = text(step, "key");
+        var value = name.equals("write") ? text(step, "value") : Optional.<String>empty();
+        var level = step.read("consistency", text -> level(name, text)).orElse(ConsistencyLevel.QUORUM);
+        var table = table(step, known.rowTables());
+        return node.isPresent() && key.isPresent() && table.isPresent()
+                ? Optional.of(new ClientStep.Send(node.get(), table.get(), key.get(), value, level))
+                : Optional.empty();
+    }
+
+    private static Optional<String> text(Keys step, String key) {
+        step.require(key, "use " + key + ": alice");
+        return step.read(key, text -> {
+            if (text.isEmpty() || text.length() > TEXT_MAX || text.chars().anyMatch(Character::isISOControl)) {
+                throw new MalformedText("invalid " + key, "use 1 to " + TEXT_MAX + " printable characters");
+            }
+            return text;
+        });
+    }
+
+    private static List<String> levels(String name) {
+        return Stream.of(ConsistencyLevel.values())
+                .filter(level -> name.equals("write") || level != ConsistencyLevel.ANY)
+                .map(ConsistencyLevel::name)
+                .filter(level -> !level.endsWith("SERIAL"))
+                .toList();
+    }
+
+    private static ConsistencyLevel level(String name, String text) {
+        return Suggestion.sameWord(text, levels(name))
+                .map(ConsistencyLevel::valueOf)
+                .orElseThrow(() -> new MalformedText(
+                        "a " + name + " step cannot use consistency level " + text,
+                        "use " + String.join(", ", levels(name))));
+    }
+
+    private static Optional<TableId> table(Keys step, List<TableId> tables) {
+        var name = step.text("table");
+        var found = tables.stream()
+                .filter(table -> name.map(table.toString()::equals).orElse(true))
+                .findFirst();
+        if (tables.isEmpty()) {
+            step.error("do", "a request needs a table of rows", "add a table such as users: { rows: 100, row: 1KiB }");
+        } else if (found.isEmpty()) {
+            step.error(
+                    "table",
+                    name.orElseThrow() + " is not a table of rows",
+                    Suggestion.remedy(
+                            name.orElseThrow(),
+                            tables.stream().map(TableId::toString).toList()));
+        }
+        return found;
+    }
+}

@@ -1,0 +1,51 @@
+package io.ringsim.file;
+
+import io.ringsim.runtime.SeedRange;
+import io.ringsim.scenario.Scenario;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+
+/**
+ * The runs that a scenario file describes: every variant with every seed.
+ *
+ * @param variants all combinations of the varied values, with the last key changing fastest; never empty
+ * @param seeds the value of {@code seeds:}; empty if each variant runs once, with the scenario's seed
+ */
+public record Experiment(List<Variant> variants, Optional<SeedRange> seeds) {
+    /** The maximum number of runs of an experiment. */
+    public static final long MAX_RUNS = 1_000_000;
+
+    public Experiment {
+        variants = List.copyOf(variants);
+    }
+
+    /** Returns the scenario of the first variant. */
+    public Scenario first() {
+        return variants.get(0).scenario();
+    }
+
+    /** Returns whether a key is varied or a range of seeds is given. */
+    public boolean isSweep() {
+        return seeds.isPresent() || !variants.get(0).values().isEmpty();
+    }
+
+    /** Returns the seeds of each variant. */
+    public SeedRange seedRange() {
+        return seeds.orElse(new SeedRange(first().seed(), first().seed()));
+    }
+
+    /** Returns the number of runs. */
+    public long runs() {
+        return variants.size() * seedRange().count();
+    }
+
+    /** Returns a copy in which the scenario of each variant is changed. */
+    public Experiment map(UnaryOperator<Scenario> change) {
+        return new Experiment(
+                variants.stream()
+                        .map(variant -> new Variant(change.apply(variant.scenario()), variant.values()))
+                        .toList(),
+                seeds);
+    }
+}

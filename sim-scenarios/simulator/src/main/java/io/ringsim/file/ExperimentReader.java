@@ -1,0 +1,226 @@
+package io.ringsim.file;
+
+import io.ringsim.input.BadInput;
+import io.ringsim.input.MalformedText;
+import io.ringsim.input.Problem;
+import io.ringsim.input.Problems;
+import io.ringsim.input.Source;
+import io.ringsim.runtime.SeedRange;
+import io.ringsim.yaml.Keys;
+import io.ringsim.yaml.Overrides;
+import io.ringsim.yaml.Yaml;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** Reads {@code vary:} and {@code seeds:} of a scenario file, and the scenario of every variant. */
+public final class ExperimentReader {
+    private static final int MAX_VARIANTS = 1_000;
+
+    private final Source source;
+    private final Yaml written;
+    private final Path folder;
+    private final List<String> overrides;
+    private final Problems problems;
+
+    /** The variants in which each problem occurs, so that the problem is reported once. */
+    private final Map<Problem, List<String>> occurrences = new LinkedHashMap<>();
+
+    private ExperimentReader(Source source, Yaml written, Path folder, List<String> overrides, Problems problems) {
+        this.source = source;
+        this.written = written;
+        this.folder = folder;
+        this.overrides = overrides;
+        this.problems = problems;
+    }
+
+    /**
+     * Reads and validates all variants.
+     *
+     * @param folder the directory against which imported files are resolved
+     * @param overrides the values of {@code --set}; each also removes its key from the file's {@code vary:}
+     * @param varied the values of {@code --vary}; each adds a key to the file's {@code vary:}, or replaces one
+     * @param problems collects the warnings and the errors
+     * @throws io.ringsim.input.BadInput if any variant is invalid; the exception lists all errors
+     */
+    public static Experiment read(
+            Source source, Path folder, List<String> overrides, List<String> varied, Problems problems) {
+        PluginChecks.checkInstalled();
+        Optional<Yaml> written = Yaml.read(source, problems);
+        problems.throwIfAny();
+        var reader = new ExperimentReader(source, written.orElseThrow(), folder, overrides, problems);
+        Yaml document = reader.resolved(written.orElseThrow(), problems);
+        problems.throwIfAny();
+        Optional<Keys> keys = Keys.of(document, "", problems);
+        problems.throwIfAny();
+        var variedKeys = reader.variedKeys(keys.orElseThrow(), varied);
+        var seeds = reader.seeds(keys.orElseThrow());
+        var variants = reader.variants(document, variedKeys);
+        problems.throwIfAny();
+        return new Experiment(variants, seeds);
+    }
+
+    /**
+     * Parses the value of {@code seeds:} or {@code --seeds}.
+     *
+     * @throws MalformedText if the text is not a range, or the range is empty or too large
+     */
+    public static SeedRange seedRange(String text) {
+        Optional<SeedRange> parsed;
+        try {
+            parsed = SeedRange.parse(text);
+        } catch (IllegalArgumentException empty) {
+            throw new MalformedText("'" + text + "' is an empty range", "put the smaller seed first");
+        }
+        var range = parsed.orElseThrow(
+                () -> new MalformedText("'" + text + "' is not a range of seeds", "use A..B, for example 1..200"));
+        if (range.count() > Experiment.MAX_RUNS) {
+            throw new MalformedText(
+                    "'" + text + "' has more than " + Experiment.MAX_RUNS + " seeds", "split it into smaller sweeps");
+        }
+        return range;
+    }
+
+    /** Returns a document with its base files and the overrides. An override of {@code extends} selects the base. */
+    private Yaml resolved(Yaml document, Problems found) {
+        Predicate<String> isBase = setting -> setting.startsWith(BaseFiles.KEY + "=");
+        Yaml rebased =
+                Overrides.apply(document, overrides.stream().filter(isBase).toList(), found);
+        return Overrides.apply(
+                BaseFiles.resolve(rebased, folder, found),
+                overrides.stream().filter(isBase.negate()).toList(),
+                found);
+    }
+
+    private Optional<SeedRange> seeds(Keys keys) {
+        var seeds = keys.read("seeds", ExperimentReader::seedRange);
+        if (keys.has("seed") && keys.has("seeds") && isSet("seed") == isSet("seeds")) {
+            keys.error("seeds", "seed and seeds cannot be used together", "remove one of them");
+        }
+        return isSet("seed") ? Optional.empty() : seeds;
+    }
+
+    private boolean isSet(String path) {
+        return overrides.stream().anyMatch(setting -> setting.startsWith(path + "="));
+    }
+
+    private List<VariedKey> variedKeys(Keys keys, List<String> options) {
+        var byPath = new LinkedHashMap<String, VariedKey>();
+        keys.map("vary")
+                .ifPresent(vary ->
+                        vary.forEach((path, values) -> VariedKey.of(path, vary.placeOf(path), values, problems)
+                                .filter(key -> !isSet(path))
+                                .ifPresent(key -> byPath.put(path, key))));
+        var given = new HashSet<String>();
+        for (String option : options) {
+            VariedKey.ofOption(option, problems).ifPresent(key -> {
+                if (isSet(key.path()) || !given.add(key.path())) {
+                    problems.error(
+                            key.place(), key.path() + " is given twice", "use one --set or one --vary for each key");
+                }
+                byPath.put(key.path(), key);
+            });
+        }
+        long count = 1;
+        for (var key : byPath.values()) {
+            count *= key.values().size();
+            if (count > MAX_VARIANTS) {
+                problems.error(
+                        key.place(),
+                        "the values combine to more than " + MAX_VARIANTS + " variants",
+                        "vary fewer keys or values");
+                problems.throwIfAny();
+            }
+        }
+        return List.copyOf(byPath.values());
+    }
+
+    private List<Variant> variants(Yaml document, List<VariedKey> keys) {
+        if (keys.isEmpty()) {
+            return List.of(new Variant(ScenarioReader.read(document, source, folder, problems), new TreeMap<>()));
+        }
+        List<List<Yaml>> combinations = List.of(List.of());
+        for (var key : keys) {
+            combinations = combinations.stream()
+                    .flatMap(start -> key.values().stream()
+                            .map(value -> Stream.concat(start.stream(), Stream.of(value))
+                                    .toList()))
+                    .toList();
+        }
+        var variants = new ArrayList<Variant>();
+        combinations.forEach(values -> variant(document, keys, values).ifPresent(variants::add));
+        int count = combinations.size();
+        occurrences.forEach(
+                (problem, where) -> problems.add(where.size() == count ? problem : inVariants(problem, where)));
+        warnIfEqual(variants);
+        return variants;
+    }
+
+    private Optional<Variant> variant(Yaml document, List<VariedKey> keys, List<Yaml> values) {
+        var texts = new LinkedHashMap<String, String>();
+        var outerFirst = new TreeMap<VariedKey, Yaml>(
+                Comparator.comparing(key -> key.path().equals(BaseFiles.KEY) ? "" : key.path()));
+        for (int i = 0; i < keys.size(); i++) {
+            texts.put(keys.get(i).path(), values.get(i).inline());
+            outerFirst.put(keys.get(i), values.get(i));
+        }
+        var own = new Problems();
+        Yaml changed = document;
+        for (var entry : outerFirst.entrySet()) {
+            var key = entry.getKey();
+            var nested = overrides.stream()
+                    .filter(setting -> setting.startsWith(key.path() + "."))
+                    .toList();
+            changed = key.path().equals(BaseFiles.KEY)
+                    ? resolved(Overrides.set(written, key.path(), entry.getValue(), key.place(), own), own)
+                    : Overrides.apply(
+                            Overrides.set(changed, key.path(), entry.getValue(), key.place(), own), nested, own);
+        }
+        try {
+            own.throwIfAny();
+            var scenario = ScenarioReader.read(changed, source, folder, own);
+            note(own.warnings(), texts);
+            return Optional.of(new Variant(scenario, texts));
+        } catch (BadInput invalid) {
+            note(invalid.problems(), texts);
+            return Optional.empty();
+        }
+    }
+
+    private void note(List<Problem> found, Map<String, String> values) {
+        found.stream()
+                .distinct()
+                .forEach(problem -> occurrences
+                        .computeIfAbsent(problem, any -> new ArrayList<>())
+                        .add(values.toString()));
+    }
+
+    private static Problem inVariants(Problem problem, List<String> variants) {
+        String where = ", in the variant " + variants.get(0)
+                + (variants.size() == 1 ? "" : " and " + (variants.size() - 1) + " more");
+        return problem.reworded(problem.what() + where, problem.remedy());
+    }
+
+    private void warnIfEqual(List<Variant> variants) {
+        var byText = new HashMap<String, Variant>();
+        for (var variant : variants) {
+            var equal = byText.putIfAbsent(ScenarioWriter.write(variant.scenario()), variant);
+            if (equal != null) {
+                problems.warning(
+                        source,
+                        "the variants " + equal.values() + " and " + variant.values() + " are the same scenario",
+                        "check that the values differ, and that no other key overrides them");
+                return;
+            }
+        }
+    }
+}

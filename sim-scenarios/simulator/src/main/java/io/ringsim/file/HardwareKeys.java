@@ -1,0 +1,155 @@
+package io.ringsim.file;
+
+import static io.ringsim.scenario.syntax.Key.inherited;
+
+import io.ringsim.host.Profile;
+import io.ringsim.input.Units;
+import io.ringsim.ring.NodeId;
+import io.ringsim.scenario.Model;
+import io.ringsim.scenario.Model.Disk;
+import io.ringsim.scenario.Model.Network;
+import io.ringsim.scenario.ScenarioSymbols;
+import io.ringsim.scenario.syntax.Form;
+import io.ringsim.scenario.syntax.KeyType;
+import io.ringsim.setup.ServiceCosts;
+import io.ringsim.yaml.InlineYaml;
+import io.ringsim.yaml.Keys;
+import io.ringsim.yaml.MappingSchema;
+import io.ringsim.yaml.Yaml;
+import io.ringsim.yaml.YamlText;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Function;
+
+/** The sections of {@code model} that describe the simulated hardware. A key that is absent keeps the value of a base. */
+final class HardwareKeys {
+    private static final int CORES_MAX = 1024;
+    private static final String UNKNOWN = "unknown";
+    private static final String OTHERS = "others";
+    private static final KeyType<Long> IOPS = KeyType.count(1, 1_000_000_000).map(Integer::longValue, Long::intValue);
+    private static final KeyType<Long> READ_SIZE =
+            KeyType.of("size", text -> Units.size(text, 0, 1L << 30), Units::formatSize);
+    private static final String CAPACITY = MappingSchema.either("size", "{ \"const\": \"unknown\" }");
+
+    /** The sections by key, in the order in which they are written. Each changes a part of the base model. */
+    private static final List<Map.Entry<String, Function<Model, Form<Model>>>> SECTIONS = List.of(
+            Map.entry("network", HardwareKeys::network),
+            Map.entry("disk", HardwareKeys::disk),
+            Map.entry("cpu", HardwareKeys::cpu));
+
+    private HardwareKeys() {}
+
+    /** Returns the base with the values of the sections that the mapping has. */
+    static Model read(Keys keys, Model base, ScenarioSymbols known) {
+        var model = base;
+        for (var section : SECTIONS) {
+            var form = section.getValue().apply(model);
+            model = OverrideReader.section(keys, section.getKey())
+                    .flatMap(own -> form.readAll(own, known))
+                    .orElse(model);
+        }
+        return model;
+    }
+
+    static MappingSchema schema() {
+        var defaults = Model.defaults(Profile.RINGSIM);
+        var schema = MappingSchema.EMPTY;
+        for (var section : SECTIONS) {
+            schema = schema.optionalKey(
+                    section.getKey(),
+                    section.getValue().apply(defaults).schema().json());
+        }
+        return schema;
+    }
+
+    static void write(Model model, YamlText yaml) {
+        SECTIONS.forEach(section ->
+                yaml.block(1, section.getKey(), section.getValue().apply(model).write(model)));
+    }
+
+    private static Form<Model> network(Model model) {
+        var base = model.network();
+        return Form.of(
+                        Network::new,
+                        inherited("latency", Latencies.TYPE, base, Network::latency),
+                        inherited("inter_dc_latency", Latencies.TYPE, base, Network::interDcLatency),
+                        inherited("bandwidth", KeyType.RATE, base, Network::bandwidth),
+                        inherited("loss", KeyType.SHARE, base, Network::loss))
+                .map(model::withNetwork, Model::network);
+    }
+
+    private static Form<Model> cpu(Model model) {
+        var base = model.costs();
+        return Form.of(
+                        (cores, request, streamed, rewritten) ->
+                                new ServiceCosts(cores, request, streamed, rewritten, base.iops(), base.readBytes()),
+                        inherited("cores", KeyType.count(1, CORES_MAX), base, ServiceCosts::cores),
+                        inherited("per_request", Latencies.TYPE, base, ServiceCosts::request),
+                        inherited("per_streamed_mib", KeyType.TIME, base, ServiceCosts::perMebibyte),
+                        inherited("per_rewritten_mib", KeyType.TIME, base, ServiceCosts::perRewrittenMebibyte))
+                .map(model::withCosts, Model::costs);
+    }
+
+    private static Form<Model> disk(Model model) {
+        var base = model.costs();
+        var device = Form.of(
+                (read, write, sized) -> new Disk(read, write, sized.capacity(), sized.capacities()),
+                inherited("read", KeyType.DISK_RATE, model.disk(), Disk::read),
+                inherited("write", KeyType.DISK_RATE, model.disk(), Disk::write),
+                inherited("capacity", capacities(model.disk()), model.disk(), disk -> disk));
+        return Form.of(
+                (disk, iops, bytes) -> model.withDisk(disk)
+                        .withCosts(new ServiceCosts(
+                                base.cores(),
+                                base.request(),
+                                base.perMebibyte(),
+                                base.perRewrittenMebibyte(),
+                                iops,
+                                bytes)),
+                device.from(Model::disk),
+                inherited("iops", IOPS, model, any -> any.costs().iops()),
+                inherited("read_size", READ_SIZE, model, any -> any.costs().readBytes()));
+    }
+
+    /** Returns the type of one capacity, or of a capacity for each node. Its value is the base with these capacities. */
+    private static KeyType<Disk> capacities(Disk base) {
+        var schema =
+                MappingSchema.either(CAPACITY, "{ \"type\": \"object\", \"additionalProperties\": " + CAPACITY + " }");
+        return new KeyType<>(schema, (keys, key, known) -> readCapacities(keys, base, known), HardwareKeys::format);
+    }
+
+    private static Optional<Disk> readCapacities(Keys keys, Disk base, ScenarioSymbols known) {
+        var capacities = new TreeMap<>(base.capacities());
+        var byNode =
+                keys.value("capacity").filter(Yaml.Mapping.class::isInstance).flatMap(any -> keys.map("capacity"));
+        var capacity = byNode.isPresent()
+                ? byNode.get().read(OTHERS, HardwareKeys::capacity)
+                : keys.read("capacity", HardwareKeys::capacity);
+        byNode.ifPresent(map -> map.forEach((name, size) -> {
+            if (!name.equals(OTHERS)) {
+                var node = new Yaml.Scalar(map.placeOf(name), name, false, false, false);
+                known.checkLater(() -> known.node(node, "capacity"));
+                Keys.read(node, "capacity", NodeId::new, known.problems())
+                        .ifPresent(id ->
+                                map.read(name, HardwareKeys::capacity).ifPresent(bytes -> capacities.put(id, bytes)));
+            }
+        }));
+        return Optional.of(new Disk(base.read(), base.write(), capacity.orElse(base.capacity()), capacities));
+    }
+
+    private static long capacity(String text) {
+        return text.equals(UNKNOWN) ? Disk.UNKNOWN : Units.size(text);
+    }
+
+    private static String format(Disk disk) {
+        var byNode = new InlineYaml().put(OTHERS, format(disk.capacity()));
+        disk.capacities().forEach((node, bytes) -> byNode.put(KeyType.NODE.format(node), format(bytes)));
+        return disk.capacities().isEmpty() ? format(disk.capacity()) : byNode.toString();
+    }
+
+    private static String format(long capacity) {
+        return capacity == Disk.UNKNOWN ? UNKNOWN : Units.formatSize(capacity);
+    }
+}

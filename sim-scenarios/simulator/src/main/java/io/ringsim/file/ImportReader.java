@@ -1,0 +1,133 @@
+package io.ringsim.file;
+
+import io.ringsim.host.Profile;
+import io.ringsim.input.BadInput;
+import io.ringsim.input.Source;
+import io.ringsim.nodetool.ClusterFiles;
+import io.ringsim.nodetool.ImportedCluster;
+import io.ringsim.nodetool.ImportedNode;
+import io.ringsim.nodetool.ImportedRing;
+import io.ringsim.nodetool.NodetoolState;
+import io.ringsim.nodetool.RingFiles;
+import io.ringsim.nodetool.UpOrDown;
+import io.ringsim.operation.Decommission;
+import io.ringsim.ring.NodeId;
+import io.ringsim.ring.Partitioner;
+import io.ringsim.scenario.OperatorAction;
+import io.ringsim.scenario.RingSpec;
+import io.ringsim.scenario.Scenario;
+import io.ringsim.scenario.ScenarioSymbols;
+import io.ringsim.scenario.Step;
+import io.ringsim.scenario.fault.Crash;
+import io.ringsim.yaml.Keys;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** Reads {@code import:}, which builds the ring from the output of nodetool. */
+public final class ImportReader {
+    static final List<String> FILE_KEYS = List.of("nodetool_ring", "describering", "nodetool_status");
+
+    private static final Step.At BEGINNING = new Step.At(Duration.ZERO);
+
+    private ImportReader() {}
+
+    /** Parses the referenced files into a ring. Reports errors and returns empty if they do not describe a ring. */
+    static Optional<ImportedRing> read(Keys keys, Path folder, ScenarioSymbols known, Profile profile) {
+        Optional<Partitioner> partitioner = keys.read("partitioner", Partitioner::named);
+        Optional<String> ring = keys.text("nodetool_ring");
+        Optional<String> described = keys.text("describering");
+        Optional<String> status = keys.text("nodetool_status");
+        keys.finish();
+        Optional<String> withTokens = ring.or(() -> described);
+        if ((ring.isPresent() && described.isPresent())
+                || withTokens.or(() -> status).isEmpty()) {
+            Keys.error(
+                    known.problems(),
+                    keys.place(),
+                    ring.isPresent()
+                            ? "nodetool_ring and describering cannot be used together"
+                            : "no ring file is specified",
+                    "use nodetool_ring: ring.txt");
+            return Optional.empty();
+        }
+        try {
+            Source source =
+                    Source.read(folder.resolve(withTokens.or(() -> status).orElseThrow()));
+            ImportedRing imported = RingFiles.read(
+                    source,
+                    withTokens.flatMap(any -> status).map(file -> Source.read(folder.resolve(file))),
+                    partitioner);
+            imported.warnings().forEach(known.problems()::add);
+            if (imported.hasTokens()) {
+                return Optional.of(imported);
+            }
+            var cluster = new ImportedCluster(
+                    source.name(),
+                    imported,
+                    ClusterFiles.read(List.of(), imported, List.of(), Collections.emptyMap()),
+                    new ImportedCluster.Choices(
+                            List.of(), List.of(), profile.tokenAllocator().isPresent(), Scenario.DEFAULT_SEED));
+            known.problems()
+                    .warning(
+                            source,
+                            "lists no tokens, so the ring has "
+                                    + cluster.tokenOrigin().orElseThrow(),
+                            "add nodetool_ring for the real tokens");
+            return Optional.of(cluster.ring());
+        } catch (BadInput bad) {
+            bad.problems().forEach(known.problems()::add);
+            return Optional.empty();
+        }
+    }
+
+    /** Returns the members of an imported ring. */
+    public static RingSpec ring(ImportedRing imported) {
+        Map<String, Set<String>> racks = new LinkedHashMap<>();
+        Map<String, List<RingSpec.Node>> nodes = new LinkedHashMap<>();
+        for (ImportedNode node : imported.nodes()) {
+            String datacenter = node.location().datacenter();
+            racks.computeIfAbsent(datacenter, any -> new LinkedHashSet<>())
+                    .add(node.location().rack());
+            List<RingSpec.Node> members = nodes.computeIfAbsent(datacenter, any -> new ArrayList<>());
+            if (node.isMember()) {
+                members.add(new RingSpec.Node(node.node(), node.location(), node.tokenCount(), node.tokens()));
+            }
+        }
+        var datacenters = new ArrayList<RingSpec.Datacenter>();
+        nodes.forEach((name, members) -> datacenters.add(new RingSpec.Datacenter(
+                name,
+                List.copyOf(racks.getOrDefault(name, new LinkedHashSet<>())),
+                members.isEmpty() ? 1 : members.get(0).numTokens(),
+                members)));
+        return new RingSpec(imported.partitioner(), datacenters);
+    }
+
+    /**
+     * Returns the steps that reproduce the state of an imported ring: a bootstrap for each joining node, a decommission
+     * for each leaving node and a crash for each node that is down.
+     */
+    public static List<Step> initialSteps(ImportedRing imported) {
+        var steps = new ArrayList<Step>();
+        for (ImportedNode node : imported.nodes()) {
+            NodeId id = node.node();
+            if (node.state() == NodetoolState.JOINING) {
+                steps.add(new Step(
+                        BEGINNING,
+                        new OperatorAction.Bootstrap(id, node.location(), node.tokenCount(), node.tokens(), true)));
+            } else if (node.liveness() == UpOrDown.DOWN) {
+                steps.add(new Step(BEGINNING, new Crash(id, Optional.empty())));
+            } else if (node.state() == NodetoolState.LEAVING) {
+                steps.add(new Step(BEGINNING, new OperatorAction.Requested(new Decommission(id, false))));
+            }
+        }
+        return steps;
+    }
+}

@@ -1,0 +1,236 @@
+package io.ringsim.file;
+
+import io.ringsim.host.HostSettings.Tuning;
+import io.ringsim.host.Profile;
+import io.ringsim.host.Setting;
+import io.ringsim.host.SettingTable;
+import io.ringsim.input.MalformedText;
+import io.ringsim.input.Problems;
+import io.ringsim.input.Suggestion;
+import io.ringsim.input.Units;
+import io.ringsim.nodetool.NodeConfig;
+import io.ringsim.plugin.ConfiguredPlugin;
+import io.ringsim.ring.CassandraTokenAllocator;
+import io.ringsim.ring.Partitioner;
+import io.ringsim.ring.ReplicationStrategy;
+import io.ringsim.ring.movement.SourcePolicies;
+import io.ringsim.runtime.SchedulingPolicy;
+import io.ringsim.scenario.KeyspaceSpec;
+import io.ringsim.scenario.Model;
+import io.ringsim.scenario.ModelPlugins;
+import io.ringsim.scenario.PluginSyntax;
+import io.ringsim.scenario.ScenarioSymbols;
+import io.ringsim.scenario.syntax.KeyType;
+import io.ringsim.setup.MembershipKind;
+import io.ringsim.setup.TokenAllocation;
+import io.ringsim.yaml.Keys;
+import io.ringsim.yaml.MappingSchema;
+import io.ringsim.yaml.YamlText;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.regex.Pattern;
+
+/** Reads and writes {@code model:}. */
+final class ModelReader {
+
+    private static final int REPLICAS_MAX = 100;
+    static final String FOR_REPLICAS = "allocate_tokens_for_local_replication_factor";
+    static final String FOR_KEYSPACE = "allocate_tokens_for_keyspace";
+
+    /** The settings of the table that are keys of {@code model} and of {@code model.storage}, by key. */
+    private static final Map<String, Setting<?>> SETTINGS = settings("");
+
+    private static final Map<String, Setting<?>> STORAGE_SETTINGS = settings("storage.");
+
+    private static final MappingSchema STORAGE = shape(STORAGE_SETTINGS).optionalKey("gc_grace", "time");
+
+    static final MappingSchema SHAPE = OverrideReader.addedTo(shape(SETTINGS)
+            .optionalKey("gossip_interval", "time")
+            .optionalKey("phi_convict_threshold", "{ \"type\": \"number\", \"minimum\": 5, \"maximum\": 16 }")
+            .optionalKey("failure_detector", "plugin")
+            .optionalKey("token_allocator", "plugin")
+            .optionalKey(FOR_REPLICAS, KeyType.count(1, REPLICAS_MAX).schema())
+            .optionalKey(FOR_KEYSPACE, "{ \"type\": \"string\" }")
+            .optionalKey("stream_sources", "plugin")
+            .and(HardwareKeys.schema())
+            .optionalKey("scheduling", "{ \"enum\": [ \"seeded\", \"priorities\" ] }")
+            .optionalKey("storage", STORAGE.json()));
+
+    private final Problems problems;
+
+    private final ScenarioSymbols known;
+
+    ModelReader(ScenarioSymbols known) {
+        this.problems = known.problems();
+        this.known = known;
+    }
+
+    private static Map<String, Setting<?>> settings(String prefix) {
+        var settings = new LinkedHashMap<String, Setting<?>>();
+        SettingTable.all().stream()
+                .filter(setting -> setting.name().matches(Pattern.quote(prefix) + "\\w+"))
+                .forEach(setting -> settings.put(setting.name().substring(prefix.length()), setting));
+        return settings;
+    }
+
+    private static MappingSchema shape(Map<String, Setting<?>> settings) {
+        var shape = MappingSchema.EMPTY;
+        for (var entry : settings.entrySet()) {
+            shape = shape.optionalKey(entry.getKey(), entry.getValue().schema());
+        }
+        return shape;
+    }
+
+    /** Reads the settings, and rejects those that would have no effect with this profile and membership. */
+    Model read(Keys keys, Profile profile, MembershipKind membership, List<KeyspaceSpec> keyspaces) {
+        var model = Model.defaults(profile);
+        var tuning = tuning(keys, SETTINGS, model.tuning(), profile);
+        var hardware = HardwareKeys.read(keys, model, known);
+        Optional<Keys> storage = keys.map("storage");
+        var read = new Model(
+                storage.map(map -> tuning(map, STORAGE_SETTINGS, tuning, profile))
+                        .orElse(tuning),
+                keys.read("gossip_interval", ModelReader::interval).orElse(model.gossipInterval()),
+                keys.read("phi_convict_threshold", NodeConfig::phi).orElse(model.phiConvictThreshold()),
+                hardware.network(),
+                hardware.disk(),
+                hardware.costs(),
+                storage.flatMap(map -> map.read("gc_grace", Units::time)).orElse(model.gcGrace()),
+                plugins(keys, keyspaces),
+                new OverrideReader(known).read(keys, model),
+                keys.read("scheduling", ModelReader::scheduling).orElse(model.scheduling()));
+        storage.ifPresent(Keys::finish);
+        keys.finish();
+        var detector = read.plugins().failureDetector();
+        if (detector.isPresent() && read.phiConvictThreshold() != model.phiConvictThreshold()) {
+            reject(keys, "phi_convict_threshold", detector.get().toString(), "use failure_detector: phi-accrual");
+        }
+        if (membership == MembershipKind.AKKA_CLUSTER) {
+            var cause = "membership akka-cluster, which runs with the configuration of a host";
+            var remedy = "use membership: cluster or gossip";
+            if (detector.isPresent()) {
+                reject(keys, "failure_detector", cause, remedy);
+            }
+            if (!read.gossipInterval().equals(model.gossipInterval())) {
+                reject(keys, "gossip_interval", cause, remedy);
+            }
+            if (read.phiConvictThreshold() != model.phiConvictThreshold()) {
+                reject(keys, "phi_convict_threshold", cause, remedy);
+            }
+        }
+        return read;
+    }
+
+    private ModelPlugins plugins(Keys keys, List<KeyspaceSpec> keyspaces) {
+        var detector = PluginSyntax.read(ModelPlugins.DETECTORS, keys, "failure_detector", problems);
+        var allocator = PluginSyntax.read(TokenAllocation.KIND, keys, "token_allocator", problems);
+        var replicas = keys.read(FOR_REPLICAS, text -> Units.count(text, 1, REPLICAS_MAX));
+        var keyspace = keys.read(FOR_KEYSPACE, name -> allocationKeyspace(name, keyspaces));
+        if (allocator.isPresent()) {
+            keys.present(List.of(FOR_REPLICAS, FOR_KEYSPACE))
+                    .forEach(key -> reject(keys, key, allocator.get().toString(), "use token_allocator: cassandra"));
+        } else if (replicas.isPresent() && keyspace.isPresent()) {
+            reject(keys, FOR_REPLICAS, FOR_KEYSPACE, "omit " + FOR_KEYSPACE);
+        } else if (keys.has("token_allocator") && replicas.isEmpty() && keyspace.isEmpty()) {
+            replicas = Optional.of(CassandraTokenAllocator.DEFAULT_REPLICATION_FACTOR);
+        }
+        return new ModelPlugins(
+                detector,
+                allocator,
+                PluginSyntax.read(SourcePolicies.KIND, keys, "stream_sources", problems),
+                replicas.map(OptionalInt::of).orElseGet(OptionalInt::empty),
+                keyspace);
+    }
+
+    /** Rejects an explicit request for Cassandra's allocator if the partitioner's ranges have no size. */
+    static void checkAllocator(Keys keys, Model model, Partitioner partitioner) {
+        if (partitioner.preservesOrder()
+                && (model.plugins().allocateForReplicas().isPresent()
+                        || model.plugins().allocateForKeyspace().isPresent())) {
+            keys.present(List.of("token_allocator", FOR_REPLICAS, FOR_KEYSPACE))
+                    .forEach(key -> reject(
+                            keys, key, partitioner.name() + ", whose tokens are random", "use Murmur3Partitioner"));
+        }
+    }
+
+    private static String allocationKeyspace(String name, List<KeyspaceSpec> keyspaces) {
+        var replication = keyspaces.stream()
+                .filter(keyspace -> keyspace.name().equals(name))
+                .findFirst()
+                .orElseThrow(() -> new MalformedText(
+                        "keyspace '" + name + "' is not known",
+                        Suggestion.remedy(
+                                name, keyspaces.stream().map(KeyspaceSpec::name).toList())))
+                .replication();
+        try {
+            CassandraTokenAllocator.forKeyspace(ReplicationStrategy.of(replication.className(), replication.options()));
+            return name;
+        } catch (IllegalArgumentException unsupported) {
+            throw new MalformedText(String.valueOf(unsupported.getMessage()), "use " + FOR_REPLICAS);
+        }
+    }
+
+    private static void reject(Keys keys, String key, String cause, String remedy) {
+        keys.error(key, key + " has no effect with " + cause, remedy + ", or remove the key");
+    }
+
+    private static Tuning tuning(Keys keys, Map<String, Setting<?>> settings, Tuning defaults, Profile profile) {
+        var tuning = defaults;
+        for (var entry : settings.entrySet()) {
+            var key = entry.getKey();
+            var before = tuning;
+            try {
+                tuning = keys.read(key, text -> entry.getValue().read(text, before, profile))
+                        .orElse(before);
+            } catch (Setting.NoEffect unused) {
+                keys.error(key, unused.description(key), unused.remedy());
+            }
+        }
+        return tuning;
+    }
+
+    private static SchedulingPolicy scheduling(String text) {
+        return switch (text) {
+            case "seeded" -> SchedulingPolicy.SEEDED;
+            case "priorities" -> SchedulingPolicy.PRIORITIES;
+            default -> throw new MalformedText("scheduling '" + text + "' is not known", "use seeded or priorities");
+        };
+    }
+
+    private static Duration interval(String text) {
+        Duration interval = Units.time(text);
+        if (interval.toMillis() == 0) {
+            throw new MalformedText("the interval must be at least 1ms", "use 1s");
+        }
+        return interval;
+    }
+
+    static void write(Model model, YamlText yaml) {
+        yaml.line(0, "model", "");
+        SETTINGS.forEach((key, setting) -> yaml.line(1, key, setting.text(model.tuning())));
+        yaml.line(1, "gossip_interval", Units.formatDuration(model.gossipInterval()));
+        yaml.line(1, "phi_convict_threshold", Double.toString(model.phiConvictThreshold()));
+        yaml.line(1, "scheduling", model.scheduling().name().toLowerCase(Locale.ROOT));
+        HardwareKeys.write(model, yaml);
+        yaml.line(1, "storage", "");
+        STORAGE_SETTINGS.forEach((key, setting) -> yaml.line(2, key, setting.text(model.tuning())));
+        yaml.line(2, "gc_grace", Units.formatDuration(model.gcGrace()));
+        OverrideReader.write(model.overrides(), yaml);
+        model.plugins().failureDetector().ifPresent(plugin -> write("failure_detector", plugin, yaml));
+        model.plugins().tokenAllocator().ifPresent(plugin -> write("token_allocator", plugin, yaml));
+        model.plugins()
+                .allocateForReplicas()
+                .ifPresent(replicas -> yaml.line(1, FOR_REPLICAS, Integer.toString(replicas)));
+        model.plugins().allocateForKeyspace().ifPresent(name -> yaml.line(1, FOR_KEYSPACE, YamlText.quoted(name)));
+        model.plugins().streamSources().ifPresent(plugin -> write("stream_sources", plugin, yaml));
+    }
+
+    private static void write(String key, ConfiguredPlugin<?> plugin, YamlText yaml) {
+        yaml.line(1, key, PluginSyntax.write(plugin).toString());
+    }
+}

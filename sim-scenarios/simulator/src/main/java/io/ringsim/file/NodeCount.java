@@ -1,0 +1,141 @@
+package io.ringsim.file;
+
+import io.ringsim.input.Units;
+import io.ringsim.ring.NodeId;
+import io.ringsim.scenario.NodeState;
+import io.ringsim.scenario.OperatorAction;
+import io.ringsim.scenario.ScenarioSymbols;
+import io.ringsim.scenario.Step;
+import io.ringsim.scenario.fault.Faults;
+import io.ringsim.yaml.Keys;
+import io.ringsim.yaml.MappingSchema;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/** Reads {@code count:}, the number of nodes that a bootstrap step adds, or that another step takes from a group. */
+final class NodeCount {
+    static final String KEY = "count";
+    private static final int MAX = 1_000;
+    private static final Pattern NUMBERED = Pattern.compile("(.*?)(\\d{1,9})");
+
+    private NodeCount() {}
+
+    /** Returns the schema of a step, in which {@code count} can replace {@code node} if that accepts a group. */
+    static MappingSchema addTo(MappingSchema step) {
+        if (!"nodes".equals(step.keys().get("node"))) {
+            return step;
+        }
+        var required =
+                step.required().stream().filter(key -> !key.equals("node")).toList();
+        var counted = new MappingSchema(step.keys(), required, step.rules())
+                .optionalKey(KEY, "{ \"type\": \"integer\", \"minimum\": 1, \"maximum\": " + MAX + " }");
+        return required.equals(step.required()) ? counted : counted.where(MappingSchema.anyOf("node", KEY));
+    }
+
+    private static Optional<Integer> read(Keys step) {
+        return step.read(KEY, text -> Units.count(text, 1, MAX));
+    }
+
+    /** Returns a bootstrap step for each new node. The names continue the numbering of the datacenter's last node. */
+    static List<Keys> joiners(Keys step, ScenarioSymbols known) {
+        step.present(List.of("node", "dc", "rack", "tokens", "num_tokens", "auto_bootstrap"));
+        if (step.peekText("nodes").filter(text -> text.matches("\\d+")).isPresent() && !step.has(KEY)) {
+            step.has("nodes"); // finish would suggest node, which takes the number as a name
+            step.reportUnknown("nodes", List.of(KEY));
+            return List.of();
+        }
+        if (!step.has(KEY)) {
+            return List.of(step);
+        }
+        if (step.has("node")) {
+            step.error(
+                    "node",
+                    "a bootstrap with count names its nodes itself",
+                    "remove node; use dc and rack to place them");
+        }
+        var locations = known.locations();
+        var prefix = locations.entrySet().stream()
+                .filter(node -> step.peekText("dc")
+                        .map(node.getValue().datacenter()::equals)
+                        .orElse(true))
+                .map(node -> NUMBERED.matcher(node.getKey().value()))
+                .filter(Matcher::matches)
+                .map(name -> name.group(1))
+                .reduce("n", (earlier, later) -> later);
+        var last = known.declarations().keySet().stream()
+                .map(node -> NUMBERED.matcher(node.value()))
+                .filter(name -> name.matches() && name.group(1).equals(prefix))
+                .map(name -> name.group(2))
+                .max(Comparator.comparingInt(Integer::parseInt))
+                .orElse("0");
+        var digits = "%0" + last.length() + "d";
+        return IntStream.rangeClosed(1, read(step).orElse(1))
+                .mapToObj(number ->
+                        step.with("node", prefix + String.format(Locale.ROOT, digits, Integer.parseInt(last) + number)))
+                .toList();
+    }
+
+    /** Returns whether a step takes some nodes from a group. For a plug-in, {@code count} is an option like any other. */
+    static boolean limitsGroup(Keys step) {
+        boolean takesNodes = step.peekText("fault")
+                .map(name -> Faults.shapes()
+                        .getOrDefault(name, MappingSchema.EMPTY)
+                        .keys()
+                        .containsKey("node"))
+                .orElse(!TimelineReader.is(step, "do", "wait"));
+        return takesNodes && step.has(KEY);
+    }
+
+    /**
+     * Takes nodes from a group, each time the last node of the largest rack. Returns no nodes after an error.
+     *
+     * @param earlier the steps above this one, which determine the nodes that are in the ring
+     */
+    static List<NodeId> take(Keys step, List<NodeId> group, List<Step> earlier, ScenarioSymbols known) {
+        var left = new ArrayList<>(group);
+        left.removeIf(node -> !isInRing(node, earlier, known));
+        int count = read(step).orElse(0);
+        if (count > left.size()) {
+            step.error(
+                    KEY,
+                    "count is " + count + ", but the steps above leave " + left.size() + " of these nodes in the ring",
+                    "lower count");
+            return List.of();
+        }
+        var locations = known.locations();
+        var taken = new ArrayList<NodeId>();
+        Collections.reverse(left); // of equal nodes, max returns the first
+        while (taken.size() < count) {
+            var racks = left.stream().collect(Collectors.groupingBy(locations::get));
+            var node = Collections.max(
+                    left,
+                    Comparator.comparing(any ->
+                            racks.getOrDefault(locations.get(any), List.of()).size()));
+            left.remove(node);
+            taken.add(node);
+        }
+        return taken;
+    }
+
+    private static boolean isInRing(NodeId node, List<Step> earlier, ScenarioSymbols known) {
+        boolean isIn = known.isMember(node);
+        for (var step : earlier) {
+            if (step.action() instanceof OperatorAction.Replace replace
+                    && replace.dead().equals(node)) {
+                isIn = replace.isSameNode();
+            } else if (step.action() instanceof OperatorAction operation
+                    && operation.node().equals(node)) {
+                isIn = (isIn || operation.leadsTo(NodeState.JOINING)) && !operation.leadsTo(NodeState.LEFT);
+            }
+        }
+        return isIn;
+    }
+}

@@ -1,0 +1,188 @@
+package io.ringsim.file;
+
+import static java.util.Objects.requireNonNull;
+
+import io.ringsim.input.Problems;
+import io.ringsim.input.Source;
+import io.ringsim.ring.NodeId;
+import io.ringsim.scenario.Model;
+import io.ringsim.scenario.ModelOverride;
+import io.ringsim.scenario.ScenarioSymbols;
+import io.ringsim.yaml.InlineYaml;
+import io.ringsim.yaml.Keys;
+import io.ringsim.yaml.MappingSchema;
+import io.ringsim.yaml.Yaml;
+import io.ringsim.yaml.YamlText;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Reads and writes {@code model.overrides}. */
+final class OverrideReader {
+    private static final String KEY = "overrides";
+    private static final List<String> SECTIONS = List.of("cpu", "disk", "network");
+    private static final List<String> DISTRIBUTIONS = List.of("latency", "inter_dc_latency", "per_request");
+
+    /** Valid keys of the sections. They are read again for each node, on top of the values that the node has so far. */
+    private record Sections(String yaml) implements UnaryOperator<Model> {
+        @Override
+        public Model apply(Model model) {
+            var problems = new Problems();
+            var keys = Yaml.read(Source.of(KEY, "{ " + yaml + " }"), problems)
+                    .flatMap(root -> Keys.of(root, KEY, problems));
+            return HardwareKeys.read(keys.orElseThrow(), model, new ScenarioSymbols(problems));
+        }
+
+        @Override
+        public String toString() {
+            return yaml;
+        }
+    }
+
+    private final ScenarioSymbols known;
+
+    OverrideReader(ScenarioSymbols known) {
+        this.known = known;
+    }
+
+    /** Adds the key to the schema of {@code model}, whose sections an override shares. */
+    static MappingSchema addedTo(MappingSchema model) {
+        var entry = MappingSchema.EMPTY
+                .optionalKey("node", "nodes")
+                .optionalKey("between", "two_groups")
+                .where(MappingSchema.exactlyOne("node", "between"))
+                .where(MappingSchema.anyOf(SECTIONS.toArray(String[]::new)));
+        for (var section : SECTIONS) {
+            entry = entry.optionalKey(section, requireNonNull(model.keys().get(section)));
+        }
+        return model.optionalKey(KEY, "{ \"type\": \"array\", \"items\": " + entry.json() + " }");
+    }
+
+    List<ModelOverride> read(Keys model, Model defaults) {
+        return model.list(KEY).stream()
+                .flatMap(item -> Keys.of(item, "model." + KEY, known.problems()).stream())
+                .flatMap(entry -> override(entry, defaults).stream())
+                .toList();
+    }
+
+    private Optional<ModelOverride> override(Keys entry, Model defaults) {
+        int errors = known.problems().errors().size();
+        var selectors = entry.present(List.of("node", "between"));
+        HardwareKeys.read(entry, defaults, known);
+        entry.finish();
+        if (known.problems().errors().size() > errors) {
+            return Optional.empty();
+        }
+        var sections = entry.present(SECTIONS);
+        if (selectors.size() != 1 || sections.isEmpty()) {
+            known.problems()
+                    .error(
+                            entry.place(),
+                            "an override needs either node or between, and cpu, disk or network",
+                            "use { node: n1, cpu: { cores: 16 } } or { between: [dc1, dc2], network: { latency: 80ms } }");
+            return Optional.empty();
+        }
+        known.checkLater(() -> checkTargets(entry));
+        var yaml = sections.stream()
+                .map(key -> key + ": " + text(entry.value(key).orElseThrow()))
+                .collect(Collectors.joining(", "));
+        return Optional.of(
+                new ModelOverride(targets(entry, selectors.get(0)), entry.has("between"), new Sections(yaml)));
+    }
+
+    /** The nodes of a host share its hardware, and are all known before the timeline. */
+    private List<String> targets(Keys entry, String key) {
+        if (known.ring().hosts().isPresent() && key.equals("node")) {
+            var nodes = known.targets(entry.value(key).orElseThrow(), key).orElse(List.of());
+            return known.ring().sharingProcess(nodes).stream()
+                    .map(NodeId::value)
+                    .toList();
+        }
+        return entry.peek(key).stream()
+                .flatMap(value -> value instanceof Yaml.Sequence list ? list.items().stream() : Stream.of(value))
+                .map(OverrideReader::name)
+                .toList();
+    }
+
+    private static String name(Yaml value) {
+        return value instanceof Yaml.Scalar name ? name.text() : "";
+    }
+
+    private static String text(Yaml value) {
+        if (value instanceof Yaml.Mapping mapping) {
+            var yaml = new InlineYaml();
+            mapping.entries().forEach((key, entry) -> yaml.put(YamlText.quoted(key), text(entry.value())));
+            return yaml.toString();
+        }
+        return value instanceof Yaml.Scalar scalar && scalar.isNumber() ? scalar.text() : YamlText.quoted(name(value));
+    }
+
+    /** Reports unknown targets. Call this after the timeline has declared its nodes and datacenters. */
+    private void checkTargets(Keys entry) {
+        if (entry.has("between")) {
+            checkLink(entry);
+        } else if (known.ring().hosts().isEmpty()) {
+            known.targets(entry.value("node").orElseThrow(), "node");
+        }
+    }
+
+    private void checkLink(Keys entry) {
+        var ends = targets(entry, "between");
+        if (ends.size() != 2
+                || ends.get(0).equals(ends.get(1))
+                || !known.datacenters().containsAll(ends)) {
+            entry.error(
+                    "between",
+                    "between needs two different datacenters, and the ring has "
+                            + String.join(", ", known.datacenters()),
+                    "name two of them, or use node: for the links of a node or a rack");
+        }
+        entry.present(List.of("cpu", "disk"))
+                .forEach(key -> entry.error(key, "a link has no " + key, "use node: in place of between:"));
+        entry.map("network")
+                .filter(network -> network.has("inter_dc_latency"))
+                .ifPresent(network -> network.error("inter_dc_latency", "a link has only one latency", "use latency"));
+    }
+
+    /** Returns a section without the keys that have a value for each node, and reports how to write those. */
+    static Optional<Keys> section(Keys parent, String name) {
+        return parent.map(name).map(keys -> {
+            var rejected = new ArrayList<String>();
+            for (var key : keys.unread()) {
+                if (keys.peek(key).orElseThrow() instanceof Yaml.Mapping byNode
+                        && !key.equals("capacity")
+                        && (!DISTRIBUTIONS.contains(key) || byNode.entries().containsKey("others"))) {
+                    var example = byNode.entries().entrySet().stream()
+                            .filter(own -> !own.getKey().equals("others"))
+                            .map(own -> "{ node: %s, %s: { %s: %s } }"
+                                    .formatted(
+                                            own.getKey(),
+                                            name,
+                                            key,
+                                            text(own.getValue().value())))
+                            .collect(Collectors.joining(", ", "[", "]"));
+                    keys.error(
+                            key,
+                            key + " must be a single value",
+                            "give the value of most nodes, and use model.overrides: " + example);
+                    rejected.add(key);
+                }
+            }
+            return keys.without(rejected);
+        });
+    }
+
+    static void write(List<ModelOverride> overrides, YamlText yaml) {
+        if (!overrides.isEmpty()) {
+            yaml.line(1, KEY, "");
+        }
+        for (var override : overrides) {
+            var targets = override.targets().stream().map(YamlText::quoted).toList();
+            yaml.item(
+                    2, "{ " + (override.isLink() ? "between: " : "node: ") + targets + ", " + override.change() + " }");
+        }
+    }
+}

@@ -1,0 +1,124 @@
+package io.ringsim.file;
+
+import io.ringsim.input.MalformedText;
+import io.ringsim.input.Suggestion;
+import io.ringsim.input.Units;
+import io.ringsim.scenario.RandomSteps;
+import io.ringsim.scenario.RandomSteps.Pace;
+import io.ringsim.scenario.ScenarioSymbols;
+import io.ringsim.scenario.fault.Faults;
+import io.ringsim.scenario.generate.OperationGenerator;
+import io.ringsim.scenario.generate.StatementGenerator;
+import io.ringsim.scenario.syntax.Form;
+import io.ringsim.scenario.syntax.Key;
+import io.ringsim.scenario.syntax.KeyType;
+import io.ringsim.yaml.Keys;
+import io.ringsim.yaml.MappingSchema;
+import io.ringsim.yaml.Yaml;
+import io.ringsim.yaml.YamlText;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Reads and writes {@code operations:} and {@code faults:}, which specify the steps that are generated randomly from
+ * the seed.
+ */
+final class RandomStepsReader {
+    private static final String ALL = "all";
+
+    private static final List<String> ON_ROWS = List.of(StatementGenerator.KIND, OperationGenerator.SNAPSHOTS);
+
+    static final Form<RandomSteps> OPERATIONS = form(OperationGenerator.KINDS, ON_ROWS, false);
+    static final Form<RandomSteps> FAULTS = form(Faults.randomKinds(), List.of(), true);
+
+    private RandomStepsReader() {}
+
+    /**
+     * Returns the keys of a section.
+     *
+     * @param extras the kinds that need nodes with rows
+     */
+    private static Form<RandomSteps> form(List<String> kinds, List<String> extras, boolean hasPace) {
+        var names = Stream.of(List.of(ALL), kinds, extras).flatMap(List::stream).toList();
+        var type = new KeyType<List<String>>(
+                MappingSchema.oneOrMore(MappingSchema.enumOf(names)),
+                (keys, key, known) -> mix(keys, kinds, extras, known),
+                mix -> YamlText.list(1, mix));
+        var form = new Form.Builder<RandomSteps>();
+        var mix = form.add(Key.required("mix", type, "use mix: all, or mix: [" + String.join(", ", kinds) + "]")
+                .from(RandomSteps::kinds));
+        var from = form.add(Key.withDefault("from", KeyType.TIME, Duration.ZERO).from(RandomSteps::from));
+        var until =
+                form.add(Key.required("until", KeyType.TIME, "use until: 2m").from(RandomSteps::until));
+        var pace = Key.optional("pace", KeyType.mapping(pace()));
+        if (hasPace) {
+            form.add(pace.from(RandomSteps::pace));
+        }
+        return form.build((keys, known) -> {
+            var rhythm = hasPace ? pace.get(keys, known) : Optional.<Pace>empty();
+            var chosen = mix.read(keys, known);
+            var start = from.get(keys, known);
+            var end = until.read(keys, known);
+            if (end.filter(time -> time.compareTo(start) <= 0).isPresent()) {
+                keys.error("until", "the period ends before it starts", "set until to a later time than from");
+                return Optional.empty();
+            }
+            return chosen.flatMap(some -> end.map(time -> new RandomSteps(some, start, time, rhythm)));
+        });
+    }
+
+    private static Form<Pace> pace() {
+        var form = new Form.Builder<Pace>();
+        var every = form.add(time("every", Pace.MIN_DURATION).from(Pace::every));
+        var shortest = form.add(time("shortest", Pace.MIN_DURATION).from(Pace::shortest));
+        form.add(time("longest", Pace.MIN_DURATION).from(Pace::longest));
+        return form.build((keys, known) -> {
+            var interval = every.read(keys, known);
+            var least = shortest.read(keys, known);
+            var most = time("longest", least.orElse(Pace.MIN_DURATION)).read(keys, known);
+            return interval.flatMap(gap -> least.flatMap(min -> most.map(max -> new Pace(gap, min, max))));
+        });
+    }
+
+    private static Key<Duration> time(String key, Duration least) {
+        var remedy = "set " + key + " to at least " + Units.formatDuration(least);
+        var type = KeyType.TIME.checked(
+                (time, known) -> KeyType.require(time.compareTo(least) >= 0, "the duration is too short", remedy));
+        return Key.required(key, type, "use pace: { every: 5s, shortest: 1s, longest: 20s }");
+    }
+
+    private static Optional<List<String>> mix(
+            Keys keys, List<String> kinds, List<String> extras, ScenarioSymbols known) {
+        boolean hasRows = !known.rowTables().isEmpty() || known.hasHosts();
+        var all = new ArrayList<>(kinds);
+        if (hasRows && extras.contains(StatementGenerator.KIND)) {
+            all.add(StatementGenerator.KIND);
+        }
+        var mix = new LinkedHashSet<String>();
+        for (Yaml value : keys.list("mix")) {
+            Keys.read(value, "mix", text -> extras.contains(text) ? List.of(text) : kinds(text, all), known.problems())
+                    .ifPresent(mix::addAll);
+        }
+        if (!hasRows && extras.stream().anyMatch(mix::contains)) {
+            keys.error(
+                    "mix",
+                    "schema changes and snapshots need nodes that store rows",
+                    "add a table such as users: { rows: 100, row: 1KiB }");
+        }
+        return mix.isEmpty() ? Optional.empty() : Optional.of(List.copyOf(mix));
+    }
+
+    private static List<String> kinds(String text, List<String> kinds) {
+        if (text.equals(ALL)) {
+            return kinds;
+        }
+        if (!kinds.contains(text)) {
+            throw new MalformedText("cannot randomly generate '" + text + "'", Suggestion.remedy(text, kinds));
+        }
+        return List.of(text);
+    }
+}

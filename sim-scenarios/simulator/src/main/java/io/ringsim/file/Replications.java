@@ -1,0 +1,105 @@
+package io.ringsim.file;
+
+import io.ringsim.input.MalformedText;
+import io.ringsim.nodetool.DescribedSchema;
+import io.ringsim.ring.DatacenterShardStrategy;
+import io.ringsim.ring.NetworkTopologyStrategy;
+import io.ringsim.ring.ReplicationStrategy;
+import io.ringsim.scenario.KeyspaceSpec;
+import java.util.Collection;
+import java.util.Locale;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** Parses replication settings and validates them against the datacenters of a ring. */
+public final class Replications {
+    /** The option that sets one replication factor for all datacenters. */
+    public static final String FACTOR = "replication_factor";
+
+    private static final String REMEDY =
+            "use SimpleStrategy:3, NetworkTopologyStrategy:dc1=3,dc2=2 or NetworkTopologyStrategy:3 (each"
+                    + " datacenter)";
+
+    private Replications() {}
+
+    /** Returns the replication strategy for a keyspace's replication settings. */
+    public static ReplicationStrategy strategy(KeyspaceSpec.Replication replication) {
+        return ReplicationStrategy.of(replication.className(), replication.options());
+    }
+
+    /** Returns the replication settings that describe a strategy. */
+    public static KeyspaceSpec.Replication written(ReplicationStrategy strategy, Collection<String> datacenters) {
+        var options = new TreeMap<String, String>();
+        if (isPerDatacenter(strategy)) {
+            datacenters.forEach(datacenter -> {
+                int factor = strategy.replicationFactor(datacenter);
+                if (factor > 0 || strategy.replicationFactor() == 0) {
+                    options.put(datacenter, Integer.toString(factor));
+                }
+            });
+        } else {
+            options.putAll(strategy.options());
+        }
+        return new KeyspaceSpec.Replication(strategy.name(), options);
+    }
+
+    /**
+     * Validates replication settings. The result uses the strategy's current class name, and has
+     * {@code replication_factor} expanded to each datacenter where that applies.
+     *
+     * @throws IllegalArgumentException if the strategy, a datacenter or an option is unknown
+     */
+    public static KeyspaceSpec.Replication checked(
+            String className, SortedMap<String, String> options, Collection<String> datacenters) {
+        ReplicationStrategy strategy = ReplicationStrategy.of(className, options, datacenters);
+        var expanded = new TreeMap<>(options);
+        if (isPerDatacenter(strategy)) {
+            String everywhere = expanded.remove(FACTOR);
+            if (everywhere != null) {
+                datacenters.forEach(datacenter -> expanded.putIfAbsent(datacenter, everywhere));
+            }
+        }
+        return new KeyspaceSpec.Replication(strategy.name(), expanded);
+    }
+
+    /**
+     * Parses {@code SimpleStrategy:2}, {@code NetworkTopologyStrategy:dc1=3,dc2=2}, {@code ...:dc1:3,dc2:2} or
+     * {@code NetworkTopologyStrategy:3}. The package name is optional, and the class names of Cassandra 0.6 are
+     * accepted.
+     */
+    public static KeyspaceSpec.Replication parse(String text, Collection<String> datacenters) {
+        if (text.contains("{")) {
+            SortedMap<String, String> map = DescribedSchema.map(text);
+            return checked(String.valueOf(map.remove("class")), map, datacenters);
+        }
+        int colon = text.indexOf(':');
+        String className = colon < 0 ? text : text.substring(0, colon);
+        var options = new TreeMap<String, String>();
+        if (colon >= 0) {
+            for (String part : text.substring(colon + 1).split(",", -1)) {
+                option(text, part.strip(), options);
+            }
+        }
+        return checked(className, options, datacenters);
+    }
+
+    private static void option(String text, String part, SortedMap<String, String> options) {
+        int split = Math.max(part.lastIndexOf('='), part.lastIndexOf(':'));
+        String name = split < 0 ? FACTOR : part.substring(0, split).strip();
+        String factor = part.substring(split + 1).strip();
+        if (name.toLowerCase(Locale.ROOT).equals("rf")) {
+            name = FACTOR;
+        }
+        if (name.isEmpty() || factor.isEmpty()) {
+            throw new MalformedText("'" + text + "' is not a valid replication setting", REMEDY);
+        }
+        if (options.put(name, factor) != null) {
+            throw new MalformedText("'" + text + "' specifies " + name + " twice", REMEDY);
+        }
+    }
+
+    /** Returns whether the strategy has a replication factor per datacenter. */
+    public static boolean isPerDatacenter(ReplicationStrategy strategy) {
+        return strategy instanceof NetworkTopologyStrategy || strategy instanceof DatacenterShardStrategy;
+    }
+}

@@ -1,0 +1,73 @@
+package io.ringsim.file;
+
+import io.ringsim.ring.NodeId;
+import io.ringsim.ring.Token;
+import io.ringsim.scenario.OperatorAction;
+import io.ringsim.scenario.RingSpec;
+import io.ringsim.scenario.Scenario;
+import io.ringsim.scenario.Step;
+import io.ringsim.scenario.generate.ScenarioGenerator;
+import io.ringsim.scenario.generate.ScenarioRing;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.concurrent.CancellationException;
+import java.util.function.IntConsumer;
+import java.util.stream.Collectors;
+
+/**
+ * Resolves a scenario for one seed: the randomly generated tokens, operations and faults become explicit in the
+ * scenario.
+ */
+public final class ScenarioLock {
+    private ScenarioLock() {}
+
+    /** Returns the resolved scenario. It lists all tokens that are known before the run. */
+    public static Scenario of(Scenario written, long seed) {
+        return of(written, seed, nodes -> {});
+    }
+
+    private static Scenario of(Scenario written, long seed, IntConsumer progress) {
+        Scenario scenario = ScenarioGenerator.of(written, seed);
+        if (scenario.ring().hosts().isPresent()) {
+            return scenario.withSeed(seed); // the section has no place for tokens, which the seed determines
+        }
+        ScenarioRing ring = ScenarioRing.of(scenario, seed, progress);
+        Map<NodeId, List<Token>> members = ring.design().members().stream()
+                .collect(Collectors.toMap(member -> member.node(), member -> member.tokens()));
+        var placed = scenario.ring().mapNodes(scenario.ring().partitioner(), node -> {
+            var tokens = members.getOrDefault(node.node(), List.of());
+            return new RingSpec.Node(node.node(), node.location(), tokens.size(), tokens);
+        });
+        var timeline = scenario.timeline().stream()
+                .map(step -> step.with(locked(step.action(), ring.configuredTokens(scenario))))
+                .toList();
+        return scenario.withSeed(seed).withRing(placed).withTimeline(timeline);
+    }
+
+    private static Step.Action locked(Step.Action action, SortedMap<NodeId, List<Token>> assignedTokens) {
+        if (!(action instanceof OperatorAction.Bootstrap bootstrap)) {
+            return action;
+        }
+        List<Token> tokens = assignedTokens.getOrDefault(bootstrap.node(), bootstrap.tokens());
+        if (tokens.isEmpty()) {
+            return action; // the tokens depend on the ring at the time of the join, which the seed determines too
+        }
+        return new OperatorAction.Bootstrap(
+                bootstrap.node(), bootstrap.location(), tokens.size(), tokens, bootstrap.streams());
+    }
+
+    /** Returns the resolved scenario as YAML. */
+    public static String text(Scenario scenario, long seed) {
+        return ScenarioWriter.write(of(scenario, seed));
+    }
+
+    /** Returns the YAML, and reports the progress of the token allocation. If that is cancelled, no tokens are listed. */
+    public static String text(Scenario scenario, long seed, IntConsumer progress) {
+        try {
+            return ScenarioWriter.write(of(scenario, seed, progress));
+        } catch (CancellationException cancelled) {
+            return ScenarioWriter.write(ScenarioGenerator.of(scenario, seed).withSeed(seed));
+        }
+    }
+}

@@ -1,0 +1,420 @@
+package io.ringsim.file;
+
+import io.ringsim.check.expectation.Expectations;
+import io.ringsim.host.Profile;
+import io.ringsim.input.MalformedText;
+import io.ringsim.input.Problems;
+import io.ringsim.input.Source;
+import io.ringsim.input.Suggestion;
+import io.ringsim.input.Units;
+import io.ringsim.nodetool.ImportedRing;
+import io.ringsim.ring.NodeId;
+import io.ringsim.scenario.CustomInvariant;
+import io.ringsim.scenario.Expectation;
+import io.ringsim.scenario.HostsSpec;
+import io.ringsim.scenario.KeyspaceSpec;
+import io.ringsim.scenario.Limits;
+import io.ringsim.scenario.Model;
+import io.ringsim.scenario.RandomSteps;
+import io.ringsim.scenario.RingSpec;
+import io.ringsim.scenario.Scenario;
+import io.ringsim.scenario.ScenarioSymbols;
+import io.ringsim.scenario.Step;
+import io.ringsim.scenario.syntax.Form;
+import io.ringsim.scenario.syntax.Key;
+import io.ringsim.scenario.syntax.KeyType;
+import io.ringsim.setup.MembershipKind;
+import io.ringsim.setup.RingSettings;
+import io.ringsim.workload.Workload;
+import io.ringsim.yaml.Keys;
+import io.ringsim.yaml.Yaml;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+
+/**
+ * Reads scenario files. They are YAML 1.2, use the names of cassandra.yaml, and have a unit on every size, rate and
+ * time. All errors are reported together, each with its line, column and a suggested fix.
+ */
+public final class ScenarioReader {
+    /** Upper bounds for the disk space, in bytes, that a table and a row need in addition to their values. */
+    private static final long TABLE_OVERHEAD = 16 << 20;
+
+    private static final long ROW_OVERHEAD = 100;
+
+    private static final Pattern NAME = Pattern.compile("[\\p{L}\\p{N}][\\p{L}\\p{M}\\p{N}._-]{0,99}");
+
+    /** Leaves room for a variant and a seed within the 255 bytes of a file name. */
+    private static final int NAME_BYTES = 150;
+
+    private static final KeyType<Duration> TIME_LIMIT = KeyType.TIME.where(
+            time -> !time.isZero(), "the virtual time limit must be greater than zero", "use virtual: 24h");
+    private static final KeyType<Long> EVENT_LIMIT = KeyType.COUNT
+            .withSchema("{ \"$ref\": \"#/$defs/count\", \"minimum\": 1 }")
+            .where(count -> count > 0, "the event limit must be greater than zero", "use events: 50M");
+    static final Key<Limits> LIMITS = Key.withDefault(
+            "limits",
+            KeyType.mapping(Form.of(
+                    Limits::new,
+                    Key.inherited("virtual", TIME_LIMIT, Limits.DEFAULTS, Limits::virtual),
+                    Key.inherited("events", EVENT_LIMIT, Limits.DEFAULTS, Limits::events))),
+            Limits.DEFAULTS);
+
+    /** The top-level keys that are read after the ring. */
+    private static final List<String> SECTIONS = List.of(
+            "keyspaces", "model", "workload", "workloads", "timeline", "operations", "faults", "invariants", "expect");
+
+    private final Problems problems;
+    private final ScenarioSymbols known;
+    private final Path folder;
+
+    private ScenarioReader(Problems problems, Path folder) {
+        this.problems = problems;
+        this.folder = folder;
+        known = new ScenarioSymbols(problems);
+    }
+
+    /**
+     * Reads a scenario from a file.
+     *
+     * @throws io.ringsim.input.BadInput if the file is invalid; the exception lists all errors
+     */
+    public static Scenario read(Path file) {
+        Path folder = file.toAbsolutePath().getParent();
+        return read(Source.read(file), folder == null ? file : folder, List.of(), new Problems());
+    }
+
+    /**
+     * Reads one scenario from text. Of an experiment, returns the first variant and seed, with a warning.
+     *
+     * @param folder the directory against which imported files are resolved
+     * @param overrides values that replace those of the file, such as {@code model.ring_delay=10s}
+     * @param problems collects the warnings and the errors
+     * @throws io.ringsim.input.BadInput if the text is invalid; the exception lists all errors
+     */
+    public static Scenario read(Source source, Path folder, List<String> overrides, Problems problems) {
+        var experiment = ExperimentReader.read(source, folder, overrides, List.of(), problems);
+        if (experiment.runs() > 1) {
+            problems.warning(
+                    source,
+                    "the file describes " + experiment.runs() + " runs, but this command uses only "
+                            + experiment.variants().get(0).label("one"),
+                    "use ringsim run for all of them");
+        }
+        return experiment.first().withSeed(experiment.seedRange().first());
+    }
+
+    /** Reads the scenario of a mapping in which all overrides and varied values are in place. */
+    static Scenario read(Yaml document, Source source, Path folder, Problems problems) {
+        Keys keys = Keys.of(document, "", problems).orElseThrow();
+        List<Profile> profiles = profiles(keys, problems);
+        Scenario first = new ScenarioReader(problems, folder).scenario(keys, source, profiles.get(0));
+        problems.throwIfAny();
+        keys.map("model").ifPresent(model -> PluginChecks.warnIfIdle(first, model, problems));
+        var alternatives = new ArrayList<Scenario.Alternative>();
+        for (Profile profile : profiles.subList(1, profiles.size())) {
+            Scenario other = readAgain(document, source, folder, profile);
+            if (!other.ring().equals(first.ring()) || !other.timeline().equals(first.timeline())) {
+                keys.error(
+                        "profile",
+                        "the ring differs between profiles " + first.profile() + " and " + profile
+                                + ", whose defaults differ",
+                        "use explicit values for num_tokens and partitioner");
+                problems.throwIfAny();
+            }
+            alternatives.add(new Scenario.Alternative(profile, other.membership(), other.model()));
+        }
+        return first.withAlternatives(alternatives);
+    }
+
+    /** Reads the document with the defaults of a further profile. The first reading has reported the warnings. */
+    private static Scenario readAgain(Yaml document, Source source, Path folder, Profile profile) {
+        var problems = new Problems();
+        Scenario scenario = new ScenarioReader(problems, folder)
+                .scenario(Keys.of(document, "", problems).orElseThrow(), source, profile);
+        problems.throwIfAny();
+        return scenario;
+    }
+
+    /** Returns the profiles among which the seed chooses; at least one. */
+    private static List<Profile> profiles(Keys keys, Problems problems) {
+        var profiles = new ArrayList<Profile>();
+        List<Yaml> items = keys.list("profile");
+        for (Yaml item : items) {
+            Keys.read(item, "profile", ScenarioReader::profile, problems).ifPresent(profiles::add);
+        }
+        if (items.isEmpty() && keys.value("profile").orElse(null) instanceof Yaml.Sequence) {
+            keys.error("profile", "the list of profiles is empty", "use profile: [ringsim, \"4.1\"]");
+        }
+        return profiles.isEmpty() ? List.of(Profile.RINGSIM) : profiles;
+    }
+
+    private Scenario scenario(Keys keys, Source source, Profile profile) {
+        if (keys.require("ringsim", "use ringsim: 1, the version of this format")) {
+            keys.read("ringsim", ScenarioReader::version);
+        }
+        String name = keys.read("name", ScenarioReader::name).orElseGet(() -> nameOf(Path.of(source.name())));
+        keys.has(BaseFiles.KEY); // resolved already, but a candidate for suggestions
+        String description = keys.text("description").orElse("");
+        List<String> tags = keys.list("tags").stream()
+                .flatMap(item -> Keys.read(item, "tags", ScenarioReader::tag, problems).stream())
+                .toList();
+        keys.present(List.of("profile", "seeds", "vary")); // marks the keys as known; the callers have read them
+        long seed = keys.read("seed", ScenarioReader::seed).orElse(Scenario.DEFAULT_SEED);
+        Limits limits = LIMITS.get(keys, known);
+        MembershipKind membership = keys.read("membership", ScenarioReader::membership)
+                .orElse(
+                        keys.has("hosts")
+                                ? MembershipKind.AKKA_CLUSTER
+                                : RingSettings.of(profile).membership());
+        known.membership(membership);
+        if (keys.has("hosts") && membership != MembershipKind.AKKA_CLUSTER) {
+            keys.error(
+                    "membership",
+                    "hosts always have membership akka-cluster",
+                    "remove membership, or use ring: instead of hosts:");
+        }
+        List<String> drawn = DrawnReader.read(keys, problems);
+        known.drawn(drawn);
+        var rings = new RingReader(known, profile, isOverridden(keys, "profile", source));
+        Optional<ImportedRing> imported = ring(keys, rings, profile);
+        stopIfIncomplete(
+                keys,
+                DrawnReader.at(keys.peek("ring").stream(), "datacenters.*").count(),
+                known.ring().nodes().stream()
+                        .map(node -> node.location().datacenter())
+                        .distinct()
+                        .count());
+        keys.peek("timeline").ifPresent(steps -> NewDatacenters.declare(steps, known));
+        List<KeyspaceSpec> keyspaces = keyspaces(keys, imported, profile);
+
+        Optional<Keys> modelKeys = keys.map("model");
+        Model model = modelKeys
+                .map(map -> new ModelReader(known).read(map, profile, membership, keyspaces))
+                .orElse(Model.defaults(profile));
+        known.model(model);
+        if (keys.has("hosts")) {
+            modelKeys.ifPresent(map -> HostsReader.checkTokenAllocation(map, model.plugins(), profile));
+        }
+        if (keys.has("workload") || keys.has("workloads")) {
+            stopIfIncomplete(
+                    keys,
+                    DrawnReader.at(keys.peek("keyspaces").stream(), "*.tables.*")
+                            .count(),
+                    keyspaces.stream()
+                            .mapToLong(keyspace -> keyspace.tables().size()
+                                    + keyspace.rowTables().size())
+                            .sum());
+        }
+        List<Workload> workloads = WorkloadReader.readAll(keys, known);
+        if (keys.has("workload") || keys.has("workloads")) {
+            known.clients(workloads);
+        }
+        var timeline = new ArrayList<Step>();
+        imported.ifPresent(ring -> timeline.addAll(ImportReader.initialSteps(ring)));
+        List<Yaml> steps = keys.list("timeline");
+        var timelineReader = new TimelineReader(known, rings);
+        timeline.addAll(timelineReader.read(steps));
+        known.timeline(timeline);
+        Optional<RandomSteps> operations =
+                keys.map("operations").flatMap(map -> RandomStepsReader.OPERATIONS.readAll(map, known));
+        Optional<RandomSteps> faults = keys.map("faults").flatMap(map -> RandomStepsReader.FAULTS.readAll(map, known));
+        var invariants = CustomInvariant.read(keys.list("invariants"), known);
+        var expect = new ArrayList<Expectation>();
+        for (Yaml item : keys.list("expect")) {
+            Keys.of(item, "expect", problems).ifPresent(entry -> expect.addAll(Expectations.readAll(entry, known)));
+        }
+        keys.finish();
+        Names.checkNodes(known);
+        known.finish();
+        checkCapacity(keys, keyspaces, model);
+        modelKeys.ifPresent(
+                map -> ModelReader.checkAllocator(map, model, known.ring().partitioner()));
+        timelineReader.check(timeline, workloads);
+        timelineReader.checkTimes(limits.virtual());
+        timelineReader.checkNeeds(
+                membership, !(keys.value("profile").orElse(null) instanceof Yaml.Sequence) || keys.has("membership"));
+        return new Scenario(
+                name,
+                description,
+                tags,
+                profile,
+                membership,
+                seed,
+                known.ring(),
+                keyspaces,
+                model,
+                workloads,
+                timeline,
+                operations,
+                faults,
+                expect,
+                limits,
+                invariants,
+                drawn,
+                List.of());
+    }
+
+    /** Stops reading if errors have left datacenters or tables undefined, because each reference to them would be a false error. */
+    private void stopIfIncomplete(Keys root, long declared, long defined) {
+        if (problems.hasErrors() && defined < Math.max(1, declared)) {
+            root.present(SECTIONS);
+            root.finish();
+            problems.throwIfAny();
+        }
+    }
+
+    /** Returns whether a value comes from the command line or a base file. */
+    private static boolean isOverridden(Keys keys, String key, Source source) {
+        return keys.peek(key)
+                .filter(value -> !value.place().source().equals(source))
+                .isPresent();
+    }
+
+    private Optional<ImportedRing> ring(Keys keys, RingReader rings, Profile profile) {
+        List<String> ways = keys.present(List.of("ring", "import", "hosts"));
+        if (ways.isEmpty()) {
+            keys.require("ring", "use either ring: or import:");
+        } else if (ways.size() > 1) {
+            problems.error(
+                    keys.placeOf(ways.get(1)),
+                    ways.get(0) + " and " + ways.get(1) + " cannot be used together",
+                    "use either " + ways.get(0) + ": or " + ways.get(1) + ":");
+        }
+        Optional<ImportedRing> imported =
+                keys.map("import").flatMap(map -> ImportReader.read(map, folder, known, profile));
+        imported.ifPresent(ring -> {
+            ring.nodes().forEach(node -> known.addNode(node.node(), keys.placeOf("import")));
+            known.ring(ImportReader.ring(ring));
+        });
+        keys.map("ring").ifPresent(map -> known.ring(rings.read(map)));
+        keys.map("hosts")
+                .flatMap(map -> HostsReader.FORM.readAll(map, known))
+                .map(HostsSpec::ring)
+                .ifPresent(ring -> {
+                    ring.nodes().forEach(node -> known.addNode(node.node(), keys.placeOf("hosts")));
+                    known.ring(ring);
+                });
+        return imported;
+    }
+
+    private List<KeyspaceSpec> keyspaces(Keys keys, Optional<ImportedRing> imported, Profile profile) {
+        Map<NodeId, Long> loads = imported.map(ImportedRing::loads).orElse(new TreeMap<>());
+        List<KeyspaceSpec> keyspaces = keys.map("keyspaces")
+                .or(() -> keys.has("hosts")
+                        ? Yaml.read(Source.of("hosts", HostsReader.KEYSPACES), problems)
+                                .flatMap(usual -> Keys.of(usual, "keyspaces", problems))
+                        : Optional.empty())
+                .map(map -> new KeyspaceReader(known, loads).read(map))
+                .orElse(List.of());
+        if (!keys.has("keyspaces") && !keys.has("hosts")) {
+            keys.require("keyspaces", "use keyspaces: with a replication and tables");
+        }
+        known.keyspaces(keyspaces, profile);
+        return keyspaces;
+    }
+
+    private static int version(String text) {
+        if (!text.equals("1")) {
+            throw new MalformedText("format version '" + text + "' is not supported", "use ringsim: 1");
+        }
+        return 1;
+    }
+
+    static String name(String text) {
+        if (!isName(text)) {
+            throw new MalformedText(
+                    "'" + text + "' is not a valid folder name", "use letters, digits, '.', '_' and '-'");
+        }
+        return text;
+    }
+
+    /** Returns whether a file's name marks it as a base, which may be incomplete and is not run by itself. */
+    public static boolean isBase(Path file) {
+        return String.valueOf(file.getFileName()).startsWith("_");
+    }
+
+    private static boolean isName(String text) {
+        return NAME.matcher(text).matches() && text.getBytes(StandardCharsets.UTF_8).length <= NAME_BYTES;
+    }
+
+    private static String tag(String text) {
+        if (!isName(text)) {
+            throw new MalformedText(
+                    "'" + text + "' is not a valid tag", "use a list of words, such as [smoke, scale-out]");
+        }
+        return text;
+    }
+
+    /** Returns the default name of a scenario, which is derived from its file name. */
+    public static String nameOf(Path path) {
+        Path file = path.getFileName();
+        String plain = file == null ? "" : file.toString();
+        if (plain.matches(".*\\.ya?ml")) {
+            plain = plain.substring(0, plain.lastIndexOf('.'))
+                    .replaceAll("^[^\\p{L}\\p{N}]+|[^\\p{L}\\p{M}\\p{N}._-]+$", "")
+                    .replaceAll("[^\\p{L}\\p{M}\\p{N}._-]+", "-");
+        }
+        return isName(plain) ? plain : "scenario";
+    }
+
+    private static Profile profile(String text) {
+        return Profile.of(text)
+                .orElseThrow(() ->
+                        new MalformedText("profile '" + text + "' is not known", "use one of " + Profile.names()));
+    }
+
+    private static MembershipKind membership(String text) {
+        var names = Arrays.stream(MembershipKind.values())
+                .map(MembershipKind::toString)
+                .toList();
+        return MembershipKind.of(text)
+                .orElseThrow(() ->
+                        new MalformedText("membership '" + text + "' is not known", Suggestion.remedy(text, names)));
+    }
+
+    private static long seed(String text) {
+        try {
+            return Long.parseLong(text);
+        } catch (NumberFormatException invalid) {
+            throw new MalformedText("'" + text + "' is not a valid seed", "use a 64-bit integer, such as 42");
+        }
+    }
+
+    /** Adds two sizes, saturating at {@code Long.MAX_VALUE}. */
+    private static long sum(long one, long other) {
+        long sum = one + other;
+        return sum < 0 ? Long.MAX_VALUE : sum;
+    }
+
+    private void checkCapacity(Keys keys, List<KeyspaceSpec> keyspaces, Model model) {
+        for (RingSpec.Node node : known.ring().nodes()) {
+            long sizes = keyspaces.stream()
+                    .flatMap(keyspace -> keyspace.tables().stream())
+                    .mapToLong(table -> table.dataOn(node.node()))
+                    .reduce(0, ScenarioReader::sum);
+            long rows = keyspaces.stream()
+                    .flatMap(keyspace -> keyspace.rowTables().stream())
+                    .mapToLong(table -> TABLE_OVERHEAD + table.rows() * (table.rowBytes() + ROW_OVERHEAD))
+                    .sum();
+            long all = sum(sizes, rows);
+            long capacity = model.of(node.node(), node.location()).disk().capacityOf(node.node());
+            if (all > capacity) {
+                keys.error(
+                        keys.has("model") ? "model" : "keyspaces",
+                        node.node() + (rows > 0 ? " may hold " : " holds ") + Units.formatSize(all)
+                                + " on a disk of "
+                                + Units.formatSize(capacity),
+                        "lower " + (rows > 0 ? "rows" : "data_per_node") + " or raise model.disk.capacity");
+                return;
+            }
+        }
+    }
+}

@@ -1,0 +1,200 @@
+package io.ringsim.file;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.ringsim.check.expectation.Expectations;
+import io.ringsim.host.Profile;
+import io.ringsim.host.Setting;
+import io.ringsim.host.SettingTable;
+import io.ringsim.operation.RequestForm;
+import io.ringsim.operation.RequestForms;
+import io.ringsim.scenario.ClientStep;
+import io.ringsim.scenario.SettingChange;
+import io.ringsim.scenario.Statement;
+import io.ringsim.scenario.fault.Faults;
+import io.ringsim.scenario.generate.ConfigurationGenerator;
+import io.ringsim.setup.RingSettings;
+import io.ringsim.yaml.MappingSchema;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Objects;
+import java.util.Properties;
+import java.util.StringJoiner;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The published JSON Schema of scenario files, for use in editors. The schemas of operations, faults, expectations and
+ * the model are generated from their own definitions.
+ */
+public final class ScenarioSchema {
+    private static final String NAME = "scenario.schema.json";
+
+    private static final MappingSchema STEP_KEYS =
+            StepSequence.KEYS.optionalKey("when", "condition").optionalKey("if_present", "flag");
+
+    /** A step has exactly one of these. {@code when} may accompany {@code after} and {@code with}. */
+    private static final String TRIGGERS = """
+            [ { "required": ["at"] }, { "required": ["after"] }, { "required": ["with"] },
+              { "required": ["when"], "not": %s } ]""".formatted(MappingSchema.anyOf("after", "with"));
+
+    private ScenarioSchema() {}
+
+    /** Returns the schema as indented JSON, with a description for every key. */
+    public static String text() {
+        try (InputStream template = open(NAME);
+                InputStream texts = open("descriptions.properties")) {
+            var schema = new ObjectMapper()
+                    .readTree(new String(template.readAllBytes(), StandardCharsets.UTF_8)
+                            .replace(
+                                    "\"OPERATIONS\"",
+                                    all(Stream.concat(
+                                            RequestForms.ALL.stream().map(ScenarioSchema::operation),
+                                            Stream.concat(nodeSteps(), clientSteps()))))
+                            .replace("\"STEP_KEYS\": {}", STEP_KEYS.properties())
+                            .replace("\"TRIGGERS\"", TRIGGERS)
+                            .replace("\"FAULTS\"", all(faults()))
+                            .replace(
+                                    "\"BUILT_IN_STEPS\"",
+                                    MappingSchema.enumOf(Stream.concat(
+                                                    Faults.shapes().keySet().stream(),
+                                                    TimelineReader.OPERATIONS.stream())
+                                            .distinct()
+                                            .toList()))
+                            .replace("\"HOSTS\"", HostsReader.FORM.schema().json())
+                            .replace(
+                                    "\"WORKLOAD\"", WorkloadReader.FORM.schema().json())
+                            .replace("\"LIMITS\"", ScenarioReader.LIMITS.type().schema())
+                            .replace("\"MODEL\"", ModelReader.SHAPE.json())
+                            .replace(
+                                    "\"RANDOM_FAULTS\"",
+                                    RandomStepsReader.FAULTS.schema().json())
+                            .replace(
+                                    "\"RANDOM_OPERATIONS\"",
+                                    RandomStepsReader.OPERATIONS.schema().json())
+                            .replace("\"DRAWN_KEYS\"", quoted(ConfigurationGenerator.KEYS))
+                            .replace("\"EXPECTATIONS\"", all(Expectations.shapes().stream()))
+                            .replace("(NAMES)", "(" + String.join("|", TimelineReader.OPERATIONS) + ")"));
+            var descriptions = new Properties();
+            descriptions.load(texts);
+            SettingTable.all()
+                    .forEach(setting ->
+                            descriptions.put("model." + setting.name(), setting.description() + defaults(setting)));
+            SettingTable.changeableAtRunTime()
+                    .forEach(setting -> descriptions.put("set." + setting.name(), setting.description()));
+            describe(schema, "scenario", descriptions);
+            schema.path("$defs").properties().forEach(type -> describe(type.getValue(), type.getKey(), descriptions));
+            return schema.toPrettyString() + "\n";
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Returns a sentence such as {@code Default: 3; 0 in profiles 4.0, 4.1.} */
+    private static String defaults(Setting<?> setting) {
+        var profiles = new LinkedHashMap<String, List<String>>();
+        for (var profile : Profile.values()) {
+            profiles.computeIfAbsent(setting.text(RingSettings.of(profile).tuning()), any -> new ArrayList<>())
+                    .add(profile.toString());
+        }
+        var parts = new StringJoiner("; ", " Default: ", ".");
+        profiles.forEach((value, names) -> parts.add(
+                names.contains(Profile.RINGSIM.toString())
+                        ? value
+                        : value + (names.size() == 1 ? " in profile " : " in profiles ") + String.join(", ", names)));
+        return parts.toString();
+    }
+
+    private static String quoted(List<String> words) {
+        return "\"" + String.join("\", \"", words) + "\"";
+    }
+
+    private static InputStream open(String resource) {
+        return Objects.requireNonNull(ScenarioSchema.class.getResourceAsStream(resource), resource);
+    }
+
+    /** Adds a description to every key of a mapping, and to the keys of its nested mappings and alternatives. */
+    private static void describe(JsonNode schema, String path, Properties descriptions) {
+        var keys = schema.path("properties");
+        var step = (keys.has("table") && !keys.has("key") && !keys.has("tag") ? "cql." : "")
+                + keys.path(keys.has("do") ? "do" : "fault").path("const").asText();
+        for (var key : keys.properties()) {
+            var own = path + "." + key.getKey();
+            var ofStep = key.getKey().matches("do|fault") ? step : step + "." + key.getKey();
+            var text = descriptions.getProperty(
+                    key.getKey() + ":" + step, descriptions.getProperty(ofStep, descriptions.getProperty(own)));
+            if (text != null) {
+                ((ObjectNode) key.getValue()).put("description", text);
+            }
+            describe(key.getValue(), own, descriptions);
+        }
+        schema.path("anyOf").forEach(alternative -> describe(alternative, path, descriptions));
+        schema.path("oneOf").forEach(alternative -> describe(alternative, path, descriptions));
+        if (schema.has("additionalProperties")) {
+            describe(schema.get("additionalProperties"), path, descriptions);
+        }
+    }
+
+    private static String all(Stream<MappingSchema> shapes) {
+        return shapes.map(NodeCount::addTo).map(MappingSchema::json).collect(Collectors.joining(",\n        "));
+    }
+
+    private static Stream<MappingSchema> nodeSteps() {
+        var keys = MappingSchema.EMPTY.optionalKey("down", "time").optionalKey("retry", "time");
+        return Stream.of(
+                step("do", SettingChange.NAME).and(SettingChangeReader.shape()),
+                step("do", "restart").requiredKey("node", "nodes").and(keys),
+                step("do", TimelineReader.ROLLING_RESTART)
+                        .optionalKey("node", "nodes")
+                        .optionalKey("by", MappingSchema.enumOf(List.of("node", "rack")))
+                        .and(keys));
+    }
+
+    private static Stream<MappingSchema> clientSteps() {
+        return Stream.concat(
+                ClientStep.NAMES.stream().map(name -> step("do", name).and(ClientStepReader.shape(name))),
+                Stream.of(Statement.Kind.values())
+                        .map(kind -> step("do", kind.word()).and(StatementReader.shape(kind))));
+    }
+
+    private static Stream<MappingSchema> faults() {
+        return Faults.shapes().entrySet().stream()
+                .map(fault -> step(Faults.keyOf(fault.getKey()), fault.getKey()).and(fault.getValue()));
+    }
+
+    private static MappingSchema operation(RequestForm form) {
+        var step = step("do", form.name()).requiredKey("node", "nodes").optionalKey("retry", "time");
+        if (form.isRunByAnotherNode()) {
+            step = step.optionalKey("by", "word");
+        }
+        for (var field : form.fields()) {
+            step = field.isRequired()
+                    ? step.requiredKey(field.name(), type(field))
+                    : step.optionalKey(field.name(), type(field));
+        }
+        return step;
+    }
+
+    /** Returns the schema of the keys that all steps share. */
+    private static MappingSchema step(String verb, String name) {
+        return MappingSchema.EMPTY
+                .requiredKey(verb, "{ \"const\": \"" + name + "\" }")
+                .and(STEP_KEYS)
+                .where("{ \"oneOf\": " + TRIGGERS + " }");
+    }
+
+    private static String type(RequestForm.Field field) {
+        return switch (field.kind()) {
+            case FLAG -> "flag";
+            case TOKEN -> "{ \"type\": [ \"string\", \"number\" ] }";
+            case COUNT -> "{ \"type\": \"integer\", \"minimum\": 1, \"maximum\": 999 }";
+            case DATACENTER, KEYSPACE, NODES, NAME, TIME -> "word";
+        };
+    }
+}

@@ -1,0 +1,72 @@
+package io.ringsim.file;
+
+import io.ringsim.host.HostSettings.Tuning;
+import io.ringsim.host.Profile;
+import io.ringsim.host.Setting;
+import io.ringsim.host.SettingTable;
+import io.ringsim.scenario.ScenarioSymbols;
+import io.ringsim.scenario.SettingChange;
+import io.ringsim.scenario.Step;
+import io.ringsim.yaml.Keys;
+import io.ringsim.yaml.MappingSchema;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/** Reads the step {@code do: set}. */
+final class SettingChangeReader {
+    private static final List<String> NAMES =
+            SettingTable.changeableAtRunTime().stream().map(Setting::name).toList();
+    private static final String REMEDY = "use one or more of " + String.join(", ", NAMES);
+
+    private SettingChangeReader() {}
+
+    static MappingSchema shape() {
+        var shape = MappingSchema.EMPTY.optionalKey("node", "nodes");
+        for (var setting : SettingTable.changeableAtRunTime()) {
+            shape = shape.optionalKey(setting.name(), setting.schema());
+        }
+        return shape.where(MappingSchema.anyOf(NAMES.toArray(String[]::new)));
+    }
+
+    static Optional<SettingChange> read(
+            Keys step, List<Step> earlier, ScenarioSymbols known, Tuning configured, Profile profile) {
+        int errors = known.problems().errors().size();
+        boolean isCounted = step.has(NodeCount.KEY);
+        var target = step.has("node") ? step : step.with("node", "all");
+        var nodes = target.value("node")
+                .filter(any -> isCounted || !TimelineReader.is(target, "node", "all"))
+                .flatMap(value -> known.targets(value, "node"))
+                .map(group -> isCounted ? NodeCount.take(step, group, earlier, known) : group);
+        var values = new TreeMap<String, String>();
+        for (var setting : SettingTable.changeableAtRunTime()) {
+            var key = setting.name();
+            try {
+                step.read(key, text -> setting.text(setting.read(text, configured, profile)))
+                        .ifPresent(text -> values.put(key, text));
+            } catch (Setting.NoEffect unused) {
+                step.error(key, unused.description(key), unused.remedy());
+            }
+        }
+        for (var entire : List.of(SettingTable.ENTIRE_THROUGHPUT, SettingTable.ENTIRE_INTER_DC_THROUGHPUT)) {
+            if (values.containsKey(entire.name()) && !configured.engine().streamEntireSSTables()) {
+                step.error(entire.name(), entire + " has no effect without stream_entire_sstables", "remove the key");
+            }
+        }
+        for (var key : step.unread()) {
+            if (ModelReader.SHAPE.keys().containsKey(key) && step.has(key)) {
+                known.problems().error(step.placeOf(key), key + " cannot be changed on a running node", REMEDY);
+            }
+        }
+        if (step.has("retry")) {
+            step.error("retry", "a set step cannot be retried", "remove retry");
+        }
+        step.finish();
+        if (known.problems().errors().size() == errors && values.isEmpty()) {
+            known.problems().error(step.place(), "the step changes no setting", REMEDY);
+        }
+        return known.problems().errors().size() == errors
+                ? Optional.of(new SettingChange(nodes.orElse(List.of()), values))
+                : Optional.empty();
+    }
+}

@@ -1,0 +1,96 @@
+package io.ringsim.file;
+
+import io.ringsim.data.TableId;
+import io.ringsim.input.MalformedText;
+import io.ringsim.input.Units;
+import io.ringsim.scenario.ScenarioSymbols;
+import io.ringsim.scenario.Statement;
+import io.ringsim.yaml.Keys;
+import io.ringsim.yaml.MappingSchema;
+import io.ringsim.yaml.Yaml;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Reads the steps that send CQL: schema changes, and requests to the tables that those create. */
+final class StatementReader {
+    private static final int ROWS_MAX = 100_000;
+    private static final Pattern TABLE = Pattern.compile("(?:([\\w-]+)\\.)?([a-z][a-z0-9_]{0,31})");
+
+    private StatementReader() {}
+
+    static MappingSchema shape(Statement.Kind kind) {
+        var keys = MappingSchema.EMPTY.requiredKey("table", "word").requiredKey("node", "word");
+        if (kind.changesRows()) {
+            return keys.requiredKey("rows", "count").optionalKey("first", "count");
+        }
+        return kind.changesTable() ? keys.optionalKey("retry", "time") : keys;
+    }
+
+    /** Returns the kind of a step that is a statement. Other steps of the same name alter a keyspace, or use one key. */
+    static Optional<Statement.Kind> kindOf(Keys step) {
+        var name = step.peek("do").orElse(null) instanceof Yaml.Scalar word ? word.text() : "";
+        return Stream.of(Statement.Kind.values())
+                .filter(kind -> kind.word().equals(name))
+                .filter(kind -> switch (kind) {
+                    case ALTER -> step.peek("table").isPresent();
+                    case WRITE ->
+                        step.peek("rows").isPresent()
+                                || (step.peek("table").isPresent()
+                                        && step.peek("key").isEmpty()
+                                        && step.peek("value").isEmpty());
+                    case READ ->
+                        step.peek("table").isPresent() && step.peek("key").isEmpty();
+                    case CREATE, DROP, TRUNCATE, CREATE_INDEX, DROP_INDEX, DELETE -> true;
+                })
+                .findFirst();
+    }
+
+    static Optional<Statement> read(Statement.Kind kind, Keys step, ScenarioSymbols known) {
+        if (!kind.changesTable() && step.has("retry")) {
+            step.error("retry", "a " + kind.word() + " step cannot be retried", "remove retry");
+        }
+        if (known.rowTables().isEmpty() && !known.hasHosts()) {
+            step.error(
+                    "do",
+                    "CQL needs nodes that store rows",
+                    "add a table such as users: { rows: 100, row: 1KiB }, or use membership: akka-cluster");
+        }
+        step.require("table", "use table: t");
+        step.require("node", "name the coordinator, such as node: n1");
+        var table = step.read("table", name -> table(name, known));
+        var node = step.value("node")
+                .flatMap(value -> known.target(value, "node").stream().findFirst());
+        var rows = kind.changesRows() && step.require("rows", "use rows: 100")
+                ? step.read("rows", text -> Units.count(text, 1, ROWS_MAX))
+                : Optional.of(0);
+        int first = kind.changesRows()
+                ? step.read("first", text -> Units.count(text, 0, ROWS_MAX)).orElse(0)
+                : 0;
+        return table.flatMap(id -> node.flatMap(
+                via -> rows.map(all -> new Statement(kind, id, !known.isKeyspace(id.keyspace()), via, first, all))));
+    }
+
+    /** A keyspace that the step creates needs a name that CQL accepts. */
+    private static boolean isUsable(@Nullable String keyspace, ScenarioSymbols known) {
+        return keyspace == null || known.isKeyspace(keyspace) || keyspace.matches("[A-Za-z]\\w{0,47}");
+    }
+
+    private static TableId table(String name, ScenarioSymbols known) {
+        var parts = TABLE.matcher(name);
+        if (!parts.matches() || known.keyspaceNames().isEmpty() || !isUsable(parts.group(1), known)) {
+            throw new MalformedText(
+                    "'" + name + "' is not a valid table name", "use up to 32 lower-case letters, digits and '_'");
+        }
+        var table = new TableId(
+                Objects.requireNonNullElse(parts.group(1), known.keyspaceNames().get(0)), parts.group(2));
+        if (known.isTable(table)) {
+            throw new MalformedText(
+                    "the checks of " + table + " rely on the table as keyspaces: declares it",
+                    "create another table with do: create; to read or write one key, add key:");
+        }
+        return table;
+    }
+}

@@ -1,0 +1,87 @@
+package io.ringsim.file;
+
+import io.ringsim.input.Problems;
+import io.ringsim.input.Source;
+import io.ringsim.scenario.RingSpec;
+import io.ringsim.scenario.Scenario;
+import io.ringsim.scenario.ScenarioSymbols;
+import io.ringsim.scenario.Step;
+import io.ringsim.workload.Workload;
+import io.ringsim.yaml.Keys;
+import io.ringsim.yaml.Overrides;
+import io.ringsim.yaml.Yaml;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Reads a single step for a running scenario, with the syntax, defaults and errors of {@code timeline:}. */
+public final class StepReader {
+    private StepReader() {}
+
+    /**
+     * Returns the actions of a step: one for each node if the step targets a group.
+     *
+     * @param keys the keys of the step without {@code at}, in YAML flow style without braces
+     * @param overrides values that replace those of the keys, such as {@code for=10s}
+     * @param nodes the nodes that exist now
+     * @throws IllegalArgumentException if the step is invalid
+     */
+    public static List<Step.Action> read(
+            String keys, List<String> overrides, Scenario scenario, List<RingSpec.Node> nodes) {
+        var problems = new Problems();
+        var step = Yaml.read(Source.of("step", "{ at: 0s, " + keys + " }"), problems)
+                .map(root -> Overrides.apply(root, overrides, problems));
+        requireValid(keys, problems);
+        var known = new ScenarioSymbols(problems);
+        known.ring(withNodes(scenario.ring(), nodes));
+        known.membership(scenario.membership());
+        known.keyspaces(scenario.keyspaces(), scenario.profile());
+        if (!scenario.workloads().isEmpty()) {
+            known.clients(scenario.workloads());
+        }
+        nodes.forEach(node -> known.addNode(node.node(), step.orElseThrow().place()));
+        known.model(scenario.model());
+        var reader = new TimelineReader(known, new RingReader(known, scenario.profile(), false));
+        var items = List.of(step.orElseThrow());
+        Keys.of(items.get(0), "step", problems)
+                .ifPresent(item -> item.present(List.of("name", "repeat", "if_present"))
+                        .forEach(key -> item.error(
+                                key,
+                                key + " is available only in a timeline",
+                                "use a variable, a loop or a condition in the test")));
+        var steps = reader.read(items);
+        reader.checkNeeds(scenario.membership(), true);
+        requireValid(keys, problems);
+        return steps.stream().map(Step::action).toList();
+    }
+
+    /** Throws an {@link IllegalStateException} if a step alters the keyspace of a workload. */
+    public static void requireCompatible(List<Step> steps, List<Workload> workloads) {
+        if (steps.stream().anyMatch(step -> TimelineReader.altersWorkloadKeyspace(step, workloads))) {
+            throw new IllegalStateException(
+                    "the clients' keyspace cannot be altered, because reads are checked against its"
+                            + " initial replication; alter another keyspace, or start no clients");
+        }
+    }
+
+    private static RingSpec withNodes(RingSpec ring, List<RingSpec.Node> nodes) {
+        var datacenters = new ArrayList<RingSpec.Datacenter>();
+        for (var dc : ring.datacenters()) {
+            var own = nodes.stream()
+                    .filter(node -> node.location().datacenter().equals(dc.name()))
+                    .toList();
+            datacenters.add(new RingSpec.Datacenter(dc.name(), dc.racks(), dc.numTokens(), own));
+        }
+        return new RingSpec(ring.partitioner(), datacenters, ring.hosts());
+    }
+
+    /** A warning counts as an error, because it means that the step can have no effect. */
+    private static void requireValid(String keys, Problems problems) {
+        var messages = Stream.concat(problems.errors().stream(), problems.warnings().stream())
+                .map(problem -> "{ " + keys + " }: " + problem.what() + "; " + problem.remedy())
+                .toList();
+        if (!messages.isEmpty()) {
+            throw new IllegalArgumentException(String.join("\n", messages));
+        }
+    }
+}

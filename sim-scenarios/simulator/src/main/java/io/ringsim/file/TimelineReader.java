@@ -1,0 +1,592 @@
+package io.ringsim.file;
+
+import io.ringsim.data.Amounts;
+import io.ringsim.input.MalformedText;
+import io.ringsim.input.SourceSpan;
+import io.ringsim.input.Suggestion;
+import io.ringsim.input.Units;
+import io.ringsim.operation.Alter;
+import io.ringsim.operation.FormValues;
+import io.ringsim.operation.RequestForm;
+import io.ringsim.operation.RequestForms;
+import io.ringsim.ring.Location;
+import io.ringsim.ring.NodeId;
+import io.ringsim.ring.Token;
+import io.ringsim.scenario.ClientStep;
+import io.ringsim.scenario.Condition;
+import io.ringsim.scenario.Fault;
+import io.ringsim.scenario.OperatorAction;
+import io.ringsim.scenario.RingSpec;
+import io.ringsim.scenario.ScenarioSymbols;
+import io.ringsim.scenario.SettingChange;
+import io.ringsim.scenario.Statement;
+import io.ringsim.scenario.Step;
+import io.ringsim.scenario.condition.Conditions;
+import io.ringsim.scenario.fault.Faults;
+import io.ringsim.scenario.fault.OldSpellings;
+import io.ringsim.scenario.fault.Start;
+import io.ringsim.setup.MembershipKind;
+import io.ringsim.workload.Workload;
+import io.ringsim.yaml.Keys;
+import io.ringsim.yaml.Yaml;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * Reads {@code timeline:}. Steps that add nodes are read first, because other steps and expectations may refer to those
+ * nodes.
+ */
+final class TimelineReader {
+    private static final Duration SHORTEST_RETRY = Duration.ofSeconds(1);
+
+    static final String ROLLING_RESTART = "rolling-restart";
+    static final List<String> OPERATIONS = Stream.of(
+                    OperatorAction.NAMES.stream(),
+                    Stream.of(ROLLING_RESTART, SettingChange.NAME),
+                    ClientStep.NAMES.stream(),
+                    Stream.of(Statement.Kind.values()).map(Statement.Kind::word),
+                    Faults.shapes().keySet().stream()
+                            .filter(name -> Faults.keyOf(name).equals("do")))
+            .flatMap(names -> names)
+            .distinct()
+            .toList();
+
+    /** The entries that have been read, by the position of their item. */
+    private final Map<SourceSpan, List<Step>> entries = new LinkedHashMap<>();
+
+    private final ScenarioSymbols known;
+    private final RingReader rings;
+
+    private final Map<String, Integer> rackSizes = new LinkedHashMap<>();
+
+    TimelineReader(ScenarioSymbols known, RingReader rings) {
+        this.known = known;
+        this.rings = rings;
+
+        known.ring().nodes().forEach(node -> rackSizes.merge(node.location().toString(), 1, Integer::sum));
+    }
+
+    List<Step> read(List<Yaml> items) {
+        var keys = new ArrayList<Keys>();
+        items.forEach(item -> Keys.of(OldSpellings.translate(item, known.problems()), "timeline", known.problems())
+                .map(StepNames::normalized)
+                .ifPresent(keys::add));
+        var joining = new LinkedHashMap<Keys, List<List<Step.Action>>>();
+        for (Keys step : known.ring().hosts().isEmpty() ? keys : List.<Keys>of()) {
+            if (is(step, "do", "bootstrap")) {
+                joining.put(
+                        step, batches(NodeCount.joiners(step, known).stream().map(this::bootstrap)));
+            } else if (is(step, "do", "replace")) {
+                joining.put(step, batches(Stream.of(replace(step))));
+            }
+        }
+        var sequence = new StepSequence(keys, known.problems());
+        for (Keys item : keys) {
+            int errors = known.problems().errorCount();
+            var guard = item.read("when", text -> condition(text, item)).flatMap(condition -> condition);
+            var step = StepSequence.actionKeys(item);
+            Optional<Duration> retry = step.has("do") ? step.read("retry", TimelineReader::retry) : Optional.empty();
+            if (joining.containsKey(item)) {
+                step.finish();
+                if (item.has("repeat")) {
+                    item.error("repeat", "a node can join only once", "use count: 3 in a bootstrap step");
+                }
+                sequence.add(
+                        item,
+                        guard,
+                        Optional.of(joining.get(item))
+                                .filter(joins -> !joins.isEmpty())
+                                .map(joins -> new StepSequence.Actions(
+                                        joins, joins.get(0).get(0).name(), retry, false)));
+            } else {
+                sequence.add(item, guard, actions(step, retry, sequence));
+            }
+            if (known.problems().errorCount() > errors || List.of().equals(joining.get(item))) {
+                known.invalidStep(item);
+            }
+        }
+        if (joining.containsValue(List.of())) {
+            return sequence.entries();
+        }
+        var steps = sequence.finish();
+        for (int i = 0; i < steps.size() && sequence.isValid(); i++) {
+            entries.computeIfAbsent(sequence.placeOf(i), any -> new ArrayList<>())
+                    .add(steps.get(i));
+        }
+        return steps;
+    }
+
+    /** Returns one batch for each valid action. */
+    private static List<List<Step.Action>> batches(Stream<Optional<? extends OperatorAction>> joins) {
+        return joins.flatMap(Optional::stream)
+                .map(join -> List.<Step.Action>of(join))
+                .toList();
+    }
+
+    /** Reads the action of a step once for each node that the step targets. */
+    private Optional<StepSequence.Actions> actions(Keys written, Optional<Duration> retry, StepSequence earlier) {
+        if (is(written, "do", SettingChange.NAME)) {
+            return SettingChangeReader.read(
+                            written, earlier.entries(), known, known.model().tuning(), rings.profile())
+                    .map(one -> new StepSequence.Actions(List.of(List.of(one)), one.name(), retry, false));
+        }
+        var statement = StatementReader.kindOf(written);
+        if (statement.isPresent()) {
+            written.text("do");
+            var read = StatementReader.read(statement.get(), written, known);
+            written.finish();
+            return read.map(one -> new StepSequence.Actions(List.of(List.of(one)), one.name(), retry, false));
+        }
+        boolean isRolling = is(written, "do", ROLLING_RESTART);
+        boolean byRack =
+                isRolling && written.read("by", TimelineReader::isByRack).orElse(false);
+        boolean isCounted = NodeCount.limitsGroup(written);
+        boolean ifPresent =
+                written.peek("node").isPresent() && written.bool("if_present").orElse(false);
+        var step = written.peek("node").isPresent()
+                ? written.without(List.of("if_present"))
+                : isRolling || isCounted ? written.with("node", "all") : written;
+        var key = is(step, "do", "replace") && known.ring().hosts().isPresent() ? "dead" : "node";
+        var target = step.peek(key);
+        var names = target.stream()
+                .flatMap(value -> value instanceof Yaml.Sequence list ? list.items().stream() : Stream.of(value))
+                .map(value -> value instanceof Yaml.Scalar name ? name.text() : "")
+                .toList();
+        boolean hasGroup = names.stream().anyMatch(known::isGroup);
+        if (isCounted && (!hasGroup || known.ring().hosts().isPresent())) {
+            step.error(
+                    NodeCount.KEY,
+                    "count applies only to a datacenter, a rack or all nodes of a ring",
+                    "remove count, and name the nodes or hosts");
+            return Optional.empty();
+        }
+        // A group of a ring may include nodes that have not joined yet. A host that a step names is meant as it is.
+        boolean skipsAbsent = ifPresent || (hasGroup && (known.ring().hosts().isEmpty() || names.contains("all")));
+        var scope = Faults.scopeOf(
+                Stream.of("fault", "do")
+                                        .flatMap(verb -> step.peek(verb).stream())
+                                        .findFirst()
+                                        .orElse(null)
+                                instanceof Yaml.Scalar name
+                        ? name.text()
+                        : "");
+        boolean isList = hasGroup || target.orElse(null) instanceof Yaml.Sequence;
+        var perNode = isList && (scope != Faults.Scope.PROCESSES || skipsAbsent)
+                ? known
+                        .targets(target.orElseThrow(), key)
+                        .map(nodes -> isCounted ? NodeCount.take(step, nodes, earlier.entries(), known) : nodes)
+                        .map(nodes -> scope == Faults.Scope.NODE
+                                ? nodes
+                                : known.ring().onePerProcess(nodes))
+                        .orElse(List.of())
+                        .stream()
+                        .map(node -> step.with(key, node.value()))
+                        .toList()
+                : List.of(step);
+        var locations = known.locations();
+        var batches = new LinkedHashMap<Object, List<Step.Action>>();
+        int errors = known.problems().errors().size();
+        for (var one : perNode) {
+            var action = action(one);
+            one.finish();
+            if (action.isEmpty() || known.problems().errors().size() > errors) {
+                return Optional.empty();
+            }
+            Object batch = action.get() instanceof OperatorAction operation && !is(step, "do", "restart")
+                    ? byRack
+                            ? locations.get(operation.node())
+                            : isRolling ? known.ring().sharingProcess(operation.node()) : operation.node()
+                    : "together";
+            batches.computeIfAbsent(batch, any -> new ArrayList<>()).add(action.get());
+        }
+        return batches.values().stream()
+                .findFirst()
+                .map(first -> new StepSequence.Actions(
+                        List.copyOf(batches.values()),
+                        ((isRolling ? ROLLING_RESTART : first.get(0).name()) + " "
+                                        + (written.peek(key).isPresent() ? String.join(" ", names) : ""))
+                                .strip(),
+                        retry,
+                        skipsAbsent));
+    }
+
+    private static boolean isByRack(String text) {
+        if (!text.equals("node") && !text.equals("rack")) {
+            throw new MalformedText("'" + text + "' is neither node nor rack", "use by: node or by: rack");
+        }
+        return text.equals("rack");
+    }
+
+    private static Duration retry(String text) {
+        var after = Units.time(text);
+        if (after.compareTo(SHORTEST_RETRY) < 0) {
+            throw new MalformedText("'" + text + "' is too short for a retry delay", "use retry: 30s, at least 1s");
+        }
+        return after;
+    }
+
+    static boolean is(Keys step, String key, String text) {
+        return step.value(key)
+                .filter(value ->
+                        value instanceof Yaml.Scalar scalar && scalar.text().equals(text))
+                .isPresent();
+    }
+
+    private Optional<OperatorAction.Bootstrap> bootstrap(Keys step) {
+        boolean streams = step.bool("auto_bootstrap").orElse(true);
+        if (!step.require("node", "use node: n7, or count: 3")) {
+            return Optional.empty();
+        }
+        Optional<NodeId> node = step.read("node", NodeId::new);
+        Optional<Location> location = location(step);
+        if (node.isEmpty()) {
+            return Optional.empty();
+        }
+        if (known.isGroup(node.get().value())) {
+            step.error(
+                    "node",
+                    node.get() + " is a group of nodes",
+                    "give the joining node an unused name, and use dc and rack");
+            return Optional.empty();
+        }
+        if (known.isMember(node.get())) {
+            step.error("node", node.get() + " is already a member of the ring", "give the joining node an unused name");
+            return Optional.empty();
+        }
+        if (!known.addNode(node.get(), step.placeOfValue("node"))) {
+            return Optional.empty();
+        }
+        location.ifPresent(place -> known.locate(node.get(), place));
+        List<Token> tokens = rings.tokens(step, node.get(), known.ring().partitioner());
+        int count = tokens.isEmpty()
+                ? rings.numTokens(step, location.map(this::defaultTokens).orElse(1))
+                : rings.checkTokenCount(step, tokens.size());
+        return location.map(place -> new OperatorAction.Bootstrap(node.get(), place, count, tokens, streams));
+    }
+
+    /** Reads a replace step. If {@code node} is omitted, the replacement takes the name of the dead node. */
+    private Optional<OperatorAction.Replace> replace(Keys step) {
+        if (!step.require("dead", "use dead: n3")) {
+            return Optional.empty();
+        }
+        Optional<NodeId> dead = step.value("dead").flatMap(value -> known.node(value, "dead"));
+        boolean hasName = step.value("node").isPresent();
+        Optional<NodeId> node = hasName ? step.read("node", NodeId::new) : dead;
+        if (dead.isEmpty() || node.isEmpty()) {
+            return Optional.empty();
+        }
+        var place = known.ring().nodes().stream()
+                .filter(member -> member.node().equals(dead.get()))
+                .map(RingSpec.Node::location)
+                .findFirst();
+        if (place.isEmpty()) {
+            step.error(
+                    "dead",
+                    dead.get() + " is not an initial member of the ring",
+                    "a scenario can replace only initial members");
+            return Optional.empty();
+        }
+        if (!node.equals(dead) && !known.addNode(node.get(), step.placeOfValue("node"))) {
+            return Optional.empty();
+        }
+        known.locate(node.get(), place.get());
+        return Optional.of(new OperatorAction.Replace(node.get(), dead.get(), place.get()));
+    }
+
+    /** Reads the bootstrap or replacement of a node of {@code hosts:}, which has its name, rack and number of tokens. */
+    private Optional<OperatorAction> joinOfHost(Keys step) {
+        boolean replaces = is(step, "do", "replace");
+        var key = replaces ? "dead" : "node";
+        var node = step.require(key, "use " + key + ": host4")
+                ? step.value(key).flatMap(value -> known.node(value, key))
+                : Optional.<NodeId>empty();
+        if (replaces
+                && step.text("node")
+                        .filter(name -> !node.map(NodeId::value).equals(Optional.of(name)))
+                        .isPresent()) {
+            step.error("node", "a host of hosts: replaces only itself", "remove node");
+        }
+        if (!replaces && known.ring().members().stream().anyMatch(seed -> node.equals(Optional.of(seed.node())))) {
+            step.error("node", node.orElseThrow() + " is on a seed, which founds the ring", "use do: start");
+        }
+        return known.ring().nodes().stream()
+                .filter(any -> node.equals(Optional.of(any.node())))
+                .findFirst()
+                .map(own -> replaces
+                        ? new OperatorAction.Replace(own.node(), own.node(), own.location())
+                        : new OperatorAction.Bootstrap(own.node(), own.location(), own.numTokens(), List.of(), true));
+    }
+
+    private int defaultTokens(Location location) {
+        return known.ring().datacenters().stream()
+                .filter(datacenter -> datacenter.name().equals(location.datacenter()))
+                .findFirst()
+                .orElseThrow()
+                .numTokens();
+    }
+
+    /**
+     * Returns the datacenter and rack of a joining node. The datacenter may be omitted if only one has nodes, and the
+     * rack defaults to the rack with the fewest nodes.
+     */
+    private Optional<Location> location(Keys step) {
+        Optional<String> dc = step.text("dc");
+        List<RingSpec.Datacenter> datacenters = known.ring().datacenters().stream()
+                .filter(any -> dc.isPresent() || !any.nodes().isEmpty())
+                .toList();
+        Optional<String> rack = step.text("rack");
+        if (datacenters.isEmpty()) {
+            return Optional.empty();
+        }
+        if (dc.isEmpty() && datacenters.size() > 1) {
+            step.require(
+                    "dc", "the ring has several datacenters, so use dc: " + String.join(" or ", known.datacenters()));
+            return Optional.empty();
+        }
+        Optional<RingSpec.Datacenter> datacenter = datacenters.stream()
+                .filter(candidate -> dc.isEmpty() || candidate.name().equals(dc.get()))
+                .findFirst();
+        if (datacenter.isEmpty()) {
+            step.error(
+                    "dc",
+                    "unknown datacenter " + dc.orElseThrow(),
+                    Suggestion.remedy(dc.orElseThrow(), known.datacenters()));
+            return Optional.empty();
+        }
+        List<String> racks = datacenter.get().racks();
+        if (rack.isPresent() && !racks.contains(rack.get())) {
+            step.error(
+                    "rack",
+                    "unknown rack " + rack.get() + " in " + datacenter.get().name(),
+                    RingReader.remedyForRack(rack.get(), racks));
+            return Optional.empty();
+        }
+        var location = new Location(
+                datacenter.get().name(),
+                rack.orElseGet(() -> emptiest(datacenter.get().name(), racks)));
+        rackSizes.merge(location.toString(), 1, Integer::sum);
+        return Optional.of(location);
+    }
+
+    private String emptiest(String datacenter, List<String> racks) {
+        String best = racks.get(0);
+        for (String rack : racks) {
+            if (size(datacenter, rack) < size(datacenter, best)) {
+                best = rack;
+            }
+        }
+        return best;
+    }
+
+    private int size(String datacenter, String rack) {
+        return rackSizes.getOrDefault(new Location(datacenter, rack).toString(), 0);
+    }
+
+    private Optional<? extends Step.Action> action(Keys step) {
+        List<String> kinds = step.present(List.of("do", "fault"));
+        if (kinds.size() != 1) {
+            Keys.error(
+                    known.problems(),
+                    step.place(),
+                    kinds.isEmpty() ? "the step has neither do nor fault" : "the step has both do and fault",
+                    kinds.isEmpty() ? "use do: bootstrap or fault: crash" : "split it into two steps");
+            step.forEach((key, value) -> {});
+            return Optional.empty();
+        }
+        for (String name : ClientStep.NAMES) {
+            if (is(step, "do", name)) {
+                return ClientStepReader.read(name, step, known);
+            }
+        }
+        if (kinds.get(0).equals("fault")) {
+            return fault(step);
+        }
+        var name = step.text("do").orElse("");
+        if (Faults.keyOf(name).equals("do")) {
+            if (step.has("retry")) {
+                step.error("retry", "a " + name + " step cannot be retried", "remove retry");
+            }
+            return Faults.read(name, step, known);
+        }
+        return known.ring().hosts().isPresent() && (is(step, "do", "bootstrap") || is(step, "do", "replace"))
+                ? joinOfHost(step)
+                : operation(step);
+    }
+
+    private Optional<? extends Fault> fault(Keys step) {
+        Optional<String> name = step.text("fault");
+        var operation = name.flatMap(StepNames::operationFor);
+        if (name.isPresent() && operation.isPresent()) {
+            step.error("fault", "fault '" + name.get() + "' is not known", "use do: " + operation.get());
+            step.forEach((key, value) -> {});
+            return Optional.empty();
+        }
+        return name.flatMap(kind -> Faults.read(kind, step, known));
+    }
+
+    private Optional<OperatorAction> operation(Keys step) {
+        Optional<String> name = step.text("do");
+        if (name.isEmpty()) {
+            return Optional.empty();
+        }
+        if (name.get().equals("restart") || name.get().equals(ROLLING_RESTART)) {
+            var down = step.read("down", Units::time).orElse(OperatorAction.DrainAndRestart.DEFAULT_DOWNTIME);
+            return node(step).map(node -> new OperatorAction.DrainAndRestart(node, down));
+        }
+        if (!OperatorAction.NAMES.contains(name.get())) {
+            step.error("do", "operation '" + name.get() + "' is not known", StepNames.operationRemedy(name.get()));
+            step.forEach((key, value) -> {});
+            return Optional.empty();
+        }
+        if (name.get().equals("remove") && step.bool("force").orElse(false)) {
+            return node(step).map(OperatorAction.ForceRemoval::new);
+        }
+        var form = RequestForms.named(name.get());
+        return form.isPresent() ? readRequest(step, form.get()) : resume(step);
+    }
+
+    private Optional<OperatorAction> resume(Keys step) {
+        var key = "reset_bootstrap_progress";
+        var reset = step.bool(key);
+        if (reset.isPresent() && known.hasHosts()) {
+            step.error(key, "a host discards the progress of a join at every start", "remove " + key);
+        } else if (reset.isPresent() && !known.model().tuning().operations().resumable()) {
+            step.error(key, "this profile saves no progress of a join", "use profile 3.11 or later, or remove " + key);
+        }
+        return node(step).map(node -> new OperatorAction.Resume(node, reset));
+    }
+
+    /** Reads an operation and the fields that its form defines. */
+    private Optional<OperatorAction> readRequest(Keys step, RequestForm form) {
+        Optional<NodeId> by = form.isRunByAnotherNode()
+                ? step.value("by").flatMap(value -> known.node(value, "by"))
+                : Optional.empty();
+        Optional<NodeId> node = node(step);
+        var formValues = new FormValues(
+                known.ring().partitioner(),
+                known.datacenters(),
+                form.name().equals("alter") ? known.alterableKeyspaces() : known.keyspaceNames());
+        var values = new TreeMap<String, String>();
+        boolean isValid = true;
+        for (var field : form.fields()) {
+            if (field.isRequired()) {
+                isValid &= step.require(field.name(), "use " + field.name() + ": " + field.example());
+            }
+            boolean isGiven = step.value(field.name()).isPresent();
+            Optional<String> value = step.read(field.name(), text -> formValues.validate(field, text));
+            value.filter(text -> field.kind() != RequestForm.Kind.FLAG || text.equals("true"))
+                    .ifPresent(text -> values.put(field.name(), text));
+            isValid &= value.isPresent() == isGiven;
+        }
+        return isValid
+                ? node.map(id -> new OperatorAction.Requested(formValues.read(form, id, values), values, by))
+                : Optional.empty();
+    }
+
+    private Optional<NodeId> node(Keys step) {
+        return step.require("node", "use node: n1")
+                ? step.value("node").flatMap(value -> known.node(value, "node"))
+                : Optional.empty();
+    }
+
+    private Optional<Condition> condition(String text, Keys step) {
+        String[] words = text.strip().split("\\s+", -1);
+        String rest = String.join(" ", List.of(words).subList(1, words.length));
+
+        Yaml subject = new Yaml.Scalar(step.placeOfValue("when"), words[0], false, false, false);
+        var condition = Conditions.read(words[0], rest, text);
+        return known.targets(subject, "when").map(condition);
+    }
+
+    /**
+     * Reports an error for each step that waits for a state that no other step causes, or that alters the workload's
+     * keyspace.
+     */
+    void check(List<Step> timeline, List<Workload> workloads) {
+        for (var item : entries.entrySet()) {
+            Step step = item.getValue().get(0);
+            problem(step, timeline)
+                    .filter(any -> !(step.action() instanceof Start
+                            && known.ring().hosts().isPresent()))
+                    .ifPresent(problem -> Keys.error(
+                            known.problems(),
+                            item.getKey(),
+                            problem,
+                            step.action() instanceof Statement
+                                    ? "correct the table name, or add a step with do: create"
+                                    : "correct the node name, or add the missing step"));
+            if (altersWorkloadKeyspace(step, workloads)) {
+                Keys.error(
+                        known.problems(),
+                        item.getKey(),
+                        "the workload's keyspace cannot be altered, because reads are checked against its initial replication",
+                        "alter another keyspace, or remove the workload");
+            }
+        }
+    }
+
+    /**
+     * Reports the faults that can have no effect under the membership. A message of another model of membership is only
+     * a warning, because the lock file of a scenario with several profiles has one profile and all steps.
+     *
+     * @param isOnlyProfile whether the membership is that of every run of the scenario
+     */
+    void checkNeeds(MembershipKind membership, boolean isOnlyProfile) {
+        entries.forEach((place, steps) -> {
+            if (steps.get(0).action() instanceof Fault fault) {
+                fault.unmetNeed(membership).ifPresent(need -> {
+                    var problem =
+                            fault.name() + " can have no effect with membership " + membership + ": " + need.reason();
+                    if (known.hasHosts() || need.memberships().contains(MembershipKind.AKKA_CLUSTER)) {
+                        known.problems().error(place, problem, need.remedy());
+                    } else if (isOnlyProfile) {
+                        known.problems().warning(place, problem, need.remedy());
+                    }
+                });
+            }
+        });
+    }
+
+    /** Warns about each item whose time is later than the limit of virtual time. */
+    void checkTimes(Duration limit) {
+        entries.forEach((place, steps) -> {
+            if (steps.stream()
+                    .anyMatch(step ->
+                            step.start() instanceof Step.At at && at.time().compareTo(limit) > 0)) {
+                known.problems()
+                        .warning(
+                                place,
+                                "the run ends at its limit of " + Amounts.duration(limit)
+                                        + " before it reaches this step",
+                                "use an earlier time, or raise limits.virtual");
+            }
+        });
+    }
+
+    static boolean altersWorkloadKeyspace(Step step, List<Workload> workloads) {
+        return step.action() instanceof OperatorAction.Requested readRequest
+                && readRequest.request() instanceof Alter alter
+                && workloads.stream()
+                        .anyMatch(workload -> alter.keyspace()
+                                .map(workload.table().keyspace()::equals)
+                                .orElse(true));
+    }
+
+    private static Optional<String> problem(Step step, List<Step> timeline) {
+        // A step on several nodes is valid if it can affect one of them.
+        var parts = step.name().isEmpty()
+                ? Stream.of(step)
+                : timeline.stream().filter(other -> other.name().equals(step.name()));
+        boolean isIdle = parts.allMatch(part -> part.action().problem(timeline).isPresent());
+        return step.start()
+                .guard()
+                .flatMap(condition -> condition.problem(timeline))
+                .or(() -> step.action().problem(timeline).filter(any -> isIdle));
+    }
+}

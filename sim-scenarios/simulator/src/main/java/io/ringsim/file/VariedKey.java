@@ -1,0 +1,80 @@
+package io.ringsim.file;
+
+import io.ringsim.input.Problems;
+import io.ringsim.input.Source;
+import io.ringsim.input.SourceSpan;
+import io.ringsim.yaml.Yaml;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A key of {@code vary:} or {@code --vary}, and its values.
+ *
+ * @param path the dotted path of the key
+ */
+record VariedKey(String path, SourceSpan place, List<Yaml> values) {
+    private static final List<String> FIXED = List.of("ringsim", "name", "description", "seed", "seeds", "vary");
+
+    /** Parses {@code KEY=A,B,C}. The values are the items of a YAML list without its brackets. */
+    static Optional<VariedKey> ofOption(String option, Problems problems) {
+        var source = Source.of("--vary " + option, option);
+        int equals = option.indexOf('=');
+        if (equals <= 0) {
+            problems.error(source, "is not of the form KEY=A,B,C", "use for example --vary model.ring_delay=10s,30s");
+            return Optional.empty();
+        }
+        // Errors show the option as it was typed, at the same columns.
+        var list = new Source(
+                source.name(), " ".repeat(equals) + "[" + option.substring(equals + 1) + "]", source.lines());
+        return Yaml.read(list, problems)
+                .flatMap(values ->
+                        of(option.substring(0, equals), new SourceSpan(source, 1, 1, equals), values, problems));
+    }
+
+    static Optional<VariedKey> of(String path, SourceSpan place, Yaml list, Problems problems) {
+        if (FIXED.contains(path.split("\\.", -1)[0])) {
+            problems.error(
+                    place,
+                    path + " cannot be varied",
+                    path.startsWith("seed")
+                            ? "use --seeds A..B, or seeds: in the file"
+                            : "vary a setting, such as model.ring_delay");
+            return Optional.empty();
+        }
+        if (!(list instanceof Yaml.Sequence sequence) || sequence.items().isEmpty()) {
+            problems.error(
+                    place,
+                    path + " has no list of values",
+                    "use a dotted key and its values: vary: { model.ring_delay: [10s, 30s] } or --vary model.ring_delay=10s,30s");
+            return Optional.empty();
+        }
+        var values = rejoined(sequence.items());
+        var seen = new HashSet<String>();
+        for (Yaml value : values) {
+            if (!seen.add(value.inline())) {
+                problems.error(
+                        value.place(), path + " has the value " + value.inline() + " twice", "remove one of them");
+            }
+        }
+        return Optional.of(new VariedKey(path, place, values));
+    }
+
+    /** Rejoins values such as {@code f(a=1, b=2)}, which YAML splits at the comma. */
+    private static List<Yaml> rejoined(List<Yaml> items) {
+        var values = new ArrayList<Yaml>();
+        for (Yaml item : items) {
+            int last = values.size() - 1;
+            if (last >= 0
+                    && values.get(last) instanceof Yaml.Scalar open
+                    && open.text().lastIndexOf('(') > open.text().lastIndexOf(')')
+                    && item instanceof Yaml.Scalar rest) {
+                values.set(last, new Yaml.Scalar(open.place(), open.text() + ", " + rest.text(), false, false, false));
+            } else {
+                values.add(item);
+            }
+        }
+        return values;
+    }
+}

@@ -1,0 +1,399 @@
+package io.ringsim.file;
+
+import io.ringsim.client.ConsistencyLevel;
+import io.ringsim.data.TableId;
+import io.ringsim.input.MalformedText;
+import io.ringsim.input.Problems;
+import io.ringsim.input.Suggestion;
+import io.ringsim.input.Units;
+import io.ringsim.plugin.ConfiguredPlugin;
+import io.ringsim.plugin.PluginKind;
+import io.ringsim.ring.Location;
+import io.ringsim.ring.NodeId;
+import io.ringsim.ring.Partitioner;
+import io.ringsim.scenario.PluginSyntax;
+import io.ringsim.scenario.ScenarioSymbols;
+import io.ringsim.scenario.syntax.Form;
+import io.ringsim.scenario.syntax.Key;
+import io.ringsim.scenario.syntax.KeyType;
+import io.ringsim.setup.RequestRate;
+import io.ringsim.workload.ClientPolicy;
+import io.ringsim.workload.ClientPolicy.Routing;
+import io.ringsim.workload.KeyChoice;
+import io.ringsim.workload.KeyChoice.Spread;
+import io.ringsim.workload.RequestGenerator;
+import io.ringsim.workload.Workload;
+import io.ringsim.workload.Workload.Arrivals;
+import io.ringsim.workload.Workload.Mix;
+import io.ringsim.workload.Workload.Transport;
+import io.ringsim.yaml.Keys;
+import io.ringsim.yaml.MappingSchema;
+import io.ringsim.yaml.Yaml;
+import io.ringsim.yaml.YamlText;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/** Reads and writes {@code workload:} and {@code workloads:}. */
+final class WorkloadReader {
+    static final PluginKind<RequestGenerator> GENERATORS =
+            new PluginKind<>("workload", RequestGenerator.class, List.of(), List.of("mix"));
+
+    private static final String NO_PAUSE = "unlimited";
+    private static final int MAX_CLIENTS = 10_000;
+    private static final int MAX_RETRIES = 100;
+    private static final int MAX_KEYS = 1_000_000;
+    private static final int MAX_VALUE = 256 << 10;
+
+    private static final Workload DEFAULTS = Workload.on(new TableId("none", "none"));
+
+    private static final KeyType<TableId> TABLE =
+            new KeyType<>("word", WorkloadReader::table, table -> YamlText.quoted(table.toString()));
+    private static final KeyType<RequestRate> RATE = new KeyType<>(
+            MappingSchema.either("request_rate", "{ \"const\": \"unlimited\" }"),
+            (keys, key, known) -> rate(keys),
+            rate -> rate.peak() == 0 ? NO_PAUSE : RequestRates.write(rate));
+    private static final KeyType<Supplier<RequestGenerator>> GENERATOR = new KeyType<>(
+            "plugin",
+            WorkloadReader::generator,
+            plugin -> PluginSyntax.write((ConfiguredPlugin<?>) plugin).toString());
+    private static final KeyType<Duration> TIMEOUT =
+            KeyType.TIME.where(time -> !time.isZero(), "the timeout must be greater than zero", "use 10s");
+    private static final KeyType<Integer> VALUE =
+            KeyType.of("size", WorkloadReader::valueBytes, Units::formatSize).map(Long::intValue, Integer::longValue);
+    private static final KeyType<Long> REQUESTS =
+            KeyType.count(1, Integer.MAX_VALUE).map(Integer::longValue, Long::intValue);
+    private static final KeyType<Arrivals> ARRIVALS = words("arrival process", Arrivals.values());
+    private static final KeyType<Transport> TRANSPORT = words("transport", Transport.values());
+    private static final KeyType<String> DATACENTER = new KeyType<>(
+            "word",
+            (keys, key, known) -> KeyType.oneOf("datacenter", known.datacenters(), name -> name)
+                    .reader()
+                    .read(keys, key, known),
+            YamlText::quoted);
+
+    static final Form<Workload> FORM = form();
+
+    /** The consistency levels from which each write and each read picks one. */
+    private record Levels(List<ConsistencyLevel> write, List<ConsistencyLevel> read) {}
+
+    private WorkloadReader() {}
+
+    static List<Workload> readAll(Keys root, ScenarioSymbols known) {
+        var workloads = new ArrayList<Workload>();
+        if (root.present(List.of("workload", "workloads")).size() == 2) {
+            root.error(
+                    "workloads",
+                    "workload and workloads cannot be used together",
+                    "move the workload into workloads: under a name");
+        }
+        root.map("workload").flatMap(keys -> FORM.readAll(keys, known)).ifPresent(workloads::add);
+        root.map("workloads").ifPresent(named -> {
+            var names = new ArrayList<String>();
+            named.forEach((name, value) -> names.add(name));
+            if (names.isEmpty()) {
+                root.error("workloads", "no workload is defined", "use workloads: { web: { rate: 20/s } }");
+            }
+            for (var name : names) {
+                named.map(name)
+                        .flatMap(keys -> FORM.readAll(keys, known))
+                        .ifPresent(workload -> add(workloads, workload, name, named, known.problems()));
+            }
+        });
+        return workloads;
+    }
+
+    private static void add(List<Workload> workloads, Workload unnamed, String name, Keys keys, Problems problems) {
+        try {
+            var workload = unnamed.named(name);
+            workloads.stream()
+                    .flatMap(other -> workload.conflictWith(other).stream())
+                    .findFirst()
+                    .ifPresent(conflict ->
+                            problems.error(keys.placeOf(name), conflict, "use another table or key spread"));
+            workloads.add(workload);
+        } catch (IllegalArgumentException invalid) {
+            problems.error(keys.placeOf(name), String.valueOf(invalid.getMessage()), "use a name such as web-east");
+        }
+    }
+
+    private static Form<Workload> form() {
+        var form = new Form.Builder<Workload>();
+        Predicate<Workload> hasPlugin = workload -> workload.generator().orElse(null) instanceof ConfiguredPlugin;
+        var table = form.add(Key.optional("table", TABLE).from(workload -> Optional.of(workload.table())));
+        var clients = form.add(field("clients", KeyType.count(1, MAX_CLIENTS), Workload::clients));
+        var rate = form.add(field("rate", RATE, Workload::rate));
+        var generator =
+                form.addIf(hasPlugin, Key.optional("generator", GENERATOR).from(Workload::generator));
+        var mix = form.addIf(hasPlugin.negate(), field("mix", KeyType.mapping(mix()), Workload::mix));
+        var choice = form.add(field("keys", KeyType.mapping(keyChoice()), Workload::keys));
+        var levels =
+                form.add(field("consistency", consistency(), any -> new Levels(any.writeLevels(), any.readLevels())));
+        var timeout = form.add(field("timeout", TIMEOUT, Workload::timeout));
+        var policy = form.add(policy().from(Workload::policy));
+        var ties = form.addIf(
+                workload -> workload.generator().isEmpty(),
+                field("equal_timestamps", KeyType.SHARE, Workload::equalTimestamps));
+        var value = form.add(field("value", VALUE, Workload::valueBytes));
+        var duration = form.add(Key.optional("for", KeyType.TIME).from(workload -> Optional.of(workload.duration())));
+        var requests =
+                form.add(Key.optional("requests", REQUESTS, Workload.UNLIMITED).from(Workload::requests));
+        var arrivals = form.addIf(WorkloadReader::canArrive, field("arrivals", ARRIVALS, Workload::arrivals));
+        var transport =
+                form.add(Key.optional("transport", TRANSPORT, Transport.DIRECT).from(Workload::transport));
+        var home = form.add(Key.optional("dc", DATACENTER).from(Workload::datacenter));
+        return form.build((keys, known) -> {
+            var target = table.get(keys, known);
+            var pace = rate.get(keys, known);
+            var chosen = levels.get(keys, known);
+            var read = new Workload(
+                    target.orElse(DEFAULTS.table()),
+                    clients.get(keys, known),
+                    pace,
+                    mix.get(keys, known),
+                    choice.get(keys, known),
+                    chosen.write,
+                    chosen.read,
+                    timeout.get(keys, known),
+                    policy.get(keys, known),
+                    ties.get(keys, known),
+                    value.get(keys, known),
+                    duration.get(keys, known).orElse(Collections.max(List.of(DEFAULTS.duration(), pace.length()))),
+                    requests.get(keys, known),
+                    generator.get(keys, known),
+                    DEFAULTS.name(),
+                    home.get(keys, known),
+                    arrivals.get(keys, known),
+                    DEFAULTS.transport());
+            if (keys.has("arrivals") && !canArrive(read)) {
+                keys.error(
+                        "arrivals", "an open loop needs a finite rate", "use a rate such as 20/s, or arrivals: closed");
+            }
+            var carried = withTransport(read, transport.get(keys, known), keys, known);
+            return target.map(any -> carried);
+        });
+    }
+
+    private static <T> Form.Field<Workload, T> field(String name, KeyType<T> type, Function<Workload, T> getter) {
+        return Key.inherited(name, type, DEFAULTS, getter);
+    }
+
+    private static boolean canArrive(Workload workload) {
+        return workload.rate().peak() > 0 || workload.arrivals() == Arrivals.CLOSED;
+    }
+
+    private static Form<ClientPolicy> policy() {
+        var base = DEFAULTS.policy();
+        var nodes = new KeyType<>(
+                MappingSchema.oneOrMore("word"),
+                WorkloadReader::coordinators,
+                list -> list.stream().map(KeyType.NODE::format).toList().toString());
+        return Form.of(
+                (routing, coordinators, retries, again) -> new ClientPolicy(
+                        routing.orElse(coordinators.isEmpty() ? base.routing() : Routing.RANDOM),
+                        coordinators,
+                        retries,
+                        again),
+                Key.optional("routing", words("routing", Routing.values())).from(any -> Optional.of(any.routing())),
+                Key.optional("coordinators", nodes, List.of()).from(ClientPolicy::coordinators),
+                Key.inherited("retries", KeyType.count(0, MAX_RETRIES), base, ClientPolicy::retries),
+                Key.inherited(
+                        "application_retries", KeyType.count(0, MAX_RETRIES), base, ClientPolicy::applicationRetries));
+    }
+
+    private static Optional<List<NodeId>> coordinators(Keys keys, String key, ScenarioSymbols known) {
+        if (keys.value(key).orElse(null) instanceof Yaml.Sequence list
+                && list.items().isEmpty()) {
+            keys.error(key, "the node list is empty", "use coordinators: [n1, n2], or remove the key");
+        }
+        var home = DATACENTER.reader().read(keys, "dc", known);
+        var nodes = new ArrayList<NodeId>();
+        for (var item : keys.list(key)) {
+            Keys.read(item, key, NodeId::new, known.problems()).ifPresent(node -> {
+                if (nodes.contains(node)) {
+                    known.problems().error(item.place(), node + " is listed twice", "list each node once");
+                }
+                nodes.add(node);
+                known.checkLater(() -> checkCoordinator(item, home, known));
+            });
+        }
+        return Optional.of(nodes);
+    }
+
+    private static void checkCoordinator(Yaml name, Optional<String> home, ScenarioSymbols known) {
+        var actual =
+                known.node(name, "coordinators").map(known.locations()::get).map(Location::datacenter);
+        if (home.isPresent() && actual.isPresent() && !actual.equals(home)) {
+            var problem = "this node is not in the workload's datacenter " + home.get();
+            known.problems().error(name.place(), problem, "remove it from the list");
+        }
+    }
+
+    private static Workload withTransport(Workload workload, Transport transport, Keys keys, ScenarioSymbols known) {
+        if (transport == Transport.CQL && !known.hasHosts()) {
+            keys.error(
+                    "transport",
+                    "only whole hosts have CQL servers",
+                    "use membership: akka-cluster, or transport: direct");
+        }
+        try {
+            return workload.over(transport);
+        } catch (IllegalArgumentException unsupported) {
+            keys.error(
+                    "transport",
+                    String.valueOf(unsupported.getMessage()),
+                    "send those in a second workload, with transport: direct");
+            return workload;
+        }
+    }
+
+    private static Optional<Supplier<RequestGenerator>> generator(Keys keys, String name, ScenarioSymbols known) {
+        return PluginSyntax.read(GENERATORS, keys, name, known.problems()).map(plugin -> {
+            for (var key : keys.present(List.of("mix", "equal_timestamps"))) {
+                keys.error(key, key + " has no effect with " + plugin, "use generator: mix, or remove the key");
+            }
+            return plugin;
+        });
+    }
+
+    private static Optional<TableId> table(Keys keys, String key, ScenarioSymbols known) {
+        var tables = known.rowTables();
+        if (tables.isEmpty()) {
+            keys.text(key);
+            keys.error(
+                    "a workload needs a table with rows, but none is defined",
+                    "use tables: { orders: { rows: 1k, row: 100B } }");
+            return Optional.empty();
+        }
+        if (!keys.has(key)) {
+            return Optional.of(tables.get(0));
+        }
+        var names = tables.stream().map(TableId::toString).toList();
+        return keys.read(key, name -> {
+            if (!names.contains(name)) {
+                throw new MalformedText("no table with rows is named " + name, Suggestion.remedy(name, names));
+            }
+            return tables.get(names.indexOf(name));
+        });
+    }
+
+    /**
+     * Reads the request mix. Reads default to the share that writes and deletes leave, but may also be given
+     * explicitly.
+     */
+    private static Form<Mix> mix() {
+        var form = new Form.Builder<Mix>();
+        var writes = form.add(Key.optional("writes", KeyType.SHARE).from(mix -> Optional.of(mix.writes())));
+        var reads = form.addShorthand(Key.optional("reads", KeyType.SHARE));
+        var deletes = form.add(share("deletes").from(Mix::deletes));
+        var batches = form.add(share("batches").from(Mix::batches));
+        var scans = form.add(share("scans").from(Mix::scans));
+        var adds = form.add(share("adds").from(Mix::adds));
+        var queues = form.add(share("queues").from(Mix::queues));
+        var statements = form.add(share("statements").from(Mix::statements));
+        return form.build((keys, known) -> {
+            var read = reads.get(keys, known);
+            double deleted = deletes.get(keys, known);
+            double written = writes.get(keys, known)
+                    .orElse(read.map(share -> 1 - share - deleted).orElse(0.0));
+            double all = written + deleted + read.orElse(1 - written - deleted);
+            boolean isValid = written >= 0 && written + deleted <= 1 && Math.abs(all - 1) <= 1e-6;
+            if (!isValid) {
+                keys.error(
+                        "writes, reads and deletes do not add up to 100%",
+                        "use mix: { writes: 50%, deletes: 5% }; the rest are reads");
+            }
+            return Optional.of(new Mix(
+                    isValid ? written : 0,
+                    deleted,
+                    batches.get(keys, known),
+                    scans.get(keys, known),
+                    adds.get(keys, known),
+                    queues.get(keys, known),
+                    statements.get(keys, known)));
+        });
+    }
+
+    private static Key<Double> share(String name) {
+        return Key.withDefault(name, KeyType.SHARE, 0.0);
+    }
+
+    private static Form<KeyChoice> keyChoice() {
+        var spreads = words("key spread", Spread.values())
+                .checked((spread, known) -> KeyType.require(
+                        spread != Spread.ON_TOKENS || known.ring().partitioner() != Partitioner.RANDOM,
+                        Partitioner.RANDOM.name() + " cannot derive a key from a token",
+                        "choose another partitioner"));
+        return Form.of(
+                KeyChoice::new,
+                Key.inherited("count", KeyType.count(1, MAX_KEYS), DEFAULTS.keys(), KeyChoice::count),
+                Key.inherited("spread", spreads, DEFAULTS.keys(), KeyChoice::spread));
+    }
+
+    /** Returns the type of the levels of all requests, or of a mapping with those of writes and reads. */
+    private static KeyType<Levels> consistency() {
+        var ofReads = levels(false);
+        var apart = KeyType.mapping(Form.of(
+                Levels::new,
+                Key.withDefault("write", levels(true), DEFAULTS.writeLevels()).from(Levels::write),
+                Key.withDefault("read", ofReads, DEFAULTS.readLevels()).from(Levels::read)));
+        return ofReads.map(both -> new Levels(both, both), Levels::read).or(apart);
+    }
+
+    private static KeyType<List<ConsistencyLevel>> levels(boolean allowsAny) {
+        var possible = Stream.of(ConsistencyLevel.values())
+                .filter(level -> !level.isSerial() && (allowsAny || level != ConsistencyLevel.ANY))
+                .toList();
+        var names = possible.stream().map(Enum::name).toList();
+        var parser = KeyType.choice("consistency level", possible, Enum::name);
+        KeyType.Reader<List<ConsistencyLevel>> reader = (keys, key, known) -> {
+            var levels = keys.list(key).stream()
+                    .flatMap(item -> Keys.read(item, key, parser, known.problems()).stream())
+                    .toList();
+            return levels.isEmpty() ? Optional.empty() : Optional.of(levels);
+        };
+        return new KeyType<>(MappingSchema.oneOrMore(MappingSchema.enumOf(names)), reader, List::toString);
+    }
+
+    private static <E extends Enum<E>> KeyType<E> words(String what, E[] constants) {
+        return KeyType.oneOf(
+                what,
+                List.of(constants),
+                any -> any.name().toLowerCase(Locale.ROOT).replace('_', '-'));
+    }
+
+    private static Optional<RequestRate> rate(Keys keys) {
+        if (TimelineReader.is(keys, "rate", NO_PAUSE)) {
+            return Optional.of(RequestRate.of(0));
+        }
+        var rate = RequestRates.read(keys, "rate");
+        if (rate.isPresent() && rate.get().peak() == 0) {
+            keys.error("rate", "the rate is never above zero", "use 20/s or unlimited");
+        }
+        return rate.filter(valid -> valid.peak() > 0);
+    }
+
+    private static long valueBytes(String text) {
+        long bytes = Units.size(text);
+        if (bytes < Workload.VALUE_BYTES_MIN || bytes > MAX_VALUE) {
+            throw new MalformedText("'" + text + "' is out of range", "use a size from 8B to 256KiB");
+        }
+        return bytes;
+    }
+
+    static void write(List<Workload> workloads, YamlText yaml) {
+        if (workloads.size() == 1 && workloads.get(0).name().equals(Workload.DEFAULT_NAME)) {
+            yaml.block(0, "workload", FORM.write(workloads.get(0)));
+        } else if (!workloads.isEmpty()) {
+            yaml.line(0, "workloads", "");
+            workloads.forEach(workload -> yaml.block(1, YamlText.quoted(workload.name()), FORM.write(workload)));
+        }
+    }
+}

@@ -1,0 +1,79 @@
+package io.ringsim.hardware;
+
+import io.ringsim.runtime.Clock;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+
+/** The intervals in which one disk could not sync normally. Queries give times as ages, relative to now. */
+public final class DiskFaultHistory {
+    /** Why a disk could not sync. */
+    public enum Cause {
+        SLOW,
+        STUCK,
+        HUNG,
+        READ_ONLY,
+        FULL,
+        /** The disk worked, but its node was paused. */
+        PAUSED
+    }
+
+    /** An interval in nanoseconds of the clock. It ends at {@link Long#MAX_VALUE} while the fault is active. */
+    private record Interval(Cause cause, long from, long until) {}
+
+    private final Clock clock;
+    private final List<Interval> intervals = new ArrayList<>();
+
+    DiskFaultHistory(Clock clock) {
+        this.clock = clock;
+    }
+
+    /** Records that a fault begins or is cleared. */
+    void set(Cause cause, boolean isActive) {
+        long now = clock.nanos();
+        intervals.replaceAll(
+                one -> one.cause() == cause && one.until() > now ? new Interval(cause, one.from(), now) : one);
+        if (isActive) {
+            intervals.add(new Interval(cause, now, Long.MAX_VALUE));
+        }
+    }
+
+    /** Records a fault whose end is known. A negative age lies in the future. */
+    public void add(Cause cause, Duration fromAge, Duration untilAge) {
+        intervals.add(new Interval(cause, at(fromAge), at(untilAge)));
+    }
+
+    /** Returns whether the disk was full at some time between the two ages. */
+    public boolean wasFull(Duration fromAge, Duration untilAge) {
+        return intervals.stream()
+                .anyMatch(one -> one.cause() == Cause.FULL && one.from() <= at(untilAge) && one.until() >= at(fromAge));
+    }
+
+    /** Returns whether the disk itself had a fault of the given age or older. */
+    public boolean hadFault(Duration age) {
+        return intervals.stream().anyMatch(one -> one.cause() != Cause.PAUSED && one.from() <= at(age));
+    }
+
+    /**
+     * Returns the age of the oldest write that may not have been synced yet.
+     *
+     * @param syncTime the time within which a disk without faults syncs a write
+     */
+    public Duration oldestUnsynced(Duration syncTime) {
+        long oldest = at(syncTime);
+        var newestFirst = intervals.stream()
+                .sorted(Comparator.comparingLong(Interval::until).reversed())
+                .toList();
+        for (var one : newestFirst) {
+            if (one.until() >= oldest) {
+                oldest = Math.min(oldest, one.from() - syncTime.toNanos());
+            }
+        }
+        return Duration.ofNanos(clock.nanos() - oldest);
+    }
+
+    private long at(Duration age) {
+        return clock.nanos() - age.toNanos();
+    }
+}

@@ -1,0 +1,137 @@
+package io.ringsim.hardware;
+
+import akka.actor.typed.Behavior;
+import akka.actor.typed.BehaviorInterceptor;
+import akka.actor.typed.TypedActorContext;
+import akka.actor.typed.javadsl.Behaviors;
+import io.ringsim.network.simulated.LatencySampler;
+import io.ringsim.resource.Arrivals;
+import io.ringsim.resource.ResourceQueue;
+import io.ringsim.runtime.BusyTime;
+import io.ringsim.runtime.Clock;
+import io.ringsim.runtime.Randomness;
+import io.ringsim.setup.ServiceCosts;
+import io.ringsim.spi.LocalStore;
+import io.ringsim.spi.LocalStore.Command;
+import io.ringsim.spi.Maintenance;
+import io.ringsim.storage.StreamStore;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.function.Consumer;
+
+/** The CPU of a simulated node. Reads, writes and stream chunks wait for it before they reach the node's store. */
+public final class NodeCpu {
+    private record Ready(Command command) implements LocalStore.Extension {}
+
+    private final ServiceCosts costs;
+    private final LatencySampler requestTime;
+    private final double meanRequestTime;
+    private final Clock clock;
+    private final Randomness random;
+    private final ResourceQueue queue;
+    private BusyTime busy = new BusyTime();
+    private double syncProbability;
+    private long syncNanos;
+    private double readFactor = 1;
+
+    public NodeCpu(ServiceCosts costs, LatencySampler requestTime, Clock clock, Randomness random) {
+        this.costs = costs;
+        this.requestTime = requestTime;
+        this.meanRequestTime = requestTime.mean();
+        this.clock = clock;
+        this.random = random;
+        this.queue = new ResourceQueue(costs.cores(), costs.cpuNanos(ResourceQueue.SLICE_BYTES), random);
+    }
+
+    public ResourceQueue queue() {
+        return queue;
+    }
+
+    /** Returns background requests whose CPU time is a multiple of that of a request. */
+    public Arrivals arrivals(double perSecond, double factor) {
+        return new Arrivals(perSecond, meanRequestTime * factor, bits -> (long) (requestTime.sample(bits) * factor));
+    }
+
+    /** Returns the time since the process started during which a command was waiting for the CPU or using it. */
+    public long busyNanos() {
+        return busy.totalAt(clock.nanos());
+    }
+
+    /** Makes writes wait for the running fsync of background writes, as under batch commit log sync. */
+    public void awaitSyncsOf(double writesPerSecond, Duration syncTime) {
+        syncNanos = syncTime.toNanos();
+        // The commit log is idle only after an fsync during which no write arrived.
+        double perSync = writesPerSecond * syncNanos / 1e9;
+        syncProbability = perSync / (perSync + StrictMath.exp(-perSync));
+    }
+
+    public void setSSTablesPerRead(double sstables) {
+        readFactor = ServiceCosts.readCpuFactor(sstables);
+    }
+
+    /** Returns the store of a new process, behind this CPU. Reports each discard before the store receives it. */
+    public Behavior<Command> running(Behavior<Command> store, Consumer<Maintenance.Discard> onDiscard) {
+        queue.clear(clock.nanos());
+        busy = new BusyTime();
+        return Behaviors.intercept(() -> new Admission(onDiscard), store);
+    }
+
+    private final class Admission extends BehaviorInterceptor<Command, Command> {
+        /** For each stream, the time at which its thread has processed the previous chunk. */
+        private final Map<Object, Long> streams = new HashMap<>();
+
+        private final Consumer<Maintenance.Discard> onDiscard;
+
+        Admission(Consumer<Maintenance.Discard> onDiscard) {
+            super(Command.class);
+            this.onDiscard = onDiscard;
+        }
+
+        @Override
+        public Behavior<Command> aroundReceive(
+                TypedActorContext<Command> context, Command command, ReceiveTarget<Command> store) {
+            if (command instanceof Ready ready) {
+                return store.apply(context, ready.command());
+            } else if (command instanceof Maintenance.Discard discard) {
+                onDiscard.accept(discard);
+            }
+            long now = clock.nanos();
+            long readyAt = readyAt(command, now);
+            if (readyAt <= now) {
+                return store.apply(context, command);
+            }
+            busy.add(now, readyAt);
+            context.asJava()
+                    .scheduleOnce(
+                            Duration.ofNanos(readyAt - now), context.asJava().getSelf(), new Ready(command));
+            return Behaviors.same();
+        }
+
+        private long readyAt(Command command, long now) {
+            if (command instanceof StreamStore.Read read && !read.isPaced()) {
+                return chunk(read.selection(), costs.cpuNanos(read.length()), now);
+            } else if (command instanceof StreamStore.Write write && !write.isPaced()) {
+                return chunk(write.id(), costs.receiveNanos(write.length(), write.isEntire()), now);
+            } else if (command instanceof LocalStore.RowAccess access && !isLocal(access.keyspace())) {
+                boolean awaitsSync = command instanceof LocalStore.Apply && random.withProbability(syncProbability);
+                double factor = command instanceof LocalStore.Apply ? 1 : readFactor;
+                return queue.requestOrShed(now, (long) (requestTime.sample(random.nextLong()) * factor))
+                        + (awaitsSync ? random.nextLong(syncNanos) : 0);
+            }
+            return now;
+        }
+
+        /** A stream's CPU work overlaps its I/O, so a chunk waits only for the chunk before it. */
+        private long chunk(Object stream, long cost, long now) {
+            long begin = Math.max(now, streams.getOrDefault(stream, now));
+            streams.put(stream, Math.max(begin + cost, queue.bulk(now, cost)));
+            return begin;
+        }
+    }
+
+    /** Commands for hints, the batchlog and Paxos state must keep their order, so they are never delayed. */
+    private static boolean isLocal(String keyspace) {
+        return keyspace.equals(LocalStore.HINTS.id().keyspace());
+    }
+}

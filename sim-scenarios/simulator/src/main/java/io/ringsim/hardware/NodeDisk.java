@@ -1,0 +1,144 @@
+package io.ringsim.hardware;
+
+import akka.actor.typed.Behavior;
+import io.ringsim.data.Key;
+import io.ringsim.data.Partition;
+import io.ringsim.data.TableId;
+import io.ringsim.ring.NodeId;
+import io.ringsim.spi.LocalStore;
+import io.ringsim.spi.NodeRecord;
+import io.ringsim.spi.StartupLog;
+import io.ringsim.storage.Coverage;
+import io.ringsim.verdict.DataLocation;
+import java.time.Duration;
+import java.util.Optional;
+import org.apiguardian.api.API;
+
+/**
+ * The disk of a simulated node, with methods to inspect it and to inject faults. The disk survives crashes and restarts
+ * of the node. It holds tables with rows, size-only tables, or both. Not thread-safe.
+ */
+@API(status = API.Status.INTERNAL)
+public interface NodeDisk {
+    /**
+     * {@return the storage behavior for a starting node} No other process may be using the disk.
+     *
+     * @param log receives the start-up steps of the store
+     */
+    Behavior<LocalStore.Command> store(StartupLog log);
+
+    /** Writes the node's identity and ring state before its first start. */
+    void writeRecord(NodeRecord record);
+
+    /** {@return the membership stage that the node will read at its next start} */
+    NodeRecord.Stage stage();
+
+    /**
+     * Reports the content of this disk, and all later changes, to an observer.
+     *
+     * @param node the node that the disk belongs to
+     * @param observer the observer, which replaces the previous one
+     */
+    void observe(NodeId node, DiskObserver observer);
+
+    /** {@return the size of all tables, in bytes} */
+    long bytes();
+
+    /** {@return the cumulative busy time of the disk, in nanoseconds} The count restarts at 0 on a new disk. */
+    long busyNanos();
+
+    /**
+     * Reads a partition from this disk only, without using virtual time.
+     *
+     * @return the local data of the partition, or empty if the table is size-only or corrupt, or is still being opened
+     */
+    Optional<Partition> read(TableId table, Key key);
+
+    /**
+     * Checks that the disk has all initial data of the given ranges. A table that is known to be corrupt passes.
+     *
+     * @param owned the ranges that the node replicates
+     * @return a description of the missing data, or empty if none is missing
+     */
+    Optional<DataLocation.Finding> missingData(TableId table, Coverage owned);
+
+    /**
+     * Checks that the disk has no data outside the given ranges.
+     *
+     * @param owned the ranges that the node replicates
+     * @return a description of the extra data, or empty if there is none
+     */
+    Optional<DataLocation.Finding> foreignData(TableId table, Coverage owned);
+
+    /** {@return a partition that an index of the table does not list under one of its values} */
+    default Optional<DataLocation.Finding> unindexedData(TableId table) {
+        return Optional.empty();
+    }
+
+    /** {@return a description of the first file found corrupt on reading, or empty if there is none} */
+    Optional<String> damage();
+
+    /**
+     * Called when the node's process has ended.
+     *
+     * @param isPowerLoss whether data that was not fsynced is lost
+     */
+    void release(boolean isPowerLoss);
+
+    /**
+     * Corrupts data files. With real rows, bits are flipped permanently in randomly chosen SSTables. On a size-only
+     * disk, the next files that are read for streaming are corrupt.
+     *
+     * @param files the number of files to corrupt
+     */
+    void corruptFiles(int files);
+
+    /**
+     * Slows down all disk operations until this method is called again.
+     *
+     * @param factor the multiplier of each operation's duration; 1 clears the fault
+     */
+    default void slowDown(double factor) {
+        slowDown(factor, Optional.empty());
+    }
+
+    /**
+     * Slows down all disk operations for a time that is known in advance, so that I/O still in progress at the end
+     * finishes at normal speed. The caller must still clear the fault with a factor of 1.
+     *
+     * @param factor the multiplier of each operation's duration
+     * @param duration the virtual time until the fault will be cleared; empty if unknown
+     */
+    void slowDown(double factor, Optional<Duration> duration);
+
+    /**
+     * Stalls the disk: no operation completes until the given time has passed.
+     *
+     * @param duration the virtual time of the stall
+     */
+    void stall(Duration duration);
+
+    /**
+     * Freezes the disk in the middle of its work. From then on no write reaches the disk and no operation completes,
+     * until the process ends. A size-only disk stalls immediately instead.
+     *
+     * @param changes the number of file creations, renames, deletions and directory syncs that still succeed
+     * @param duration the virtual time for which a size-only disk stalls
+     * @return an action that cancels the fault
+     */
+    Runnable hang(int changes, Duration duration);
+
+    /**
+     * Makes all writes fail, or clears that fault.
+     *
+     * @param readOnly true to inject the fault, false to clear it
+     */
+    void readOnly(boolean readOnly);
+
+    /**
+     * Makes writes fail because no space is left, or clears that fault.
+     *
+     * @param full true to inject the fault, false to clear it
+     */
+    void full(boolean full);
+}

@@ -1,0 +1,27 @@
+package io.ringsim.hardware;
+
+import org.apiguardian.api.API;
+
+/** A resource of a simulated node, for which requests, streams, compaction and hints compete. */
+@API(status = API.Status.INTERNAL)
+public enum NodeResource {
+    /** All cores together. */
+    CPU("CPU"),
+    /** The disk's time, not its space. */
+    DISK("disk"),
+    /** The receiving side of the network interface. */
+    NETWORK_IN("network in"),
+    /** The sending side of the network interface. */
+    NETWORK_OUT("network out");
+
+    private final String label;
+
+    NodeResource(String label) {
+        this.label = label;
+    }
+
+    /** {@return the name in tables and messages} */
+    public String label() {
+        return label;
+    }
+}

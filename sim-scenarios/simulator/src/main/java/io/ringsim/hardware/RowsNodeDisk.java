@@ -1,0 +1,503 @@
+package io.ringsim.hardware;
+
+import akka.actor.typed.Behavior;
+import io.ringsim.cql.system.DescribeExecution;
+import io.ringsim.data.Candidates;
+import io.ringsim.data.Key;
+import io.ringsim.data.Partition;
+import io.ringsim.data.PartitionQuery;
+import io.ringsim.data.RangeQuery;
+import io.ringsim.data.Slice;
+import io.ringsim.data.TableId;
+import io.ringsim.data.TableMetadata;
+import io.ringsim.data.UnfilteredRows;
+import io.ringsim.hardware.DiskFaultHistory.Cause;
+import io.ringsim.ring.NodeId;
+import io.ringsim.ring.Partitioner;
+import io.ringsim.ring.TokenRange;
+import io.ringsim.runtime.Clock;
+import io.ringsim.runtime.Randomness;
+import io.ringsim.spi.LocalStore;
+import io.ringsim.spi.NodeRecord;
+import io.ringsim.spi.Snapshots;
+import io.ringsim.spi.StartupLog;
+import io.ringsim.spi.Tracing;
+import io.ringsim.storage.Coverage;
+import io.ringsim.storage.NodeRecordFile;
+import io.ringsim.storage.SnapshotFiles;
+import io.ringsim.storage.Storage;
+import io.ringsim.storage.disk.CorruptFile;
+import io.ringsim.storage.disk.SimulatedDisk;
+import io.ringsim.storage.engine.EngineSettings;
+import io.ringsim.storage.engine.StorageEngine;
+import io.ringsim.storage.engine.Tables;
+import io.ringsim.storage.sstable.SSTableId;
+import io.ringsim.storage.sstable.SSTableOrigin;
+import io.ringsim.storage.sstable.SSTableReader;
+import io.ringsim.storage.sstable.SSTableWriter;
+import io.ringsim.storage.table.RangeScan;
+import io.ringsim.storage.table.TableStore;
+import io.ringsim.verdict.DataLocation;
+import io.ringsim.workload.Clients;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import java.util.function.LongConsumer;
+import java.util.function.LongUnaryOperator;
+
+/**
+ * A node disk that stores real rows beside any size-only tables.
+ * Inspections from outside the simulation cost no simulated disk time.
+ *
+ * <p>The initial rows are written directly into SSTables, few enough not to trigger a compaction.
+ */
+public final class RowsNodeDisk implements NodeDisk {
+    private static final int FIRST_SSTABLES = 3;
+    private static final int SCAN_PAGE = 1_000;
+    private static final int FLIP_INTERVAL = 4 << 10;
+
+    /** The settings and tables that all disks of a ring share. */
+    record Shared(
+            Clock clock,
+            Partitioner partitioner,
+            EngineSettings settings,
+            SortedMap<TableId, TableRows> tables,
+            List<TableId> sizedTables,
+            LongUnaryOperator readCost) {
+        boolean hasSizedTables() {
+            return !sizedTables.isEmpty();
+        }
+
+        List<TableMetadata> schema() {
+            return tables.values().stream().map(rows -> rows.table().metadata()).toList();
+        }
+    }
+
+    /** An operation on an open storage engine. */
+    private interface EngineAction<T> {
+        T at(StorageEngine engine) throws IOException;
+    }
+
+    private final NodeId node;
+    private final Shared shared;
+    private final Randomness random;
+    private final DiskFaultHistory faultHistory;
+    private final SizedNodeDisk sized;
+    private SimulatedDisk disk;
+    private boolean running;
+    private Optional<StorageEngine> engine = Optional.empty();
+    private Consumer<StorageEngine> onOpened = opened -> {};
+
+    RowsNodeDisk(NodeId node, Shared shared, SimulatedDisk empty, SizedNodeDisk sized, Randomness random) {
+        this.node = node;
+        this.shared = shared;
+        this.random = random;
+        this.faultHistory = new DiskFaultHistory(shared.clock());
+        this.disk = empty;
+        this.sized = sized;
+        sized.disk().shareWith(() -> disk.usedBytes());
+    }
+
+    public SizedNodeDisk sized() {
+        return sized;
+    }
+
+    /** Writes the table's initial rows in the given ranges, before the node's first start. */
+    void load(TableRows rows, Coverage owned) {
+        inspect(engine -> {
+            var store = engine.table(rows.table().id());
+            var keys = rows.keysIn(owned);
+            var written = new ArrayList<SSTableReader>();
+            for (int i = 0; i < Math.min(FIRST_SSTABLES, keys.size()); i++) {
+                written.add(write(store, rows, keys, i));
+            }
+            store.ingest(written);
+            return written.size();
+        });
+    }
+
+    /** Writes one SSTable with every {@code FIRST_SSTABLES}-th key, starting at index {@code first}. */
+    private static SSTableReader write(TableStore store, TableRows rows, List<Key> keys, int first) throws IOException {
+        try (var writer = store.receive(1 + keys.size() / FIRST_SSTABLES)) {
+            for (int i = first; i < keys.size(); i += FIRST_SSTABLES) {
+                writer.append(rows.partition(keys.get(i)).read(store.table()));
+            }
+            return writer.finish(SSTableOrigin.NONE);
+        }
+    }
+
+    @Override
+    public Behavior<LocalStore.Command> store(StartupLog log) {
+        return store(log, SSTableWriter.Options.DEFAULT, opened -> {});
+    }
+
+    public SimulatedDisk files() {
+        return disk;
+    }
+
+    /** Returns the store of a starting node, whose host has its own writer options and reads the engine's metrics. */
+    public Behavior<LocalStore.Command> store(
+            StartupLog log, SSTableWriter.Options writing, Consumer<StorageEngine> host) {
+        var mounted = disk;
+        running = true;
+        mounted.shareWith(sized.disk()::used);
+        var rows = Storage.create(
+                new Storage.Setup(
+                        mounted,
+                        sized.disk().queue().timeOf(mounted, shared.clock(), shared.readCost()),
+                        shared.partitioner(),
+                        shared.schema(),
+                        shared.settings(),
+                        writing,
+                        schema -> DescribeExecution.script(schema, shared.partitioner()),
+                        opened -> {
+                            host.accept(opened);
+                            if (mounted == disk) {
+                                engine = Optional.of(opened);
+                                onOpened.accept(opened);
+                            }
+                        }),
+                log);
+        return shared.hasSizedTables() ? sized.storeWith(rows, this::hasRows) : rows;
+    }
+
+    private boolean hasRows(TableId table) {
+        return !shared.sizedTables().contains(table);
+    }
+
+    @Override
+    public void release(boolean isPowerLoss) {
+        faultHistory.set(Cause.HUNG, false);
+        disk = isPowerLoss ? disk.crash(random) : disk.restart();
+        sized.release(isPowerLoss);
+        running = false;
+        engine = Optional.empty();
+    }
+
+    @Override
+    public void writeRecord(NodeRecord record) {
+        sized.writeRecord(record);
+        untimed(() -> {
+            new NodeRecordFile(disk, shared.partitioner()).write(record);
+            return record;
+        });
+    }
+
+    @Override
+    public NodeRecord.Stage stage() {
+        return untimed(() -> new NodeRecordFile(disk.reached(), shared.partitioner()).read())
+                .stage();
+    }
+
+    @Override
+    public void observe(NodeId owner, DiskObserver observer) {
+        if (shared.hasSizedTables()) {
+            sized.observe(owner, observer);
+        }
+        onOpened = opened -> observer.opened(owner, opened, disk);
+        engine.ifPresent(onOpened);
+    }
+
+    @Override
+    public long bytes() {
+        return inspect(StorageEngine::bytes).orElse(0L) + sized.bytes();
+    }
+
+    @Override
+    public long busyNanos() {
+        return sized.busyNanos();
+    }
+
+    @Override
+    public Optional<Partition> read(TableId table, Key key) {
+        return read(PartitionQuery.all(table, key));
+    }
+
+    public Optional<Partition> read(PartitionQuery query) {
+        var table = query.table();
+        // bypass the engine's read path, which would fsync the commit log
+        return ofServed(table, engine -> Optional.of(engine.table(table).read(query, Tracing.NONE)));
+    }
+
+    /** Returns the complete snapshot of that name. */
+    public Optional<Snapshots.Stored> snapshot(String name) {
+        return untimed(() -> new SnapshotFiles(disk.reached()).find(Optional.empty())).snapshots().stream()
+                .filter(each -> each.spec().name().equals(name))
+                .findFirst();
+    }
+
+    /** Reads a partition from the SSTables of a snapshot. */
+    public Partition read(Snapshots.Stored snapshot, TableId id, Key key) {
+        var table = snapshot.spec().schema().table(id).orElseThrow().metadata();
+        return untimed(() -> {
+            var versions = new ArrayList<>(List.of(Partition.empty(key).read(table)));
+            for (var files :
+                    snapshot.restrictedTo(table.id()::equals).manifest().tables()) {
+                for (long generation : files.generations()) {
+                    var sstable =
+                            new SnapshotFiles(disk.reached()).open(snapshot, table, generation, shared.partitioner());
+                    var entry = sstable.locate(key);
+                    if (entry.isPresent()) {
+                        versions.add(Partition.of(sstable.read(entry.get(), key, List.of(Slice.ALL), false))
+                                .read(table));
+                    }
+                    sstable.release();
+                }
+            }
+            return Partition.of(UnfilteredRows.merge(versions, table));
+        });
+    }
+
+    @Override
+    public Optional<DataLocation.Finding> missingData(TableId table, Coverage owned) {
+        var rows = shared.tables().get(table);
+        return rows == null ? sized.missingData(table, owned) : ofServed(table, engine -> missing(engine, rows, owned));
+    }
+
+    private static Optional<DataLocation.Finding> missing(StorageEngine engine, TableRows rows, Coverage owned)
+            throws IOException {
+        var table = rows.table().id();
+        var keys = rows.keysIn(owned);
+        var missing = new ArrayList<Key>();
+        for (var key : keys) {
+            if (!rows.isIn(engine.table(table).read(PartitionQuery.all(table, key), Tracing.NONE), key)) {
+                missing.add(key);
+            }
+        }
+        return missing.isEmpty()
+                ? Optional.empty()
+                : Optional.of(DataLocation.Finding.of(
+                        "lacks " + missing.size() + " of its " + keys.size() + " rows of " + table
+                                + ", starting with key " + Clients.name(missing.get(0)),
+                        missing.get(0)));
+    }
+
+    @Override
+    public Optional<DataLocation.Finding> foreignData(TableId table, Coverage owned) {
+        if (!hasRows(table)) {
+            return sized.foreignData(table, owned);
+        }
+        var first = new ArrayList<Key>();
+        scan(table, partition -> {
+            if (first.isEmpty() && !owned.contains(partition.key().token())) {
+                first.add(partition.key());
+            }
+        });
+        return first.stream()
+                .findFirst()
+                .map(key -> DataLocation.Finding.of(
+                        "has a row with key " + Clients.name(key) + " in " + table
+                                + ", but is not a replica of that key",
+                        key));
+    }
+
+    @Override
+    public Optional<DataLocation.Finding> unindexedData(TableId table) {
+        var partitions = new ArrayList<Partition>();
+        scan(table, partitions::add);
+        return ofServed(table, engine -> unindexed(engine.table(table), partitions));
+    }
+
+    private Optional<DataLocation.Finding> unindexed(TableStore store, List<Partition> partitions) throws IOException {
+        var all = RangeQuery.all(store.table().id(), shared.partitioner(), Integer.MAX_VALUE);
+        for (var index : store.table().indexed()) {
+            var unlisted = new TreeMap<Long, SortedSet<Key>>();
+            for (var partition : partitions) {
+                LongConsumer add = term ->
+                        unlisted.computeIfAbsent(term, any -> new TreeSet<>()).add(partition.key());
+                index.termsOf(partition.key(), partition.staticRow(), add);
+                partition.rows().forEach(row -> index.termsOf(partition.key(), row, add));
+            }
+            for (var term : unlisted.entrySet()) {
+                var keys = term.getValue();
+                store.read(all.among(new Candidates.Indexed(index, term.getKey())), Tracing.NONE)
+                        .partitions()
+                        .forEach(listed -> keys.remove(listed.key()));
+                if (!keys.isEmpty()) {
+                    return Optional.of(DataLocation.Finding.of(
+                            "has a value of " + index.column().toUtf8() + " in key " + Clients.name(keys.first())
+                                    + ", which its index " + index.name() + " does not list",
+                            keys.first()));
+                }
+            }
+        }
+        return Optional.empty();
+    }
+
+    public DiskFaultHistory faultHistory() {
+        return faultHistory;
+    }
+
+    /** Inspects a table. Returns empty if the table is missing, quarantined or turns out to be corrupt. */
+    private <T> Optional<T> ofServed(TableId table, EngineAction<Optional<T>> inspect) {
+        EngineAction<Optional<T>> unlessCorrupt = engine -> {
+            var served = engine.tables()
+                    .find(table)
+                    .filter(store -> store.quarantined().isEmpty()
+                            && !store.availability().isDropped());
+            try {
+                return served.isEmpty() ? Optional.empty() : inspect.at(engine);
+            } catch (CorruptFile corrupt) {
+                return Optional.empty();
+            }
+        };
+        return inspect(unlessCorrupt).flatMap(result -> result);
+    }
+
+    /** Passes all partitions of a table to the consumer, in token order. Returns false if the table cannot be read. */
+    public boolean scan(TableId table, Consumer<Partition> consumer) {
+        var minimum = shared.partitioner().minimum();
+        return ofServed(table, engine -> {
+                    var store = engine.table(table);
+                    var page = RangeScan.of(new TokenRange(minimum, minimum), SCAN_PAGE);
+                    for (var found = store.scan(page); !found.isEmpty(); found = store.scan(page)) {
+                        found.forEach(consumer);
+                        page = page.from(found.get(found.size() - 1).key());
+                    }
+                    return Optional.of(table);
+                })
+                .isPresent();
+    }
+
+    /**
+     * Inspects the storage engine. Returns empty while the node is still opening it, or its host is stopping. If the node is down, opens a
+     * temporary engine, as a restart would.
+     */
+    private <T> Optional<T> inspect(EngineAction<T> inspect) {
+        if (running) {
+            return engine.filter(opened -> !opened.isClosed()).map(opened -> untimed(() -> inspect.at(opened)));
+        }
+        return Optional.of(untimed(() -> {
+            var record = new NodeRecordFile(disk, shared.partitioner()).read();
+            try (var opened = StorageEngine.open(
+                    disk,
+                    new ImmediateIo(),
+                    shared.clock(),
+                    shared.partitioner(),
+                    Storage.tables(disk, record, shared.schema()),
+                    shared.settings(),
+                    SSTableWriter.Options.DEFAULT)) {
+                return inspect.at(opened);
+            }
+        }));
+    }
+
+    private interface IoAction<T> {
+        T take() throws IOException;
+    }
+
+    /** Performs I/O that costs no simulated disk time. */
+    private <T> T untimed(IoAction<T> action) {
+        return disk.untimed(() -> {
+            try {
+                return action.take();
+            } catch (IOException failed) {
+                throw new UnreadableDisk(node, failed);
+            }
+        });
+    }
+
+    /** Permanently flips bits throughout the given number of data files. */
+    @Override
+    public void corruptFiles(int files) {
+        untimed(() -> {
+            var data = dataFiles();
+            random.shuffle(data);
+            for (var path : data.subList(0, Math.min(files, data.size()))) {
+                flipBits(path);
+            }
+            return data.size();
+        });
+    }
+
+    private List<String> dataFiles() throws IOException {
+        var found = new ArrayList<String>();
+        for (var table : shared.tables().keySet()) {
+            var directory = Tables.directoryOf(table);
+            for (var name : disk.list(directory)) {
+                if (SSTableId.ofData(name).isPresent()) {
+                    found.add(directory + "/" + name);
+                }
+            }
+        }
+        return found;
+    }
+
+    /** Returns the temporary files that have been neither completed nor deleted. */
+    public List<String> unfinishedFiles() {
+        return untimed(() -> {
+            var found = new ArrayList<String>();
+            for (var table : shared.tables().keySet()) {
+                found.addAll(disk.list(Tables.directoryOf(table)));
+            }
+            found.removeIf(name -> !name.endsWith(".tmp"));
+            return found;
+        });
+    }
+
+    @Override
+    public Optional<String> damage() {
+        return inspect(engine -> engine.tables().all().stream()
+                        .flatMap(table -> table.quarantined().stream())
+                        .findFirst()
+                        .map(CorruptFile::getMessage))
+                .flatMap(result -> result);
+    }
+
+    private void flipBits(String path) throws IOException {
+        long size;
+        try (var file = disk.openRead(path)) {
+            size = file.size();
+        }
+        for (long offset = random.nextLong(Math.min(size, FLIP_INTERVAL)); offset < size; offset += FLIP_INTERVAL) {
+            disk.flip(path, offset, random.nextInt(Byte.SIZE));
+        }
+    }
+
+    @Override
+    public void slowDown(double factor, Optional<Duration> duration) {
+        faultHistory.set(Cause.SLOW, factor > 1);
+        sized.slowDown(factor, duration);
+    }
+
+    @Override
+    public void stall(Duration duration) {
+        faultHistory.add(Cause.STUCK, Duration.ZERO, duration.negated());
+        sized.stall(duration);
+    }
+
+    @Override
+    public Runnable hang(int changes, Duration duration) {
+        faultHistory.set(Cause.HUNG, true);
+        var cancel = disk.faults().hangAfter(changes, random);
+        return () -> {
+            faultHistory.set(Cause.HUNG, false);
+            cancel.run();
+        };
+    }
+
+    @Override
+    public void readOnly(boolean readOnly) {
+        faultHistory.set(Cause.READ_ONLY, readOnly);
+        disk.faults().readOnly(readOnly);
+        sized.readOnly(readOnly);
+    }
+
+    @Override
+    public void full(boolean full) {
+        faultHistory.set(Cause.FULL, full);
+        sized.full(full);
+        if (full) {
+            disk.faults().noSpaceAbove(disk.usedBytes());
+        } else {
+            disk.faults().clearNoSpace();
+        }
+    }
+}

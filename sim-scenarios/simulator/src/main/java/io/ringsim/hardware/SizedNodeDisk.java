@@ -1,0 +1,176 @@
+package io.ringsim.hardware;
+
+import akka.actor.typed.Behavior;
+import akka.actor.typed.javadsl.Behaviors;
+import io.ringsim.data.Amounts;
+import io.ringsim.data.Key;
+import io.ringsim.data.Partition;
+import io.ringsim.data.TableId;
+import io.ringsim.ring.NodeId;
+import io.ringsim.ring.TokenRange;
+import io.ringsim.runtime.Clock;
+import io.ringsim.spi.LocalStore;
+import io.ringsim.spi.NodeRecord;
+import io.ringsim.spi.StartupLog;
+import io.ringsim.storage.Coverage;
+import io.ringsim.storage.sized.MixedStorage;
+import io.ringsim.storage.sized.SizedDisk;
+import io.ringsim.storage.sized.SizedStorage;
+import io.ringsim.storage.sized.StorageSettings;
+import io.ringsim.verdict.DataLocation;
+import java.math.BigInteger;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/** A node disk that tracks only table sizes. All writes are durable immediately. */
+public final class SizedNodeDisk implements NodeDisk {
+    private final SizedDisk disk;
+    private final StorageSettings settings;
+    private final Clock clock;
+
+    SizedNodeDisk(SizedDisk disk, StorageSettings settings, Clock clock) {
+        this.disk = disk;
+        this.settings = settings;
+        this.clock = clock;
+    }
+
+    @Override
+    public Behavior<LocalStore.Command> store(StartupLog log) {
+        return Behaviors.setup(context -> {
+            var store = SizedStorage.create(disk, settings);
+            var tables = disk.store().tables().values();
+            long sstables =
+                    tables.stream().mapToLong(table -> table.sstables().size()).sum();
+            log.ended(
+                    StartupLog.Step.TABLES,
+                    Amounts.count(tables.size(), "size-only table") + " with data, "
+                            + Amounts.count(sstables, "SSTable") + ", " + Amounts.bytes(bytes()));
+            log.ended(StartupLog.Step.COMMIT_LOG_REPLAY, "skipped: size-only tables have no commit log");
+            return store;
+        });
+    }
+
+    @Override
+    public void writeRecord(NodeRecord record) {
+        disk.remember(record);
+    }
+
+    @Override
+    public NodeRecord.Stage stage() {
+        return disk.record().stage();
+    }
+
+    @Override
+    public void observe(NodeId node, DiskObserver observer) {
+        observer.loaded(node, disk.store());
+        disk.observe(received -> observer.resized(node, disk.store(), received));
+    }
+
+    @Override
+    public long bytes() {
+        return disk.store().bytes();
+    }
+
+    public SizedDisk disk() {
+        return disk;
+    }
+
+    /** Returns a store that has both these tables and those of a store with rows. */
+    Behavior<LocalStore.Command> storeWith(Behavior<LocalStore.Command> rows, Predicate<TableId> hasRows) {
+        return MixedStorage.create(rows, hasRows, disk, settings);
+    }
+
+    @Override
+    public long busyNanos() {
+        return disk.queue().busyNanos(clock.nanos());
+    }
+
+    @Override
+    public Optional<Partition> read(TableId table, Key key) {
+        return Optional.empty();
+    }
+
+    @Override
+    public Optional<DataLocation.Finding> missingData(TableId table, Coverage owned) {
+        return holds(table, owned)
+                ? Optional.empty()
+                : Optional.of(DataLocation.Finding.of("lacks data of " + table, owned, held(table)));
+    }
+
+    @Override
+    public Optional<DataLocation.Finding> foreignData(TableId table, Coverage owned) {
+        var held = held(table);
+        return held.intersect(owned).equals(held)
+                ? Optional.empty()
+                : Optional.of(
+                        DataLocation.Finding.of("has data of " + table + " that it does not replicate", held, owned));
+    }
+
+    /**
+     * Returns whether the disk covers the owned ranges. A range too narrow to hold one byte, such as from token 0 to
+     * 100, is not streamed and does not count as missing.
+     */
+    private boolean holds(TableId table, Coverage owned) {
+        var held = held(table).intersect(owned);
+        var lacking = owned.width().subtract(held.width());
+        return held.equals(owned)
+                || lacking.multiply(BigInteger.valueOf(bytes())).compareTo(held.width()) < 0;
+    }
+
+    private Coverage held(TableId table) {
+        var held = new ArrayList<TokenRange>();
+        disk.store()
+                .table(table)
+                .sstables()
+                .forEach(sstable -> held.addAll(sstable.coverage().ranges()));
+        return Coverage.of(held);
+    }
+
+    /** Returns empty, because a size-only disk has no files. */
+    @Override
+    public Optional<String> damage() {
+        return Optional.empty();
+    }
+
+    @Override
+    public void release(boolean isPowerLoss) {
+        disk.queue().clear(clock.nanos());
+    }
+
+    @Override
+    public void corruptFiles(int files) {
+        disk.faults().corruptNextReads(files);
+    }
+
+    @Override
+    public void slowDown(double factor, Optional<Duration> duration) {
+        disk.queue()
+                .resource()
+                .slowDown(
+                        factor,
+                        duration.map(time -> clock.nanos() + time.toNanos()).orElse(Long.MAX_VALUE));
+    }
+
+    @Override
+    public void stall(Duration duration) {
+        disk.queue().resource().stall(clock.nanos() + duration.toNanos());
+    }
+
+    @Override
+    public Runnable hang(int changes, Duration duration) {
+        stall(duration);
+        return () -> {};
+    }
+
+    @Override
+    public void readOnly(boolean readOnly) {
+        disk.faults().readOnly(readOnly);
+    }
+
+    @Override
+    public void full(boolean full) {
+        disk.faults().full(full);
+    }
+}

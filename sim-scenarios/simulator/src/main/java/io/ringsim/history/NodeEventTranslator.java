@@ -1,0 +1,117 @@
+package io.ringsim.history;
+
+import io.ringsim.history.RunEvent.SessionEnded.State;
+import io.ringsim.node.Node;
+import io.ringsim.operation.Operation;
+import io.ringsim.operation.Request;
+import io.ringsim.ring.NodeId;
+import io.ringsim.scenario.Expectation;
+import io.ringsim.spi.RangeStreamer;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.IntSupplier;
+import java.util.function.ToIntFunction;
+
+/**
+ * Translates the events of nodes into {@link RunEvent}s, for simulated runs and for hosts. A translated event names the
+ * node that published it, and an operation has its nodetool name.
+ *
+ * <p>Both ends of a stream session publish its events as {@link Node.Streamed}. The initiator publishes them a second
+ * time, with the request that it streams for.
+ */
+public final class NodeEventTranslator {
+    private NodeEventTranslator() {}
+
+    /** Translates an event, unless it is the initiator's second copy of a stream event or has no counterpart. */
+    public static Optional<RunEvent> translate(Duration at, Node.Event event) {
+        return streamingFor(event).isPresent() ? Optional.empty() : translate(at, event, request -> 0);
+    }
+
+    /**
+     * Translates an event, unless it has no counterpart.
+     *
+     * @param operationIds returns the ID of the operation that streams for a request
+     */
+    static Optional<RunEvent> translate(Duration at, Node.Event event, ToIntFunction<Request> operationIds) {
+        if (event instanceof Node.ModeChanged changed) {
+            return Optional.of(new RunEvent.StateChanged(at, changed.node(), changed.mode()));
+        }
+        if (event instanceof Node.Diverged) {
+            return Optional.empty(); // the change to DRAINED follows
+        }
+        if (event instanceof Node.Streamed streamed) {
+            return stream(at, streamed.node(), "", () -> 0, streamed.event());
+        }
+        if (event instanceof Node.StreamedForPeer part) {
+            var request = part.request();
+            return stream(
+                    at, part.node(), request.nodetoolName(), () -> operationIds.applyAsInt(request), part.event());
+        }
+        var moved = (Node.OperationProgressed) event;
+        if (moved.event() instanceof Operation.Step step) {
+            return Optional.of(new RunEvent.StepReached(at, moved.node(), moved.operation(), step.text()));
+        }
+        if (moved.event() instanceof Operation.Ended ended) {
+            var outcome = ended.outcome();
+            return Optional.of(new RunEvent.OperationEnded(
+                    at, moved.node(), moved.operation(), Expectation.Outcome.of(outcome), outcome.reason(), 0));
+        }
+        return moved.event() instanceof Operation.Streaming streaming
+                ? stream(
+                        at,
+                        moved.node(),
+                        moved.operation(),
+                        () -> operationIds.applyAsInt(moved.request()),
+                        streaming.event())
+                : Optional.empty();
+    }
+
+    /** Returns the request, if the event is the initiator's second copy of a stream event. */
+    static Optional<Request> streamingFor(Node.Event event) {
+        if (event instanceof Node.OperationProgressed moved && moved.event() instanceof Operation.Streaming) {
+            return Optional.of(moved.request());
+        }
+        return event instanceof Node.StreamedForPeer part ? Optional.of(part.request()) : Optional.empty();
+    }
+
+    private static Optional<RunEvent> stream(
+            Duration at, NodeId node, String operation, IntSupplier operationId, RangeStreamer.Event event) {
+        if (event instanceof RangeStreamer.Progress file) {
+            return Optional.of(new RunEvent.FileProgressed(
+                    at, node, file.plan(), file.peer(), file.direction(), file.file(), file.bytes(), file.total()));
+        }
+        if (event instanceof RangeStreamer.Prepared session) {
+            return Optional.of(new RunEvent.SessionPrepared(
+                    at,
+                    node,
+                    operation,
+                    session.plan(),
+                    session.peer(),
+                    session.filesToSend(),
+                    session.bytesToSend(),
+                    session.filesToReceive(),
+                    session.bytesToReceive(),
+                    operationId.getAsInt()));
+        }
+        if (event instanceof RangeStreamer.SessionEnded ended) {
+            var result = ended.result();
+            return Optional.of(new RunEvent.SessionEnded(
+                    at,
+                    node,
+                    operation,
+                    ended.plan(),
+                    result.peer(),
+                    result.completed() ? State.COMPLETE : State.FAILED,
+                    result.failure(),
+                    result.filesSent(),
+                    result.bytesSent(),
+                    result.filesReceived(),
+                    result.bytesReceived(),
+                    result.retries(),
+                    List.of(),
+                    operationId.getAsInt()));
+        }
+        return Optional.empty();
+    }
+}

@@ -1,0 +1,16 @@
+package io.ringsim.history;
+
+import io.ringsim.hardware.NodeResource;
+import io.ringsim.ring.NodeId;
+import java.time.Duration;
+
+/**
+ * The utilization of one kind of resource in a run. A value above 1 means that more was asked of the resource than it
+ * could serve.
+ *
+ * @param mean the mean over all nodes and the whole run
+ * @param peak the highest sample of any node. A sample covers 1 s, or about a hundredth of a long run.
+ * @param node the node of that sample
+ * @param saturated the time during which any node used at least 98 % of the resource
+ */
+public record ResourceUse(NodeResource resource, double mean, double peak, NodeId node, Duration saturated) {}

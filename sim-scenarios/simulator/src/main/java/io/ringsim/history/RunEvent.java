@@ -1,0 +1,568 @@
+package io.ringsim.history;
+
+import com.fasterxml.jackson.annotation.JsonTypeName;
+import io.ringsim.data.Amounts;
+import io.ringsim.node.Mode;
+import io.ringsim.ring.NodeId;
+import io.ringsim.runtime.copy.CopyStyle;
+import io.ringsim.scenario.Expectation;
+import io.ringsim.scenario.Fault;
+import io.ringsim.scenario.FaultTarget;
+import io.ringsim.scenario.Impact;
+import io.ringsim.scenario.KeyspaceSpec;
+import io.ringsim.spi.RangeStreamer;
+import io.ringsim.workload.MeasuredRequest;
+import io.ringsim.workload.RequestStats;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.immutables.value.Value;
+
+/**
+ * An event of a run: one line of {@code events.ndjson}. Events are immutable and thread-safe.
+ *
+ * <p>To add a kind, add a record to this file. Its {@link JsonTypeName} is the {@code kind} of the line, and its components are the
+ * fields, in snake_case; so renaming a component changes the file format. A component is a string, a primitive, an enum, a duration,
+ * a {@link NodeId}, a {@link FaultTarget}, a replication, or an {@code Optional} or a list of these. Override {@link #logText} to show the event in {@code log.txt} and in the report's table.
+ */
+public sealed interface RunEvent {
+    /** Returns the virtual time since the start of the run. */
+    Duration at();
+
+    /** Returns the node that the event concerns, or empty if it concerns the whole ring or several nodes. */
+    default Optional<NodeId> subject() {
+        return Optional.empty();
+    }
+
+    /** Returns the log text, without time and node, or empty for an event that appears only in charts. */
+    default Optional<String> logText() {
+        return Optional.empty();
+    }
+
+    /** An event about one node. */
+    sealed interface OfNode extends RunEvent {
+        NodeId node();
+
+        @Override
+        default Optional<NodeId> subject() {
+            return Optional.of(node());
+        }
+    }
+
+    /**
+     * The first event of a run.
+     *
+     * @param keyspace the name of the first keyspace; empty if there is none
+     * @param replication the replication of that keyspace
+     */
+    @JsonTypeName("scenario")
+    record ScenarioStarted(
+            Duration at, String name, String description, String keyspace, KeyspaceSpec.Replication replication)
+            implements RunEvent {}
+
+    /** A node changed its mode. Tokens, datacenter and rack are given if the node may be new to the ring, and are empty otherwise. */
+    @JsonTypeName("state")
+    record StateChanged(Duration at, NodeId node, Mode state, List<String> tokens, String datacenter, String rack)
+            implements OfNode {
+        public StateChanged {
+            tokens = List.copyOf(tokens);
+        }
+
+        public StateChanged(Duration at, NodeId node, Mode state) {
+            this(at, node, state, List.of(), "", "");
+        }
+
+        @Override
+        public Optional<String> logText() {
+            return Optional.of("is " + state + details(tokens.isEmpty() ? "" : Amounts.count(tokens.size(), "token")));
+        }
+    }
+
+    /**
+     * An operation was requested.
+     *
+     * @param operation its name in scenario files: {@code bootstrap}
+     * @param dead the node that it replaces, unless that is {@code node} itself
+     * @param operationId the number of the operation in the run, from 1, which its end and its sessions repeat; 0 in the
+     *     events of a host
+     */
+    @JsonTypeName("operation-started")
+    record OperationStarted(Duration at, NodeId node, String operation, Optional<NodeId> dead, int operationId)
+            implements OfNode {
+        @Override
+        public Optional<String> logText() {
+            return Optional.of(operation + " started"
+                    + details(dead.map(id -> "dead " + id).orElse("")));
+        }
+    }
+
+    /** An operation reached its next step. */
+    @JsonTypeName("step")
+    record StepReached(Duration at, NodeId node, String operation, String step) implements OfNode {
+        @Override
+        public Optional<String> logText() {
+            return Optional.of(operation + ": " + step);
+        }
+    }
+
+    /**
+     * An operation ended.
+     *
+     * @param reason why the operation did not complete; empty if it did
+     */
+    @JsonTypeName("operation-ended")
+    record OperationEnded(
+            Duration at, NodeId node, String operation, Expectation.Outcome outcome, String reason, int operationId)
+            implements OfNode {
+        boolean ends(OperationStarted start) {
+            return operationId == start.operationId()
+                    && node.equals(start.node())
+                    && operation.equals(start.operation());
+        }
+
+        @Override
+        public Optional<String> logText() {
+            return Optional.of(operation + " ended: " + outcome.word() + details(reason));
+        }
+    }
+
+    /**
+     * A stream session has determined which files to transfer. {@code plan} and {@code peer} identify the session in
+     * later events.
+     */
+    @JsonTypeName("session-prepared")
+    record SessionPrepared(
+            Duration at,
+            NodeId node,
+            String operation,
+            String plan,
+            NodeId peer,
+            int filesToSend,
+            long bytesToSend,
+            int filesToReceive,
+            long bytesToReceive,
+            int operationId)
+            implements OfNode {
+        @Override
+        public Optional<String> logText() {
+            return Optional.of(operation + ": session with " + peer + " prepared"
+                    + details(
+                            size("to receive", bytesToReceive),
+                            size("to send", bytesToSend),
+                            count("files to receive", filesToReceive),
+                            count("files to send", filesToSend)));
+        }
+    }
+
+    /** The transfer of a file has reached {@code bytes} of {@code total}. A run logs only the curve of the session. */
+    @JsonTypeName("progress")
+    record FileProgressed(
+            Duration at,
+            NodeId node,
+            String plan,
+            NodeId peer,
+            RangeStreamer.Direction direction,
+            String file,
+            long bytes,
+            long total)
+            implements OfNode {}
+
+    /**
+     * A stream session ended, or the run ended first.
+     *
+     * @param failure why it failed; empty if it did not
+     * @param curve pairs of milliseconds and transferred bytes, one for each change of the rate; empty if unknown
+     */
+    @JsonTypeName("session-ended")
+    @Value.Builder
+    @CopyStyle
+    record SessionEnded(
+            Duration at,
+            NodeId node,
+            String operation,
+            String plan,
+            NodeId peer,
+            State state,
+            String failure,
+            int filesSent,
+            long bytesSent,
+            int filesReceived,
+            long bytesReceived,
+            int retries,
+            List<Long> curve,
+            int operationId)
+            implements OfNode {
+        /** The last state of a session. */
+        public enum State {
+            COMPLETE,
+            FAILED,
+            /** The run ended during the session. */
+            STREAMING
+        }
+
+        public SessionEnded {
+            curve = List.copyOf(curve);
+        }
+
+        SessionEnded with(List<Long> newCurve, int newOperationId) {
+            return new SessionEndedBuilder()
+                    .from(this)
+                    .curve(newCurve)
+                    .operationId(newOperationId)
+                    .build();
+        }
+
+        /** Returns the record of this session with the given start. */
+        public RunResult.SessionRun since(Duration start) {
+            return new RunResult.SessionRun(
+                    node,
+                    peer,
+                    state.name(),
+                    failure,
+                    start,
+                    at,
+                    filesSent,
+                    filesReceived,
+                    bytesSent,
+                    bytesReceived,
+                    retries,
+                    plan);
+        }
+
+        @Override
+        public Optional<String> logText() {
+            return Optional.of(operation + ": session with " + peer + " ended: " + state + details(failure)
+                    + details(
+                            size("received", bytesReceived),
+                            size("sent", bytesSent),
+                            count("files received", filesReceived),
+                            count("files sent", filesSent),
+                            count("retries", retries)));
+        }
+    }
+
+    /**
+     * A node sent a message of a stream session.
+     *
+     * @param message the type of the message: {@code Prepare}
+     * @param ranges the number of token ranges that it requests
+     * @param files the number of files that it offers
+     * @param bytes the length of the file that it announces
+     * @param text the reason of a failure that it reports
+     */
+    @JsonTypeName("message")
+    record MessageSent(
+            Duration at,
+            NodeId node,
+            NodeId to,
+            String message,
+            String plan,
+            int ranges,
+            int files,
+            long bytes,
+            String text)
+            implements OfNode {}
+
+    /**
+     * A fault was injected.
+     *
+     * @param fault its name in scenario files: {@code partition}
+     * @param detail its target and severity, as reports show them
+     * @param impact what it does to its target; {@code NONE} if it had no effect
+     */
+    @JsonTypeName("fault")
+    record FaultStarted(
+            Duration at, String fault, String detail, FaultTarget whom, Impact impact, Fault.Injection injection)
+            implements RunEvent {
+        /** Returns the record of this fault with the given end. */
+        public RunResult.FaultRun until(Duration end) {
+            return new RunResult.FaultRun(fault, detail, at, end, whom, impact, injection);
+        }
+
+        @Override
+        public Optional<String> logText() {
+            return Optional.of("fault: " + fault + " " + detail);
+        }
+    }
+
+    /**
+     * A fault ended. The matching {@link FaultStarted} has the same name, detail and target. A fault that took no time has no such
+     * event.
+     *
+     * @param since the start of the fault, which distinguishes equal faults that overlap; empty for the oldest of them
+     */
+    @JsonTypeName("fault-ended")
+    record FaultEnded(Duration at, String fault, String detail, FaultTarget whom, Optional<Duration> since)
+            implements RunEvent {
+        boolean ends(FaultStarted start) {
+            return fault.equals(start.fault())
+                    && detail.equals(start.detail())
+                    && whom.equals(start.whom())
+                    && since.map(start.at()::equals).orElse(true);
+        }
+
+        @Override
+        public Optional<String> logText() {
+            return Optional.of("fault ended: " + fault + " " + detail);
+        }
+    }
+
+    /**
+     * The requests of one workload and consistency level that ended in an interval, if there were any. To get the
+     * percentiles of several events, add their {@link #latencyCounts}.
+     *
+     * @param millis the length of the interval, which ends at {@code at}; five seconds, except for the last one
+     * @param longestMs the latency of the slowest request, successful or not, in milliseconds
+     * @param errors {@code KIND:COUNT} for each kind of error
+     * @param latencies a histogram: {@code MICROS:COUNT} for each bucket that is not empty, by ascending upper bound
+     */
+    @JsonTypeName("requests")
+    record RequestsCounted(
+            Duration at,
+            long millis,
+            String workload,
+            String level,
+            int succeeded,
+            int failed,
+            long longestMs,
+            List<String> errors,
+            List<String> latencies)
+            implements RunEvent {
+        /** The buckets for each doubling of the latency, so that a bucket is at most 1.6% wide. */
+        private static final int BUCKETS = 64;
+
+        public RequestsCounted {
+            errors = List.copyOf(errors);
+            latencies = List.copyOf(latencies);
+        }
+
+        /** Returns one event for each consistency level among the requests of one workload. */
+        public static List<RequestsCounted> of(Duration at, Duration interval, List<MeasuredRequest> requests) {
+            return requests.stream()
+                    .collect(Collectors.groupingBy(MeasuredRequest::level, TreeMap::new, Collectors.toList()))
+                    .values()
+                    .stream()
+                    .map(some -> {
+                        var stats = RequestStats.of(some, request -> true);
+                        return new RequestsCounted(
+                                at,
+                                Math.max(1, interval.toMillis()),
+                                some.get(0).workload(),
+                                some.get(0).level().name(),
+                                (int) stats.succeeded(),
+                                (int) stats.failed(),
+                                stats.max().toMillis(),
+                                count(some.stream().map(MeasuredRequest::error).filter(error -> !error.isEmpty())),
+                                count(some.stream()
+                                        .map(MeasuredRequest::latency)
+                                        .map(RequestsCounted::bucket)));
+                    })
+                    .toList();
+        }
+
+        private static long bucket(Duration latency) {
+            long micros = (latency.toNanos() + 999) / 1000;
+            long width = Math.max(1, Long.highestOneBit(micros) / BUCKETS);
+            return (micros + width - 1) / width * width;
+        }
+
+        private static <T extends Comparable<T>> List<String> count(Stream<T> values) {
+            var counts = new TreeMap<T, Long>();
+            values.forEach(value -> counts.merge(value, 1L, Long::sum));
+            return counts.entrySet().stream()
+                    .map(entry -> entry.getKey() + ":" + entry.getValue())
+                    .toList();
+        }
+
+        /** Returns the number of failed requests by kind of error. */
+        public SortedMap<String, Long> errorCounts() {
+            return parse(errors, kind -> kind);
+        }
+
+        /** Returns the number of requests by the upper bound of their latency, in microseconds. */
+        public SortedMap<Long, Long> latencyCounts() {
+            return parse(latencies, Long::valueOf);
+        }
+
+        private static <T extends Comparable<T>> SortedMap<T, Long> parse(
+                List<String> entries, Function<String, T> key) {
+            var counts = new TreeMap<T, Long>();
+            for (var entry : entries) {
+                int colon = entry.indexOf(':');
+                counts.put(key.apply(entry.substring(0, colon)), Long.valueOf(entry.substring(colon + 1)));
+            }
+            return counts;
+        }
+    }
+
+    /** A node marked peers down, or up again. Exactly one of the two lists is empty. */
+    @JsonTypeName("liveness")
+    record LivenessChanged(Duration at, NodeId node, List<NodeId> down, List<NodeId> up) implements OfNode {
+        public LivenessChanged {
+            down = List.copyOf(down);
+            up = List.copyOf(up);
+        }
+
+        /** Returns the names of the peers, separated by spaces. */
+        public String peers() {
+            return (down.isEmpty() ? up : down).stream().map(NodeId::value).collect(Collectors.joining(" "));
+        }
+
+        @Override
+        public Optional<String> logText() {
+            return Optional.of("marks " + peers() + (down.isEmpty() ? " up" : " down"));
+        }
+    }
+
+    /**
+     * A ring change is spreading through gossip.
+     *
+     * @param unaware the number of running nodes that have not received the change yet
+     */
+    @JsonTypeName("gossip")
+    record GossipSpread(Duration at, long unaware) implements RunEvent {
+        @Override
+        public Optional<String> logText() {
+            return Optional.of("topology change "
+                    + (unaware == 0
+                            ? "gossiped to all nodes"
+                            : "not yet gossiped to " + unaware + (unaware == 1 ? " node" : " nodes")));
+        }
+    }
+
+    /**
+     * The utilization of a node's resources changed. The values are percentages, averaged over the {@code millis} before
+     * {@code at}. They hold until the node's next such event, and are 0 before its first.
+     */
+    @JsonTypeName("utilization")
+    record Utilization(Duration at, NodeId node, long millis, long cpu, long disk, long networkIn, long networkOut)
+            implements OfNode {}
+
+    /**
+     * The postponed work of a node changed. The values hold until the node's next such event, and are 0 before its first.
+     *
+     * @param compactionBytes the bytes that compaction has yet to rewrite
+     * @param hints the hints that the node stores
+     */
+    @JsonTypeName("backlog")
+    record Backlog(Duration at, NodeId node, long compactionBytes, long hints) implements OfNode {}
+
+    /** The rate of background requests to the whole ring changed. It is 0 before the first such event. */
+    @JsonTypeName("background")
+    record BackgroundRate(Duration at, double perSecond) implements RunEvent {}
+
+    /**
+     * The process of a host ended by itself.
+     *
+     * @param change what happened: {@code had to restart}
+     */
+    @JsonTypeName("host")
+    record HostChanged(Duration at, String host, String change) implements RunEvent {
+        @Override
+        public Optional<String> logText() {
+            return Optional.of(host + " " + change);
+        }
+    }
+
+    /**
+     * A client received the response to a CQL statement, or gave up.  The log shows the
+     * statements that concern a whole table.
+     *
+     * @param row the id of the row that the statement changes; empty if it concerns a whole table
+     * @param outcome {@code ok}; {@code invalid} or {@code rejected} if the statement had no effect; or {@code unknown}
+     * @param result the rows of a read, or the error
+     */
+    @JsonTypeName("statement")
+    record StatementEnded(
+            Duration at,
+            NodeId node,
+            Duration started,
+            String cql,
+            Optional<Integer> row,
+            String outcome,
+            String result)
+            implements OfNode {
+        @Override
+        public Optional<String> logText() {
+            return row.isPresent() ? Optional.empty() : Optional.of(cql + ": " + outcome + details(result));
+        }
+    }
+
+    /**
+     * A {@code read} or {@code write} step sent its request to a coordinator.
+     *
+     * @param request the number of the request in the run, from 1
+     */
+    @JsonTypeName("request")
+    record RequestSent(Duration at, NodeId node, int request, String action, String key, String text)
+            implements OfNode {
+        @Override
+        public Optional<String> logText() {
+            return Optional.of("request " + request + ": " + text);
+        }
+    }
+
+    /** The request of a {@code read} or {@code write} step ended. */
+    @JsonTypeName("response")
+    record RequestEnded(Duration at, NodeId node, int request, boolean succeeded, String result) implements OfNode {
+        @Override
+        public Optional<String> logText() {
+            return Optional.of("request " + request + (succeeded ? " succeeded: " : " failed: ") + result);
+        }
+    }
+
+    /** An invariant check failed. */
+    @JsonTypeName("violation")
+    record InvariantViolated(Duration at, String invariant, String detail) implements RunEvent {
+        @Override
+        public Optional<String> logText() {
+            return Optional.of("check failed: " + invariant + ": " + detail);
+        }
+    }
+
+    /**
+     * An event of unknown type. Runs never emit one: the reader of {@code events.ndjson} returns it for a line that
+     * matches no other record, such as a line written by a later version.
+     *
+     * @param fields the line's fields, keyed by their JSON names
+     */
+    record Untyped(Duration at, String kind, Optional<NodeId> subject, SortedMap<String, String> fields)
+            implements RunEvent {
+        public Untyped {
+            fields = Collections.unmodifiableSortedMap(new TreeMap<>(fields));
+        }
+
+        @Override
+        public Optional<String> logText() {
+            var shown = fields.entrySet().stream()
+                    .filter(field -> !field.getKey().equals("plan"))
+                    .map(field -> describe(field.getKey(), field.getValue()));
+            return Optional.of(kind.replace('-', ' ') + details(shown.toArray(String[]::new)));
+        }
+
+        private static String describe(String name, String value) {
+            boolean isSize = name.startsWith("bytes") && value.matches("\\d{1,18}");
+            return name.replace('_', ' ') + " " + (isSize ? Amounts.bytes(Long.parseLong(value)) : value);
+        }
+    }
+
+    /** Joins the non-empty parts and puts them in parentheses. */
+    private static String details(String... parts) {
+        var text = Stream.of(parts).filter(part -> !part.isEmpty()).collect(Collectors.joining(", "));
+        return text.isEmpty() ? "" : " (" + text + ")";
+    }
+
+    private static String count(String label, long count) {
+        return count == 0 ? "" : label + " " + count;
+    }
+
+    private static String size(String label, long bytes) {
+        return bytes == 0 ? "" : label + " " + Amounts.bytes(bytes);
+    }
+}

@@ -1,0 +1,108 @@
+package io.ringsim.history;
+
+import io.ringsim.deployment.RunningRing;
+import io.ringsim.ring.NodeId;
+import io.ringsim.workload.History;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CancellationException;
+import java.util.function.BooleanSupplier;
+import java.util.function.IntConsumer;
+
+/** Observes a run while it executes. All methods are called on the runner's thread. */
+public interface RunListener {
+    RunListener SILENT = new RunListener() {};
+
+    Duration NO_PACE = Duration.ofDays(100_000);
+
+    /** Returns a listener that stops the run as soon as the condition is true. */
+    static RunListener until(BooleanSupplier isOver) {
+        return new RunListener() {
+            @Override
+            public boolean onProgress(Progress progress) {
+                return !isOver.getAsBoolean();
+            }
+        };
+    }
+
+    /**
+     * Receives the progress of the set-up of a large ring after each node. Returning false ends the run without a verdict.
+     * By default, it counts as {@link #onProgress} at time zero.
+     */
+    default boolean onSetUp(SetUp phase, int done, int nodes) {
+        return onProgress(new Progress(Duration.ZERO, 0, List.of(), List.of()));
+    }
+
+    /** Receives the simulated ring before its first nodes start. Called once, before all methods that follow here. */
+    default void beforeStart(RunningRing ring) {}
+
+    /** Receives the simulated ring, for listeners that need more than events. Called once, before the first event. */
+    default void onRing(RunningRing ring) {}
+
+    /** Receives the initial state of the nodes. Called once. */
+    default void onStart(List<RunResult.NodeRun> nodes) {}
+
+    /**
+     * Receives an event, such as a state change, a stream session or an injected fault. Events arrive in time order.
+     */
+    default void onEvent(RunEvent event) {}
+
+    /**
+     * Receives the history of each workload. Called once, at the end of a run that has a workload.
+     */
+    default void onHistory(List<History> history) {}
+
+    /**
+     * Receives the run's progress every few thousand events. Returning false stops the run as soon as possible, without
+     * a verdict.
+     */
+    default boolean onProgress(Progress progress) {
+        return true;
+    }
+
+    /** Returns the virtual time after which the next progress report is due. Reports do not affect the run. */
+    default Duration pace() {
+        return NO_PACE;
+    }
+
+    /** The phases of a run's set-up. */
+    enum SetUp {
+        ALLOCATING_TOKENS,
+        STARTING_NODES;
+
+        /** The set-up of a smaller ring is too short to report. */
+        private static final int NODES_MIN = 100;
+
+        /** Returns a callback for the number of nodes done. It throws {@link CancellationException} if the listener stops the run. */
+        public IntConsumer reportingTo(RunListener listener, int nodes) {
+            return done -> {
+                if (nodes >= NODES_MIN && !listener.onSetUp(this, done, nodes)) {
+                    throw new CancellationException("the set-up was interrupted");
+                }
+            };
+        }
+    }
+
+    /** A snapshot of a run's progress. */
+    record Progress(Duration virtualTime, long events, List<Underway> operations, List<Stream> streams) {
+        public Progress {
+            operations = List.copyOf(operations);
+            streams = List.copyOf(streams);
+        }
+    }
+
+    /**
+     * The active stream sessions of one plan between a node and one peer.
+     *
+     * @param bytes the bytes transferred so far
+     */
+    record Stream(String plan, NodeId node, NodeId peer, long bytes) {}
+
+    /**
+     * The progress of a running operation.
+     *
+     * @param phase the current step, such as {@code waiting for ring delay} or {@code streaming}
+     * @param total the bytes to transfer; 0 until known
+     */
+    record Underway(String operation, NodeId node, String phase, long bytes, long total) {}
+}

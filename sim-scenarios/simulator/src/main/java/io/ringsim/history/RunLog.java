@@ -1,0 +1,369 @@
+package io.ringsim.history;
+
+import io.ringsim.deployment.RingNode;
+import io.ringsim.deployment.RingObserver;
+import io.ringsim.deployment.RingOperation;
+import io.ringsim.deployment.RunningRing;
+import io.ringsim.node.Mode;
+import io.ringsim.node.Node;
+import io.ringsim.operation.Operation;
+import io.ringsim.operation.Operation.Outcome;
+import io.ringsim.operation.Repair;
+import io.ringsim.operation.Request;
+import io.ringsim.ring.NodeId;
+import io.ringsim.ring.Token;
+import io.ringsim.scenario.Expectation;
+import io.ringsim.scenario.Fault;
+import io.ringsim.scenario.FaultTarget;
+import io.ringsim.scenario.Impact;
+import io.ringsim.scenario.KeyspaceSpec;
+import io.ringsim.scenario.Observations;
+import io.ringsim.scenario.OperatorAction;
+import io.ringsim.scenario.Scenario;
+import io.ringsim.scenario.SettingChange;
+import io.ringsim.scenario.Step;
+import io.ringsim.spi.Membership;
+import io.ringsim.workload.Clients;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.StringJoiner;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.BiPredicate;
+import java.util.function.Consumer;
+
+/** Records the events of a run for reports, and forwards them to the {@link RunListener} as they occur. */
+public final class RunLog implements RingObserver {
+    /** A requested operation and its name in the scenario file. */
+    public record RequestedOperation(String word, RingOperation operation) {}
+
+    private final Consumer<RunEvent> events;
+    private final RunningRing ring;
+    private final SortedMap<NodeId, List<Observations.ModeSince>> modes = new TreeMap<>();
+    private final TreeSet<NodeId> streaming = new TreeSet<>();
+    private final List<RequestedOperation> requested = new ArrayList<>();
+    private final List<RequestedOperation> adopted = new ArrayList<>();
+    private final Map<RingOperation, Integer> ids = new HashMap<>();
+    private final Set<RequestedOperation> open = new LinkedHashSet<>();
+    private final SessionLog sessions;
+    private final GossipLog gossip;
+    private final LoadLog load;
+    private final TreeSet<String> plans = new TreeSet<>();
+    private final RunActivity activity = new RunActivity();
+    private final List<NodeId> movers = new ArrayList<>();
+    private final List<Step> leftOut = new ArrayList<>();
+    private final List<RunResult.FaultRun> exits = new ArrayList<>();
+    private boolean hasChanges;
+
+    public RunLog(RunListener listener, RunningRing ring) {
+        this.events = event -> {
+            activity.onEvent(event);
+            listener.onEvent(event);
+        };
+        this.ring = ring;
+        this.sessions = new SessionLog(events, ring::now);
+        this.gossip = new GossipLog(events, ring::nodes);
+        this.load = new LoadLog(events, ring);
+    }
+
+    /** Returns the stream session log, which the caller must also register as a network observer. */
+    public SessionLog sessions() {
+        return sessions;
+    }
+
+    /** Called after each actor turn. */
+    public void afterTurn() {
+        load.afterTurn();
+    }
+
+    /** Emits the first event, which describes the scenario. */
+    public void began(Scenario scenario) {
+        ring.nodes().stream()
+                .filter(RingNode::ownsTokens)
+                .forEach(member -> modes.computeIfAbsent(
+                        member.id(),
+                        any -> new ArrayList<>(List.of(new Observations.ModeSince(Duration.ZERO, member.mode())))));
+        var keyspace = scenario.keyspaces().stream().findFirst();
+        events.accept(new RunEvent.ScenarioStarted(
+                Duration.ZERO,
+                scenario.name(),
+                scenario.description(),
+                keyspace.map(KeyspaceSpec::name).orElse(""),
+                keyspace.map(KeyspaceSpec::replication).orElse(KeyspaceSpec.Replication.NONE)));
+    }
+
+    @Override
+    public void onEvent(Duration now, Node.Event event) {
+        var streamingFor = NodeEventTranslator.streamingFor(event);
+        hasChanges |= streamingFor.isPresent();
+        NodeEventTranslator.translate(now, event, this::operationId)
+                .ifPresent(translated -> streamingFor.ifPresentOrElse(
+                        request -> onStreaming(request, translated), () -> onTranslated(translated)));
+    }
+
+    /** The ends of operations are logged by {@link #ended}, because a node that crashes reports none. */
+    private void onTranslated(RunEvent event) {
+        if (event instanceof RunEvent.StateChanged changed) {
+            modes.computeIfAbsent(changed.node(), any -> new ArrayList<>())
+                    .add(new Observations.ModeSince(changed.at(), changed.state()));
+            events.accept(withPosition(changed));
+            hasChanges = true;
+        } else if (event instanceof RunEvent.StepReached) {
+            events.accept(event);
+            hasChanges = true;
+        } else if (event instanceof RunEvent.FileProgressed file) {
+            hasChanges |= streaming.add(file.node());
+        }
+    }
+
+    @Override
+    public void onMembershipEvent(Duration now, NodeId node, Membership.Event event) {
+        gossip.onMembershipEvent(now, node, event);
+    }
+
+    @Override
+    public void onRestartStep(Duration now, RingOperation restart) {
+        events.accept(new RunEvent.StepReached(now, restart.node(), restart.name(), restart.step()));
+    }
+
+    /** Only hosts end by themselves without a storage fault: when they must rejoin the cluster. */
+    @Override
+    public void onProcessExit(Duration now, RingNode node, String reason) {
+        if (node.host().isPresent()) {
+            var nodes = node.sharingProcess().stream().map(RingNode::id).toList();
+            events.accept(new RunEvent.HostChanged(now, "the host of " + node, reason));
+            exits.add(new RunResult.FaultRun(
+                    "exit", reason, now, now, FaultTarget.of(nodes), Impact.STOPPED, Fault.Injection.INSTANT));
+        }
+    }
+
+    /** Returns the times at which hosts have ended by themselves, as if each were a fault. */
+    public List<RunResult.FaultRun> exits() {
+        return List.copyOf(exits);
+    }
+
+    public void statementEnded(RunEvent.StatementEnded statement) {
+        events.accept(statement);
+    }
+
+    private RunEvent withPosition(RunEvent.StateChanged changed) {
+        if (changed.state() != Mode.JOINING && changed.state() != Mode.NORMAL) {
+            return changed;
+        }
+        var node = ring.node(changed.node());
+        var tokens = node.tokens().stream().map(Token::toString).toList();
+        var location = node.location();
+        return new RunEvent.StateChanged(
+                changed.at(), node.id(), changed.state(), tokens, location.datacenter(), location.rack());
+    }
+
+    private void onStreaming(Request request, RunEvent event) {
+        boolean changesPlace =
+                !request.isRunByAnotherNode() && !request.statuses().isEmpty();
+        if (event instanceof RunEvent.SessionPrepared prepared && plans.add(prepared.plan()) && changesPlace) {
+            movers.add(prepared.node());
+        }
+        sessions.onEvent(event);
+    }
+
+    /** Returns the ID of the first operation of the request's type and node that is running, or 0 if there is none. */
+    private int operationId(Request request) {
+        return requested.stream()
+                .map(RequestedOperation::operation)
+                .filter(operation -> operation.is(request.getClass())
+                        && operation.node().equals(request.node())
+                        && operation.isBegun()
+                        && operation.ended().map(ring.now()::equals).orElse(true))
+                .findFirst()
+                .map(ids::get)
+                .orElse(0);
+    }
+
+    /**
+     * Records the start of an operation. Forcing a removal continues the original operation, so it is not recorded
+     * again.
+     */
+    public void requested(Duration now, String word, RingOperation operation) {
+        var entry = new RequestedOperation(word, operation);
+        if (ids.putIfAbsent(operation, ids.size() + 1) != null) {
+            adopted.add(entry);
+            return;
+        }
+        requested.add(entry);
+        open.add(entry);
+        var dead = operation.dead().filter(node -> !node.equals(operation.node()));
+        events.accept(new RunEvent.OperationStarted(now, operation.node(), word, dead, requested.size()));
+    }
+
+    public void ended(Duration now, RequestedOperation entry, Outcome outcome) {
+        open.remove(entry);
+        events.accept(endOf(entry, now, outcome));
+    }
+
+    private RunEvent endOf(RequestedOperation entry, Duration at, Outcome outcome) {
+        var operation = entry.operation();
+        return new RunEvent.OperationEnded(
+                at,
+                operation.node(),
+                entry.word(),
+                Expectation.Outcome.of(outcome),
+                outcome.reason(),
+                Objects.requireNonNull(ids.get(operation)));
+    }
+
+    /** Records that a step was left out: its node is not in the ring, or its condition has expired. */
+    public void leaveOut(Step step, String reason) {
+        leftOut.add(step);
+        var node = step.node().orElseGet(() -> ring.nodes().iterator().next().id());
+        events.accept(new RunEvent.StepReached(ring.now(), node, step.action().name(), "left out, because " + reason));
+    }
+
+    /** Records that a step has stopped waiting for the live nodes to learn of a topology change. */
+    public void startWithoutAgreement(OperatorAction change, Step next) {
+        events.accept(new RunEvent.StepReached(
+                ring.now(),
+                change.node(),
+                change.name(),
+                "the live nodes still disagree on the ring; " + next.label() + " waits no longer"));
+    }
+
+    public List<Step> leftOut() {
+        return List.copyOf(leftOut);
+    }
+
+    /** Logs a {@code set} step for one of its nodes. */
+    public void settingsChanged(NodeId node, SettingChange change, boolean isReached) {
+        var values = new StringJoiner(", ");
+        change.values().forEach((name, value) -> values.add(name + " = " + value));
+        var text = isReached ? values.toString() : "left out, because the node is not running or is paused";
+        events.accept(new RunEvent.StepReached(ring.now(), node, change.name(), text));
+    }
+
+    public void faultBegan(RunEvent.FaultStarted start) {
+        events.accept(start);
+    }
+
+    /** Records the end of a fault. The listener receives no event for a fault that took no time. */
+    public void faultEnded(Duration now, RunEvent.FaultStarted start) {
+        var end = new RunEvent.FaultEnded(now, start.fault(), start.detail(), start.whom(), Optional.of(start.at()));
+        if (now.equals(start.at())) {
+            activity.onEvent(end);
+        } else {
+            events.accept(end);
+        }
+    }
+
+    public void violated(Duration now, String invariant, String detail) {
+        events.accept(new RunEvent.InvariantViolated(now, invariant, detail));
+        hasChanges = true;
+    }
+
+    public void onEvent(Duration now, Clients.Event event) {
+        if (event instanceof Clients.Counted some) {
+            RunEvent.RequestsCounted.of(now, some.interval(), some.requests()).forEach(events);
+        } else {
+            hasChanges = true;
+        }
+    }
+
+    /** Clears the flag that signals new events. */
+    public void clearNewEvents() {
+        hasChanges = false;
+    }
+
+    /** Returns the nodes that have started a range movement since the previous call. */
+    public List<NodeId> takeMovers() {
+        var taken = List.copyOf(movers);
+        movers.clear();
+        return taken;
+    }
+
+    public boolean hasNewEvents() {
+        return hasChanges;
+    }
+
+    /** Returns whether the event ends a restart or a repair. */
+    public boolean restoresData(Node.Event event) {
+        return event instanceof Node.ModeChanged changed
+                ? changed.mode() == Mode.NORMAL && ring.node(changed.node()).starts() > 1
+                : event instanceof Node.OperationProgressed progress
+                        && progress.request() instanceof Repair
+                        && progress.event() instanceof Operation.Ended;
+    }
+
+    /** Returns whether the node has sent or received any streamed data. */
+    public boolean hasStreamed(NodeId node) {
+        return streaming.contains(node);
+    }
+
+    public List<Observations.ModeSince> modesOf(NodeId node) {
+        return modes.getOrDefault(node, List.of());
+    }
+
+    public List<RequestedOperation> requested() {
+        return Collections.unmodifiableList(requested);
+    }
+
+    /** Returns the requests that found their operation running or completed, because the node had begun it by itself. */
+    public List<RequestedOperation> adopted() {
+        return Collections.unmodifiableList(adopted);
+    }
+
+    /** Returns a snapshot of the operations whose end has not been logged, oldest first. */
+    public List<RequestedOperation> openOperations() {
+        return List.copyOf(open);
+    }
+
+    public List<ResourceUse> resources() {
+        return load.summary();
+    }
+
+    public List<BacklogSize> backlogs() {
+        return load.backlogs();
+    }
+
+    /** Returns the faults that have ended, in that order, followed by the active faults as if they ended now. */
+    public List<RunResult.FaultRun> faults() {
+        return activity.faults(ring.now());
+    }
+
+    /** Returns the stream sessions that have ended, in that order. */
+    public List<RunResult.SessionRun> endedSessions() {
+        return activity.endedSessions();
+    }
+
+    /**
+     * Returns the operations for the run's result. Each stream session is attributed to the operation that started
+     * it.
+     *
+     * @param isExpected tests whether the scenario expects an operation's outcome
+     */
+    public List<RunResult.OperationRun> operations(
+            Duration now, BiPredicate<RequestedOperation, Expectation.Outcome> isExpected) {
+        for (var entry : open) { // a failed test ends the run before the latest outcomes are logged
+            var operation = entry.operation();
+            operation
+                    .outcome()
+                    .ifPresent(outcome ->
+                            activity.onEvent(endOf(entry, operation.ended().orElseThrow(), outcome)));
+        }
+        var runs = new ArrayList<RunResult.OperationRun>();
+        for (var run : activity.operations(now)) {
+            var entry = requested.get(runs.size());
+            var reason = entry.operation().isDone()
+                    ? run.reason()
+                    : entry.operation().step();
+            runs.add(run.with(isExpected.test(entry, run.outcome()), reason));
+        }
+        return runs;
+    }
+}

@@ -1,0 +1,518 @@
+package io.ringsim.history;
+
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonPropertyOrder;
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
+import io.ringsim.data.Amounts;
+import io.ringsim.ring.Location;
+import io.ringsim.ring.NodeId;
+import io.ringsim.ring.Token;
+import io.ringsim.runtime.copy.CopyStyle;
+import io.ringsim.scenario.Expectation;
+import io.ringsim.scenario.Fault;
+import io.ringsim.scenario.FaultTarget;
+import io.ringsim.scenario.Impact;
+import io.ringsim.scenario.Observations;
+import io.ringsim.verdict.Check;
+import io.ringsim.verdict.CheckResult;
+import io.ringsim.verdict.DataLocation;
+import io.ringsim.workload.MeasuredRequest;
+import io.ringsim.workload.RequestStats;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.immutables.value.Value;
+
+/**
+ * The result of a run.
+ *
+ * @param profile the profile that ran, as named in scenario files; empty in the result of {@link #undecided}
+ * @param membership the membership protocol that ran, likewise
+ * @param reason one sentence on why the run failed or is undecided; empty if it passed
+ * @param network the network counters, by name
+ * @param faults the injected faults, in the order of their ends
+ * @param steps the steps of the timeline that started, in that order
+ * @param nodes the final state of the nodes; {@link RunListener#onStart} receives the initial state
+ * @param clients the client request statistics; empty without a workload
+ * @param earlyEnd why the run ended before the ring had settled; empty if it did not
+ * @param probes how often the nodes reached each probe, by name; only those that they reached
+ * @param tokenAllocation {@code balanced} if the initial ring was too large for Cassandra's allocator; otherwise empty
+ */
+@JsonPropertyOrder({
+    "scenario",
+    "seed",
+    "profile",
+    "membership",
+    "outcome",
+    "reason",
+    "virtualTime",
+    "wallTime",
+    "events",
+    "traceHash",
+    "operations",
+    "invariants",
+    "expectations",
+    "clients"
+})
+@Value.Builder
+@CopyStyle
+public record RunResult(
+        String scenario,
+        long seed,
+        Optional<String> profile,
+        Optional<String> membership,
+        Verdict outcome,
+        String reason,
+        Duration virtualTime,
+        Duration wallTime,
+        long events,
+        String traceHash,
+        List<OperationRun> operations,
+        List<InvariantRun> invariants,
+        List<ExpectationRun> expectations,
+        SortedMap<String, Long> network,
+        List<FaultRun> faults,
+        List<StepRun> steps,
+
+        @JsonProperty(access = JsonProperty.Access.WRITE_ONLY)
+        List<NodeRun> nodes,
+
+        Optional<ClientsRun> clients,
+        @JsonSetter(nulls = Nulls.AS_EMPTY) List<ResourceUse> resources,
+        @JsonSetter(nulls = Nulls.AS_EMPTY) List<BacklogSize> backlogs,
+        Optional<EarlyEnd> earlyEnd,
+        Optional<String> tokenAllocation,
+        SortedMap<String, Long> probes)
+        implements WithRunResult {
+
+    public RunResult {
+        operations = List.copyOf(operations);
+        invariants = List.copyOf(invariants);
+        expectations = List.copyOf(expectations);
+        network = Collections.unmodifiableSortedMap(new TreeMap<>(network));
+        faults = List.copyOf(faults);
+        steps = steps == null ? List.of() : List.copyOf(steps); // absent in the files of earlier versions
+        nodes = List.copyOf(nodes);
+        resources = List.copyOf(resources);
+        backlogs = List.copyOf(backlogs);
+        probes = Collections.unmodifiableSortedMap(
+                new TreeMap<>(probes == null ? new TreeMap<>() : probes)); // absent in the files of earlier versions
+    }
+
+    /**
+     * Returns the result of a run that has no verdict because it is still in progress or was interrupted.
+     *
+     * @param now the virtual time that the run has reached
+     * @param nodes the ring at that time
+     */
+    public static RunResult undecided(String scenario, long seed, String reason, Duration now, List<NodeRun> nodes) {
+        return withoutVerdict(scenario, seed, reason, now, nodes, EarlyEnd.INTERRUPTED);
+    }
+
+    /** Returns the result of a run that an exception has ended. */
+    public static RunResult error(String scenario, long seed, String reason, Throwable thrown) {
+        var trace = new StringWriter();
+        thrown.printStackTrace(new PrintWriter(trace));
+        return withoutVerdict(
+                scenario, seed, reason, Duration.ZERO, List.of(), new EarlyEnd(EarlyEnd.Kind.ERROR, trace.toString()));
+    }
+
+    private static RunResult withoutVerdict(
+            String scenario, long seed, String reason, Duration now, List<NodeRun> nodes, EarlyEnd end) {
+        return new RunResult(
+                scenario,
+                seed,
+                Optional.empty(),
+                Optional.empty(),
+                Verdict.UNDECIDED,
+                reason,
+                now,
+                Duration.ZERO,
+                0,
+                "",
+                List.of(),
+                List.of(),
+                List.of(),
+                new TreeMap<>(),
+                List.of(),
+                List.of(),
+                nodes,
+                Optional.empty(),
+                List.of(),
+                List.of(),
+                Optional.of(end),
+                Optional.empty(),
+                new TreeMap<>());
+    }
+
+    /** Returns whether the run was interrupted, killed or ended by an exception before it had a verdict. */
+    public boolean isPartial() {
+        return outcome == Verdict.UNDECIDED && (endedBy(EarlyEnd.Kind.INTERRUPTED) || endedBy(EarlyEnd.Kind.ERROR));
+    }
+
+    public boolean endedBy(EarlyEnd.Kind kind) {
+        return earlyEnd.filter(end -> end.kind() == kind).isPresent();
+    }
+
+    /** A run's verdict. */
+    public enum Verdict {
+        /** The run finished, and all invariants and expectations passed. */
+        PASSED,
+        /**
+         * An invariant was violated, an expectation failed or missed its {@code within} limit, an operation ended with
+         * an unexpected outcome, or a step's condition never became true.
+         */
+        FAILED,
+        /**
+         * The run was interrupted or reached its time or event limit before it finished, and nothing had failed until
+         * then.
+         */
+        UNDECIDED
+    }
+
+    /**
+     * An operation, with its virtual start and end times.
+     *
+     * @param expected whether the operation completed, or ended with an outcome that the scenario expects
+     * @param reason why the operation did not complete; for an unfinished operation, its last step
+     * @param dead the node that the operation replaces, unless that is {@code node} itself
+     */
+    public record OperationRun(
+            String operation,
+            NodeId node,
+            Expectation.Outcome outcome,
+            boolean expected,
+            String reason,
+            Duration started,
+            Duration ended,
+            List<SessionRun> sessions,
+            Optional<NodeId> dead) {
+        public OperationRun {
+            sessions = List.copyOf(sessions);
+        }
+
+        OperationRun with(boolean isExpected, String newReason) {
+            return new OperationRun(operation, node, outcome, isExpected, newReason, started, ended, sessions, dead);
+        }
+    }
+
+    /**
+     * A stream session of an operation.
+     *
+     * @param node the node that reports the session: the operation's node or, in a removal, a node that takes over
+     *     ranges
+     * @param failure why the session failed; empty if it did not
+     * @param plan the ID of the session's stream plan
+     */
+    public record SessionRun(
+            NodeId node,
+            NodeId peer,
+            String state,
+            String failure,
+            Duration started,
+            Duration ended,
+            int filesSent,
+            int filesReceived,
+            long bytesSent,
+            long bytesReceived,
+            int retries,
+            String plan) {}
+
+    /**
+     * The result of one check.
+     *
+     * @param checks how many times the check was evaluated and examined something
+     * @param examined the number of things that the check judged
+     * @param unit what the check examines, as a singular noun
+     * @param reason why the check was skipped or is not applicable; if it passed or failed, why it left something out,
+     *     or empty if it left nothing out
+     * @param expected whether the scenario expects the check to fail
+     * @param failedFirst whether the check found the earliest unexpected violation of the run
+     * @param tolerated the anomalies that an exemption covers
+     * @param locations the data that violations are about, by their index in {@code violations}
+     */
+    public record InvariantRun(
+            String name,
+            CheckResult.Status status,
+            long checks,
+            long examined,
+            String unit,
+            String reason,
+            boolean expected,
+
+            @JsonInclude(JsonInclude.Include.NON_DEFAULT) @JsonSetter(nulls = Nulls.AS_EMPTY)
+            boolean failedFirst,
+
+            List<String> violations,
+            List<CheckResult.Tolerated> tolerated,
+
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
+            SortedMap<Integer, DataLocation> locations) {
+        public InvariantRun {
+            violations = List.copyOf(violations);
+            tolerated = List.copyOf(tolerated);
+            locations = Collections.unmodifiableSortedMap(new TreeMap<>(locations));
+        }
+
+        /** Returns the entry for a check, from the sum of its results. */
+        public static InvariantRun of(Check check, long checks, CheckResult result, boolean expected) {
+            return of(check.title(), check.unit(), check.idleReason(), checks, result, expected);
+        }
+
+        /** Returns the entry for a custom invariant, from the sum of its results. */
+        public static InvariantRun ofCustom(String name, CheckResult result, boolean expected) {
+            return of(name, "ring state", "", result.examined(), result, expected);
+        }
+
+        private static InvariantRun of(
+                String name, String unit, String idleReason, long checks, CheckResult result, boolean expected) {
+            var reason = String.join("; ", result.skipped());
+            if (result.status() == CheckResult.Status.NOT_APPLICABLE) {
+                reason = result.inapplicable().isEmpty() ? idleReason : result.inapplicable();
+            } else if (result.status() == CheckResult.Status.SKIPPED && reason.isEmpty()) {
+                reason = result.tolerated().get(0).reason();
+            }
+            var locations = new TreeMap<Integer, DataLocation>();
+            for (int i = 0; i < result.violations().size(); i++) {
+                int index = i;
+                result.violations().get(i).location().ifPresent(location -> locations.put(index, location));
+            }
+            return new InvariantRun(
+                    name,
+                    result.status(),
+                    checks,
+                    result.examined(),
+                    unit,
+                    reason,
+                    expected,
+                    false,
+                    result.messages(),
+                    result.tolerated(),
+                    locations);
+        }
+
+        /** Returns this entry, marked as the check that found the earliest unexpected violation. */
+        public InvariantRun asFailedFirst() {
+            return new InvariantRun(
+                    name, status, checks, examined, unit, reason, expected, true, violations, tolerated, locations);
+        }
+
+        /** Returns whether the check found a violation that the scenario does not expect. */
+        public boolean failsRun() {
+            return status == CheckResult.Status.FAILED && !expected;
+        }
+    }
+
+    /**
+     * The client metrics. A request with its retries counts once. The final reads belong to the checks, and are left out.
+     *
+     * @param summary one sentence on what the clients saw
+     * @param groups the breakdowns; no group is empty
+     * @param requests the availability check's verdicts on the single attempts
+     */
+    @JsonPropertyOrder({"summary", "total", "writes", "reads", "groups", "requests"})
+    @JsonIgnoreProperties(value = "latencies", allowGetters = true)
+    public record ClientsRun(
+            String summary,
+            RequestStats total,
+            RequestStats writes,
+            RequestStats reads,
+            List<RequestGroup> groups,
+            List<RequestCounts> requests) {
+        /** The form in which the field {@code latencies} of the JSON repeats the groups by type. */
+        record TypeLatency(String kind, Duration median, Duration p99, Duration longest) {}
+
+        public ClientsRun {
+            groups = List.copyOf(groups);
+            requests = List.copyOf(requests);
+        }
+
+        /** Computes the metrics of the requests, with phases for the given steps. */
+        public static ClientsRun of(List<MeasuredRequest> measured, List<StepRun> steps, List<RequestCounts> attempts) {
+            var total = RequestStats.of(measured, request -> true);
+            var groups = RequestGroup.of(measured, steps);
+            return new ClientsRun(
+                    summarize(total, groups, measured),
+                    total,
+                    RequestStats.of(measured, request -> request.type().isWrite()),
+                    RequestStats.of(measured, request -> request.type().isRead()),
+                    groups,
+                    attempts);
+        }
+
+        private static String summarize(RequestStats total, List<RequestGroup> groups, List<MeasuredRequest> measured) {
+            if (total.count() == 0) {
+                return "No client request was completed.";
+            }
+            var latency =
+                    "p99 latency " + Amounts.duration(total.p99()) + ", max " + Amounts.duration(total.max()) + ".";
+            var share = " of " + Amounts.count(total.count(), "request");
+            if (total.failed() == 0) {
+                return Amounts.count(total.count()) + share + " succeeded; " + latency;
+            }
+            // The dimension whose outages cover the most failures explains them best. The level wins unless it covers
+            // less than half.
+            var explanation = Stream.of(
+                            RequestGroup.Dimension.LEVEL,
+                            RequestGroup.Dimension.WORKLOAD,
+                            RequestGroup.Dimension.DATACENTER,
+                            RequestGroup.Dimension.TYPE)
+                    .map(by -> groups.stream().filter(group -> group.by() == by).toList())
+                    .reduce((best, other) -> failedInOutages(other) > 2 * failedInOutages(best) ? other : best)
+                    .filter(best -> best.size() > 1 || failedInOutages(best) > 0)
+                    .orElse(List.of());
+            return explanation.stream()
+                            .sorted(Comparator.comparingLong(
+                                    group -> -group.stats().failed()))
+                            .map(group -> group.failures(measured) + "; ")
+                            .collect(Collectors.joining())
+                    + Amounts.count(total.failed()) + share + " failed (" + Amounts.percentage(total.errorRate())
+                    + "); " + latency;
+        }
+
+        private static long failedInOutages(List<RequestGroup> groups) {
+            return groups.stream()
+                    .flatMap(group -> group.outages().stream())
+                    .mapToLong(RequestGroup.Outage::failed)
+                    .sum();
+        }
+
+        /** Returns the groups of one dimension. */
+        public List<RequestGroup> groups(RequestGroup.Dimension by) {
+            return groups.stream().filter(group -> group.by() == by).toList();
+        }
+
+        @JsonProperty
+        List<TypeLatency> latencies() {
+            return groups(RequestGroup.Dimension.TYPE).stream()
+                    .map(type -> new TypeLatency(
+                            type.name(),
+                            type.stats().p50(),
+                            type.stats().p99(),
+                            type.stats().max()))
+                    .toList();
+        }
+    }
+
+    /**
+     * An expectation and its result.
+     *
+     * @param status passed, failed, or skipped if the run ended while the result could still change
+     * @param decided the virtual time at which the result was reached; empty if only the end of the run decided it
+     * @param location the data that the detail names first, if any
+     * @param missed the threshold of a client metric that is not met, if any
+     */
+    public record ExpectationRun(
+            String name,
+            CheckResult.Status status,
+            boolean passed,
+            String detail,
+            Optional<Duration> decided,
+            Optional<DataLocation> location,
+            Optional<Expectation.MissedThreshold> missed) {
+        /** Creates the result of an expectation that was decided, and is not about data. */
+        public ExpectationRun(String name, boolean passed, String detail, Optional<Duration> decided) {
+            this(name, statusOf(passed), passed, detail, decided, Optional.empty(), Optional.empty());
+        }
+
+        private static CheckResult.Status statusOf(boolean passed) {
+            return passed ? CheckResult.Status.PASSED : CheckResult.Status.FAILED;
+        }
+
+        /** Returns the result of a finding, which is skipped if it was still open when the run ended early. */
+        public static ExpectationRun of(Expectation.Finding finding, Optional<String> earlyEnd) {
+            return earlyEnd.isPresent() && finding.isOpen()
+                    ? skipped(finding.name(), earlyEnd.get())
+                    : new ExpectationRun(
+                            finding.name(),
+                            statusOf(finding.holds()),
+                            finding.holds(),
+                            finding.detail(),
+                            finding.decided(),
+                            finding.location(),
+                            finding.missed());
+        }
+
+        /** Returns the result of an expectation that was not decided, because the run ended for the given reason. */
+        public static ExpectationRun skipped(String name, String earlyEnd) {
+            return new ExpectationRun(
+                    name,
+                    CheckResult.Status.SKIPPED,
+                    false,
+                    "the run ended early: " + earlyEnd,
+                    Optional.empty(),
+                    Optional.empty(),
+                    Optional.empty());
+        }
+
+        public boolean failsRun() {
+            return status == CheckResult.Status.FAILED;
+        }
+    }
+
+    /**
+     * An injected fault, with its virtual start and end times.
+     *
+     * @param fault the fault's name in scenario files: {@code partition}
+     * @param detail the target and severity: {@code n2 | n6}
+     * @param ended the time at which the fault was cleared, or the end of the run; equal to {@code started} for an
+     *     instantaneous fault
+     * @param impact what the fault did to its target; {@code NONE} if it had no effect
+     */
+    public record FaultRun(
+            String fault,
+            String detail,
+            Duration started,
+            Duration ended,
+            FaultTarget target,
+            Impact impact,
+            Fault.Injection injection) {
+        /** Returns whether the fault had the given impact on the node. */
+        public boolean had(Impact kind, NodeId node) {
+            return impact == kind && target.nodes().contains(node);
+        }
+    }
+
+    /**
+     * A step of the timeline, with its virtual start and end times. A step with several targets or repetitions is one step.
+     *
+     * @param label the step's name or, without one, a text such as {@code decommission n4}, which need not be unique
+     * @param ended the time at which the last operation ended or the last fault was cleared, or the end of the run
+     */
+    public record StepRun(String label, Duration started, Duration ended) implements Observations.StepTimes {}
+
+    /**
+     * The state of a node at the start or end of a run.
+     *
+     * @param tokens the node's tokens; empty once it has left
+     * @param load the live data, in bytes
+     * @param bytesIn the bytes received by streaming so far
+     * @param bytesOut the bytes sent by streaming so far
+     * @param owns the effective ownership, from 0 to 1
+     */
+    public record NodeRun(
+            NodeId node,
+            Location location,
+            List<Token> tokens,
+            String state,
+            boolean up,
+            long load,
+            long bytesIn,
+            long bytesOut,
+            double owns) {
+        public NodeRun {
+            tokens = List.copyOf(tokens);
+        }
+    }
+}

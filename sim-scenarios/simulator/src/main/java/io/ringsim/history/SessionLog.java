@@ -1,0 +1,274 @@
+package io.ringsim.history;
+
+import io.ringsim.history.RunEvent.SessionEnded.State;
+import io.ringsim.history.RunListener.Stream;
+import io.ringsim.network.Channel;
+import io.ringsim.network.WireMessage;
+import io.ringsim.network.simulated.NetworkObserver;
+import io.ringsim.ring.KeyspaceRanges;
+import io.ringsim.ring.NodeId;
+import io.ringsim.streaming.StreamMessage;
+import io.ringsim.streaming.StreamMessage.Chunk;
+import io.ringsim.streaming.StreamMessage.File;
+import io.ringsim.streaming.StreamMessage.Prepare;
+import io.ringsim.streaming.StreamMessage.PrepareSyn;
+import io.ringsim.streaming.StreamMessage.PrepareSynAck;
+import io.ringsim.streaming.StreamMessage.Retry;
+import io.ringsim.streaming.StreamMessage.SessionFailed;
+import io.ringsim.streaming.StreamMessage.StreamFinished;
+import io.ringsim.streaming.StreamMessage.StreamInit;
+import io.ringsim.streaming.StreamMessage.StreamInitiate;
+import io.ringsim.streaming.StreamMessage.StreamRequest;
+import io.ringsim.streaming.StreamMessage.Summary;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+
+/**
+ * Follows the open stream sessions, and adds the curve of its progress to the end of each.
+ *
+ * <p>The events of the nodes suffice for that. As a network observer, this class also logs the messages of the
+ * sessions, sees keep-alives, and measures progress by chunks, which is more precise than the nodes' reports.
+ */
+public final class SessionLog implements NetworkObserver {
+    /** An interval during which a node received nothing from its peer in a session. */
+    public record Silence(NodeId node, NodeId peer, Duration from, Duration until) {
+        public Duration duration() {
+            return until.minus(from);
+        }
+    }
+
+    /**
+     * The maximum number of file messages, and of acknowledgements, logged per session. Beyond that, only the totals
+     * are useful.
+     */
+    private static final int MAX_FILES_LOGGED = 400;
+
+    /** Shorter silences are not recorded. */
+    private static final Duration SILENCE_MIN = Duration.ofSeconds(1);
+
+    private final Consumer<RunEvent> events;
+    private final Supplier<Duration> clock;
+    private final Map<SessionKey, OpenSession> open = new LinkedHashMap<>();
+    private final SortedMap<String, int[]> filesLogged = new TreeMap<>();
+    private final List<Silence> silences = new ArrayList<>();
+
+    /** Whether file content is visible on the network, which it is not if it travels over data channels. */
+    private boolean seesChunks;
+
+    /**
+     * Creates an empty log.
+     *
+     * @param clock supplies the time of the messages that it observes
+     */
+    public SessionLog(Consumer<RunEvent> events, Supplier<Duration> clock) {
+        this.events = events;
+        this.clock = clock;
+    }
+
+    /** Handles a translated event of a node, and passes on the start and the end of a session. Ignores other events. */
+    public void onEvent(RunEvent event) {
+        if (event instanceof RunEvent.SessionPrepared start) {
+            var known =
+                    open.putIfAbsent(new SessionKey(start.plan(), start.node(), start.peer()), new OpenSession(start));
+            if (known != null) {
+                known.begun++;
+            }
+            events.accept(start);
+        } else if (event instanceof RunEvent.FileProgressed file && !seesChunks) {
+            var session = open.get(new SessionKey(file.plan(), file.node(), file.peer()));
+            if (session != null) {
+                session.add(file);
+                onActivity(file.at(), session);
+            }
+        } else if (event instanceof RunEvent.SessionEnded end) {
+            onEnded(end);
+        }
+    }
+
+    private void onEnded(RunEvent.SessionEnded end) {
+        var key = new SessionKey(end.plan(), end.node(), end.peer());
+        var session = open.get(key);
+        if (session == null) {
+            events.accept(end);
+            return;
+        }
+        onActivity(end.at(), session);
+        List<Long> curve = List.of();
+        if (session.begun == 1) { // with several sessions to one peer, a file cannot be attributed to one of them
+            session.curve.end(end.at().toMillis(), end.bytesSent() + end.bytesReceived());
+            curve = session.curve.points();
+        }
+        if (++session.over == session.begun) {
+            open.remove(key);
+        }
+        events.accept(end.with(curve, session.start.operationId()));
+    }
+
+    /** Fails the sessions whose node is no longer running, and so cannot report their ends. */
+    public void failSessionsOfStoppedNodes(Duration now, Predicate<NodeId> isRunning) {
+        end(now, session -> !isRunning.test(session.start.node()), State.FAILED);
+    }
+
+    /** Records the progress of the sessions that are still open at the end of the run. */
+    public void close(Duration now) {
+        end(now, session -> true, State.STREAMING);
+    }
+
+    private void end(Duration now, Predicate<OpenSession> filter, State state) {
+        open.values().removeIf(session -> {
+            if (!filter.test(session)) {
+                return false;
+            }
+            var start = session.start;
+            events.accept(new RunEvent.SessionEnded(
+                    now,
+                    start.node(),
+                    start.operation(),
+                    start.plan(),
+                    start.peer(),
+                    state,
+                    state == State.FAILED ? start.node() + " stopped" : "",
+                    0,
+                    session.sent,
+                    0,
+                    session.received,
+                    0,
+                    session.curve.points(),
+                    start.operationId()));
+            return true;
+        });
+    }
+
+    /** Returns the intervals during which a session waited for its peer. Accurate only for a network observer. */
+    public List<Silence> silences() {
+        return List.copyOf(silences);
+    }
+
+    private void onActivity(Duration now, OpenSession session) {
+        if (now.minus(session.lastActivity).compareTo(SILENCE_MIN) > 0) {
+            silences.add(new Silence(session.start.node(), session.start.peer(), session.lastActivity, now));
+        }
+        session.lastActivity = now;
+    }
+
+    /** Records activity of the peer. Chunks are ignored, because their sender also sends periodic keep-alives. */
+    @Override
+    public void delivered(NodeId from, NodeId to, Channel<?> channel, WireMessage message) {
+        if (!(message instanceof Chunk) && message instanceof StreamMessage streamMessage) {
+            sessionOf(streamMessage, from, to)
+                    .filter(session -> session.start.node().equals(to))
+                    .ifPresent(session -> onActivity(clock.get(), session));
+        }
+    }
+
+    /** Returns the active sessions, with the bytes transferred so far. */
+    public List<Stream> activeStreams() {
+        return open.entrySet().stream()
+                .map(entry -> new Stream(
+                        entry.getKey().plan(),
+                        entry.getKey().node(),
+                        entry.getKey().peer(),
+                        entry.getValue().curve.last()))
+                .toList();
+    }
+
+    @Override
+    public void sent(NodeId from, NodeId to, Channel<?> channel, WireMessage message) {
+        if (message instanceof Chunk chunk) {
+            seesChunks = true;
+            sessionOf(chunk, from, to).ifPresent(session -> onChunk(clock.get(), from, session, chunk));
+            return;
+        }
+        if (message instanceof Retry retry) {
+            sessionOf(retry, from, to).ifPresent(session -> session.rewind(clock.get(), to, retry));
+        }
+        if (message instanceof StreamFinished finished && finished.again()) {
+            var retry = new Retry(finished.session(), finished.table(), finished.sequence(), finished.offset());
+            sessionOf(retry, from, to).ifPresent(session -> session.rewind(clock.get(), to, retry));
+        }
+        if (message instanceof StreamMessage streamMessage && shouldLog(from, to, streamMessage)) {
+
+            events.accept(new RunEvent.MessageSent(
+                    clock.get(),
+                    from,
+                    to,
+                    streamMessage.kind(),
+                    streamMessage.session().plan(),
+                    ranges(streamMessage),
+                    summaries(streamMessage).stream().mapToInt(Summary::files).sum(),
+                    streamMessage instanceof File file ? file.header().bytes() - file.offset() : 0,
+                    streamMessage instanceof SessionFailed failed ? failed.reason() : ""));
+        }
+    }
+
+    /** Counts sending a chunk as activity: a sender that can send is not waiting for its peer. */
+    private void onChunk(Duration now, NodeId from, OpenSession session, Chunk chunk) {
+        session.add(now, from, chunk);
+        if (session.start.node().equals(from)) {
+            onActivity(now, session);
+        }
+    }
+
+    private Optional<OpenSession> sessionOf(StreamMessage streamMessage, NodeId from, NodeId to) {
+        var id = streamMessage.session();
+        return Optional.ofNullable(
+                open.get(new SessionKey(id.plan(), id.initiator(), from.equals(id.initiator()) ? to : from)));
+    }
+
+    private boolean shouldLog(NodeId from, NodeId to, StreamMessage streamMessage) {
+        if (streamMessage instanceof File
+                || streamMessage instanceof StreamMessage.Received
+                || streamMessage instanceof StreamFinished) {
+            var logged = filesLogged.computeIfAbsent(
+                    streamMessage.session() + " " + from + " " + to + " " + streamMessage.kind(), any -> new int[1]);
+            return ++logged[0] <= MAX_FILES_LOGGED;
+        }
+        boolean isSecond = streamMessage instanceof StreamInit init && !init.forOutgoing();
+        return !(streamMessage instanceof StreamMessage.Credit
+                || streamMessage instanceof StreamMessage.KeepAlive
+                || streamMessage instanceof StreamMessage.Listening
+                || isSecond);
+    }
+
+    private static int ranges(StreamMessage streamMessage) {
+        return requests(streamMessage).stream()
+                .mapToInt(request -> request.ranges().size())
+                .sum();
+    }
+
+    private static List<KeyspaceRanges> requests(StreamMessage streamMessage) {
+        if (streamMessage instanceof Prepare prepare) {
+            return prepare.requests();
+        }
+        if (streamMessage instanceof PrepareSyn syn) {
+            return syn.requests();
+        }
+        return streamMessage instanceof StreamRequest request ? request.requests() : List.of();
+    }
+
+    private static Collection<Summary> summaries(StreamMessage streamMessage) {
+        if (streamMessage instanceof Prepare prepare) {
+            return prepare.summaries();
+        }
+        if (streamMessage instanceof PrepareSyn syn) {
+            return syn.summaries();
+        }
+        if (streamMessage instanceof StreamRequest request) {
+            return request.summaries();
+        }
+        if (streamMessage instanceof StreamInitiate initiate) {
+            return initiate.summaries();
+        }
+        return streamMessage instanceof PrepareSynAck ack ? ack.summaries() : List.of();
+    }
+}

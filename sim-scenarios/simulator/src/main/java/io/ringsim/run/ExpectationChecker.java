@@ -1,0 +1,207 @@
+package io.ringsim.run;
+
+import io.ringsim.check.Invariant;
+import io.ringsim.check.InvariantChecks;
+import io.ringsim.check.expectation.Expectations;
+import io.ringsim.check.statement.Statements;
+import io.ringsim.deployment.RingOperation;
+import io.ringsim.deployment.RunningRing;
+import io.ringsim.history.RunLog;
+import io.ringsim.history.RunResult;
+import io.ringsim.node.Mode;
+import io.ringsim.probe.Probe;
+import io.ringsim.ring.NodeId;
+import io.ringsim.ring.Status;
+import io.ringsim.ring.TokenRing;
+import io.ringsim.scenario.Expectation;
+import io.ringsim.scenario.Expectation.Finding;
+import io.ringsim.scenario.Observations;
+import io.ringsim.scenario.OperatorAction;
+import io.ringsim.scenario.Scenario;
+import io.ringsim.verdict.CheckResult;
+import io.ringsim.workload.MeasuredRequest;
+import io.ringsim.workload.RunningWorkload;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/** Evaluates a scenario's expectations against a run, and determines which results can still change. */
+final class ExpectationChecker implements Observations {
+    private final Scenario scenario;
+    private final RunningRing ring;
+    private final RunLog log;
+    private final Supplier<List<RunningWorkload>> clients;
+    private final Supplier<List<RunResult.StepRun>> steps;
+    private final SettlingTracker settling;
+    private final InvariantChecks invariants;
+    private final HangDetector hangs;
+    private final Statements statements;
+    private final ProbeLog probes;
+    private final SortedMap<Duration, List<String>> disagreements = new TreeMap<>();
+
+    ExpectationChecker(
+            Scenario scenario,
+            RunningRing ring,
+            RunLog log,
+            Supplier<List<RunningWorkload>> clients,
+            Supplier<List<RunResult.StepRun>> steps,
+            SettlingTracker settling,
+            InvariantChecks invariants,
+            HangDetector hangs,
+            Statements statements,
+            ProbeLog probes) {
+        this.probes = probes;
+        this.statements = statements;
+        this.hangs = hangs;
+        this.invariants = invariants;
+        this.scenario = scenario;
+        this.ring = ring;
+        this.log = log;
+        this.clients = clients;
+        this.steps = steps;
+        this.settling = settling;
+    }
+
+    /** Returns the virtual times at which the run must call {@link #compareViews}. */
+    List<Duration> comparisonTimes() {
+        return scenario.expect().stream()
+                .flatMap(expectation -> expectation.comparesViewsAt().stream())
+                .toList();
+    }
+
+    void compareViews(Duration time) {
+        disagreements.put(time, Invariant.viewsAgree().violations(ring));
+    }
+
+    List<Finding> findings() {
+        return scenario.expect().stream()
+                .map(expectation -> expectation.evaluate(this))
+                .toList();
+    }
+
+    /** Lists the expectations, as the scenario words them, of a run whose ring cannot be queried any more. */
+    List<RunResult.ExpectationRun> skipAll(String earlyEnd) {
+        return scenario.expect().stream()
+                .map(expectation -> RunResult.ExpectationRun.skipped(Expectations.text(expectation), earlyEnd))
+                .toList();
+    }
+
+    /** Returns whether the operation completed or ended with an outcome that the scenario expects. */
+    boolean isExpected(RunLog.RequestedOperation requested, Expectation.Outcome outcome) {
+        return outcome == Expectation.Outcome.COMPLETED
+                || scenario.expect().stream()
+                        .anyMatch(expectation -> expectation.expectsOutcome(
+                                requested.word(), requested.operation().node(), outcome));
+    }
+
+    @Override
+    public RunningRing ring() {
+        return ring;
+    }
+
+    @Override
+    public List<RunningWorkload> clients() {
+        return clients.get();
+    }
+
+    @Override
+    public List<MeasuredRequest> requests() {
+        return Stream.concat(
+                        clients().stream().flatMap(some -> some.history().requests().stream()),
+                        statements.measured().stream())
+                .toList();
+    }
+
+    @Override
+    public List<RunResult.StepRun> steps() {
+        return steps.get();
+    }
+
+    @Override
+    public Optional<Duration> faultFreeSince() {
+        return settling.faultFreeSince();
+    }
+
+    @Override
+    public List<String> unsettled() {
+        return settling.unsettled();
+    }
+
+    @Override
+    public Optional<TokenRing> members() {
+        return ring.nodeStates().stream()
+                .filter(state ->
+                        state.mode() == Mode.NORMAL || state.mode() == Mode.MOVING || state.mode() == Mode.LEAVING)
+                .findFirst()
+                .map(state -> state.knowledge().view().ring());
+    }
+
+    @Override
+    public List<ModeSince> modesOf(NodeId node) {
+        return log.modesOf(node);
+    }
+
+    @Override
+    public boolean hasStreamed(NodeId node) {
+        return log.hasStreamed(node);
+    }
+
+    @Override
+    public boolean isAt(NodeId node, Probe probe) {
+        return probes.isAt(node, probe);
+    }
+
+    @Override
+    public Optional<RingOperation> removalOf(NodeId node) {
+        return ring.operations().stream()
+                .filter(operation ->
+                        operation.leadsTo(Status.REMOVED) && operation.node().equals(node) && operation.isCompleted())
+                .findFirst();
+    }
+
+    @Override
+    public List<RingOperation> startedOperations(String operation, NodeId node) {
+        return Stream.concat(log.requested().stream(), log.adopted().stream())
+                .filter(requested -> requested.word().equals(operation))
+                .map(RunLog.RequestedOperation::operation)
+                .distinct()
+                .filter(running -> running.node().equals(node))
+                .toList();
+    }
+
+    @Override
+    public boolean hangs(RingOperation operation) {
+        return hangs.hangs(operation);
+    }
+
+    @Override
+    public long planned(String operation, NodeId node) {
+        return scenario.timeline().stream()
+                        .filter(step -> OperatorAction.matches(step, operation, node))
+                        .count()
+                - log.leftOut().stream()
+                        .filter(step -> OperatorAction.matches(step, operation, node))
+                        .count();
+    }
+
+    @Override
+    public List<String> disagreementsAt(Duration time) {
+        return disagreements.getOrDefault(time, List.of());
+    }
+
+    @Override
+    public Map<String, CheckResult> checks() {
+        return invariants.soFar();
+    }
+
+    @Override
+    public boolean isRetried(String operation, NodeId node) {
+        return scenario.timeline().stream()
+                .anyMatch(step -> step.retry().isPresent() && OperatorAction.matches(step, operation, node));
+    }
+}

@@ -1,0 +1,301 @@
+package io.ringsim.run;
+
+import io.ringsim.check.availability.RingHealth;
+import io.ringsim.data.Amounts;
+import io.ringsim.deployment.InjectedFault;
+import io.ringsim.deployment.RingNode;
+import io.ringsim.deployment.RunningRing;
+import io.ringsim.history.RunEvent.FaultStarted;
+import io.ringsim.history.RunLog;
+import io.ringsim.ring.NodeId;
+import io.ringsim.runtime.Randomness;
+import io.ringsim.scenario.Fault;
+import io.ringsim.scenario.FaultContext;
+import io.ringsim.scenario.FaultPlugin;
+import io.ringsim.scenario.FaultTarget;
+import io.ringsim.scenario.Impact;
+import io.ringsim.scenario.Model;
+import io.ringsim.scenario.Step;
+import io.ringsim.scenario.fault.CustomFault;
+import io.ringsim.scenario.fault.Faults;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** Tracks the active faults of a run, logs them, and clears each one when its duration ends. */
+final class FaultInjector implements FaultContext {
+    /** An active fault and the action that clears it. */
+    static final class ActiveFault {
+        private final Fault fault;
+        private final FaultStarted start;
+        private final Runnable end;
+        private Optional<Duration> endsAt = Optional.empty();
+        private Optional<Duration> ended = Optional.empty();
+
+        private ActiveFault(Fault fault, FaultStarted start, Runnable end) {
+            this.fault = fault;
+            this.start = start;
+            this.end = end;
+        }
+
+        @Override
+        public String toString() {
+            return fault.name() + " " + start.detail() + ", since " + Amounts.timestamp(start.at());
+        }
+
+        /** Returns false for a permanent crash, which does not prevent the ring from settling. */
+        private boolean disturbs() {
+            return endsAt.isPresent() || fault.crashed().isEmpty();
+        }
+    }
+
+    /** The faults of one step, including those that a plug-in injects later. */
+    private static final class StepFaults implements StepProgress {
+        private final List<ActiveFault> faults = new ArrayList<>();
+        private Duration lastInjection = Duration.ZERO;
+        private int pending;
+
+        @Override
+        public Optional<Duration> ended() {
+            return pending > 0 || faults.stream().anyMatch(one -> one.ended.isEmpty())
+                    ? Optional.empty()
+                    : Stream.concat(Stream.of(lastInjection), faults.stream().flatMap(one -> one.ended.stream()))
+                            .max(Comparator.naturalOrder());
+        }
+
+        @Override
+        public boolean isFinished() {
+            return pending == 0 && faults.stream().allMatch(one -> one.ended.isPresent() || one.endsAt.isEmpty());
+        }
+    }
+
+    /** Stops a custom fault that schedules itself for ever. */
+    private static final int SCHEDULED_MAX = 10_000;
+
+    private final RunningRing ring;
+    private final RunSchedule agenda;
+    private final RunLog log;
+    private final Model model;
+    private final Randomness random;
+    private final RingHealth health;
+    private final List<ActiveFault> active = new ArrayList<>();
+    private Function<Fault, Runnable> listener = fault -> () -> {};
+    private Duration lastChange = Duration.ZERO;
+    private StepFaults currentStep = new StepFaults();
+    private int scheduled;
+    private int pending;
+
+    FaultInjector(RunningRing ring, RunSchedule agenda, RunLog log, Model model, RingHealth health) {
+        this.health = health;
+        this.ring = ring;
+        this.agenda = agenda;
+        this.log = log;
+        this.model = model;
+        this.random = Randomness.of(ring.seed()).fork("custom faults");
+    }
+
+    /** Sets the listener for the start of each fault that has a duration. It returns the action for the fault's end. */
+    void listen(Function<Fault, Runnable> onStart) {
+        listener = onStart;
+    }
+
+    @Override
+    public RunningRing ring() {
+        return ring;
+    }
+
+    @Override
+    public Model.Disk disk(RingNode node) {
+        return model.of(node.id(), node.location()).disk();
+    }
+
+    @Override
+    public Randomness random() {
+        return random;
+    }
+
+    @Override
+    public void inject(Duration delay, String step) {
+        if (delay.isNegative()) {
+            throw new IllegalArgumentException("the delay of " + step + " is negative");
+        }
+        var fault = parse(step);
+        var owner = currentStep;
+        owner.pending++;
+        pending++;
+        agenda.at(ring.now().plus(delay), () -> {
+            owner.pending--;
+            pending--;
+            lastChange = ring.now();
+            injectFor(owner, fault);
+        });
+    }
+
+    /** Injects the fault of a step. */
+    StepProgress start(Fault fault) {
+        var step = new StepFaults();
+        injectFor(step, fault);
+        return step;
+    }
+
+    private void injectFor(StepFaults step, Fault fault) {
+        var outer = currentStep;
+        currentStep = step;
+        step.lastInjection = ring.now();
+        ring.flushStreams();
+        fault.inject(this);
+        currentStep = outer;
+    }
+
+    @Override
+    public void run(FaultPlugin plugin) {
+        new PluginDriver(Optional.of(this)).call(ring, () -> plugin.inject(this));
+    }
+
+    /** Injects a fault that a plug-in has requested by a call on the ring. */
+    InjectedFault injectNow(String step) {
+        var fault = parse(step);
+        var before = active();
+        ring.flushStreams();
+        fault.inject(this);
+        var started = active.stream().filter(one -> !before.contains(one)).toList();
+        return new InjectedFault(ring, delay -> {
+            requireAdjustable(fault);
+            started.forEach(one -> end(one, delay));
+        });
+    }
+
+    private Fault parse(String step) {
+        if (++scheduled > SCHEDULED_MAX) {
+            throw new IllegalStateException("plug-ins may inject at most " + SCHEDULED_MAX + " faults in a run");
+        }
+        return Faults.parse(step, ring, model);
+    }
+
+    /** Throws if the handle of a fault cannot end it. */
+    static void requireAdjustable(Step.Action fault) {
+        if (fault instanceof Fault builtIn && builtIn.hasFixedDuration()) {
+            throw new IllegalArgumentException(
+                    "the duration of " + fault.name() + " cannot be changed; set it with for: in its options");
+        }
+        if (fault instanceof CustomFault) {
+            throw new IllegalArgumentException(
+                    "the plug-in " + fault.name() + " decides when its faults end; use its options, or ring.heal()");
+        }
+    }
+
+    @Override
+    public void recordStart(Fault fault, String detail, Optional<Duration> duration, Runnable end) {
+        var ending = listener.apply(fault);
+        var impact = health.began(fault.impact(), fault.target(), ring.now());
+        var start = new FaultStarted(
+                ring.now(), fault.name(), detail, fault.target(), fault.impact(), Fault.Injection.LASTING);
+        var one = new ActiveFault(fault, start, () -> {
+            impact.at(ring.now());
+            ending.run();
+            end.run();
+        });
+        active.add(one);
+        currentStep.faults.add(one);
+        lastChange = ring.now();
+        log.faultBegan(start);
+        duration.ifPresent(length -> endAfter(one, length));
+    }
+
+    /** Schedules the end of a fault, in place of any end that was scheduled before. */
+    private void endAfter(ActiveFault one, Duration delay) {
+        var time = ring.now().plus(delay);
+        one.endsAt = Optional.of(time);
+        agenda.at(time, () -> one.endsAt.filter(time::equals).ifPresent(due -> end(one)));
+    }
+
+    /** Returns a snapshot of the active faults, oldest first. */
+    List<ActiveFault> active() {
+        return List.copyOf(active);
+    }
+
+    @Override
+    public Runnable recordImpact(Impact impact, FaultTarget target) {
+        var ending = health.began(impact, target, ring.now());
+        return () -> ending.at(ring.now());
+    }
+
+    @Override
+    public void recordDisturbedMessage(NodeId from, NodeId to, Duration lasting) {
+        health.disturbed(from, to, ring.now().plus(lasting));
+    }
+
+    @Override
+    public void recordInstant(Fault fault, String detail, Fault.Injection injection) {
+        var impact = injection == Fault.Injection.INSTANT ? fault.impact() : Impact.NONE;
+        health.happened(impact, fault.target(), ring.now());
+        log.faultBegan(new FaultStarted(ring.now(), fault.name(), detail, fault.target(), impact, injection));
+    }
+
+    @Override
+    public boolean end(Predicate<Fault> filter) {
+        var matching = active.stream().filter(one -> filter.test(one.fault)).toList();
+        matching.forEach(this::end);
+        return !matching.isEmpty();
+    }
+
+    /** Ends a fault after a delay, or immediately if the delay is zero. */
+    void end(ActiveFault one, Duration delay) {
+        if (delay.isZero()) {
+            end(one);
+        } else {
+            endAfter(one, delay);
+        }
+    }
+
+    private void end(ActiveFault one) {
+        if (active.remove(one)) {
+            one.ended = Optional.of(ring.now());
+            one.end.run();
+            lastChange = ring.now();
+            log.faultEnded(ring.now(), one.start);
+        }
+    }
+
+    /**
+     * Returns the time since which no fault has been active, or empty if one still is. Permanent crashes are ignored.
+     */
+    Optional<Duration> faultFreeSince() {
+        return pending > 0 || active.stream().anyMatch(ActiveFault::disturbs)
+                ? Optional.empty()
+                : Optional.of(lastChange);
+    }
+
+    /** Returns whether no fault has been active during the given period up to now. */
+    boolean isFaultFreeFor(Duration time) {
+        return active.isEmpty()
+                && (lastChange.isZero() || ring.now().minus(lastChange).compareTo(time) >= 0);
+    }
+
+    /** Returns whether an active fault matches the predicate. */
+    boolean isActive(Predicate<Fault> filter) {
+        return active.stream().anyMatch(one -> filter.test(one.fault));
+    }
+
+    /** Returns whether an active fault will end by itself. */
+    boolean isAnyEndScheduled() {
+        return pending > 0 || active.stream().anyMatch(one -> one.endsAt.isPresent());
+    }
+
+    /** Returns the time at which a fault last started or ended. */
+    Duration lastChange() {
+        return lastChange;
+    }
+
+    /** Logs the end of the faults that are still active when the run ends. */
+    void close() {
+        end(Fault::reportsAtEnd);
+        active.forEach(one -> log.faultEnded(ring.now(), one.start));
+        active.clear();
+    }
+}

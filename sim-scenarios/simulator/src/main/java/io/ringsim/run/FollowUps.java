@@ -1,0 +1,127 @@
+package io.ringsim.run;
+
+import io.ringsim.deployment.RingOperation;
+import io.ringsim.deployment.RunningRing;
+import io.ringsim.node.Mode;
+import io.ringsim.operation.Alter;
+import io.ringsim.operation.Operation;
+import io.ringsim.operation.OperationKind.Effect;
+import io.ringsim.operation.RemoveNode;
+import io.ringsim.operation.Repair;
+import io.ringsim.operation.RepairOptions;
+import io.ringsim.operation.Request;
+import io.ringsim.ring.Keyspace;
+import io.ringsim.ring.NodeId;
+import io.ringsim.ring.movement.MissingData;
+import io.ringsim.scenario.OperatorAction;
+import io.ringsim.scenario.Step;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * The remedial operations that a Cassandra operator would run after a retried operation, depending on its outcome:
+ * repairs, and removals of nodes that are still listed as members.
+ */
+final class FollowUps {
+    private final RunningRing ring;
+
+    /**
+     * The nodes that left or were removed during a fault, with their steps. The change may have reached no node, or
+     * only nodes that crashed afterwards.
+     */
+    private final SortedMap<NodeId, Step> unconfirmedDepartures = new TreeMap<>();
+
+    /** A step after which replicas may lack data. Later operations propagate such a gap to other nodes. */
+    private Optional<Step> doubtful = Optional.empty();
+
+    private final List<RingOperation> doubtfulOperations = new ArrayList<>();
+
+    FollowUps(RunningRing ring) {
+        this.ring = ring;
+    }
+
+    /**
+     * Records the end of an operation.
+     *
+     * @param wasFaultFree whether no fault was active since the operation started
+     * @return a repair step for each replica that the operation reports as missing data
+     */
+    List<Step> ended(RingOperation operation, Step step, boolean wasFaultFree) {
+        boolean removesNode = operation.has(Effect.LEAVES) && operation.has(Effect.STREAMS_GAINED_RANGES);
+        if (removesNode && !wasFaultFree) {
+            unconfirmedDepartures.put(operation.node(), step);
+        }
+        var missing = operation.outcome().orElseThrow() instanceof Operation.Completed completed
+                ? completed.missing()
+                : List.<MissingData>of();
+        boolean isUnreported = operation.wasInterrupted() && removesNode;
+        if (isUnreported || !missing.isEmpty() || operation.is(Alter.class)) {
+            doubtful = Optional.of(step);
+            doubtfulOperations.add(operation);
+        }
+        return missing.stream()
+                .map(MissingData::replica)
+                .distinct()
+                .map(replica -> like(step, new Repair(replica, RepairOptions.ALL)))
+                .toList();
+    }
+
+    /**
+     * Returns a removal step for each node that has left but is still a member in its peers' views. Each step is
+     * returned only once.
+     */
+    List<Step> removals() {
+        var steps = unconfirmedDepartures.entrySet().stream()
+                .filter(left -> isStillListed(left.getKey()))
+                .map(left -> like(left.getValue(), new RemoveNode(left.getKey())))
+                .toList();
+        steps.forEach(step -> unconfirmedDepartures.remove(((OperatorAction) step.action()).node()));
+        return steps;
+    }
+
+    private boolean isStillListed(NodeId node) {
+        if (!ring.node(node).mode().hasLeft() && !wasRemoved(node)) {
+            return false;
+        }
+        var members = ring.nodeStates().stream()
+                .filter(state -> state.mode() == Mode.NORMAL)
+                .toList();
+        return !members.isEmpty()
+                && members.stream()
+                        .allMatch(state -> state.knowledge().view().ring().isMember(node));
+    }
+
+    private boolean wasRemoved(NodeId node) {
+        return !ring.node(node).isRunning()
+                && ring.operations().stream()
+                        .anyMatch(
+                                each -> each.is(RemoveNode.class) && each.node().equals(node) && each.isCompleted());
+    }
+
+    /**
+     * Returns a repair step for every member if replicas may lack data. Call this after the last topology change. The
+     * steps are returned only once.
+     */
+    List<Step> lastRepairs() {
+        var all = ring.design().keyspaces().stream().map(Keyspace::name).toList();
+        // A repair of the other keyspaces would hide their losses from the checks.
+        var affected = all.stream()
+                .filter(name -> doubtfulOperations.stream().anyMatch(any -> any.concerns(name)))
+                .toList();
+        var options = affected.equals(all) ? RepairOptions.ALL : RepairOptions.ALL.ofKeyspaces(affected);
+        var steps = doubtful.stream()
+                .flatMap(step -> ring.nodes().stream()
+                        .filter(node -> node.isRunning() && node.mode() == Mode.NORMAL)
+                        .map(node -> like(step, new Repair(node.id(), options))))
+                .toList();
+        doubtful = Optional.empty();
+        return steps;
+    }
+
+    private Step like(Step persistent, Request request) {
+        return new Step(new Step.At(ring.now()), new OperatorAction.Requested(request), persistent.retry());
+    }
+}

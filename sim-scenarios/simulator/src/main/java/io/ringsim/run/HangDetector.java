@@ -1,0 +1,161 @@
+package io.ringsim.run;
+
+import io.ringsim.check.Invariant;
+import io.ringsim.check.InvariantChecks;
+import io.ringsim.check.availability.RingHealth;
+import io.ringsim.data.Amounts;
+import io.ringsim.deployment.RingOperation;
+import io.ringsim.deployment.RunningRing;
+import io.ringsim.history.RunListener;
+import io.ringsim.history.RunLog;
+import io.ringsim.scenario.Expectation;
+import io.ringsim.scenario.Scenario;
+import io.ringsim.verdict.Check;
+import io.ringsim.verdict.CheckResult;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.stream.IntStream;
+
+/**
+ * Checks that every operation ends. An operation hangs if it makes no progress for longer than any delay or timeout
+ * that could end its wait, and no step or end of a fault is still scheduled. An operation that reaches new steps,
+ * streams, or keeps a disk busy is only slow, however long it takes.
+ */
+final class HangDetector {
+    /** The interval at which the run must call {@link #poll}. */
+    static final Duration INTERVAL = Duration.ofSeconds(30);
+
+    /** Exceeds the fixed waits of an operation: the 90 s load delay of 0.6, and TCP keep-alive. */
+    private static final Duration FIXED_WAITS = Duration.ofMinutes(3);
+
+    /** An operation waits for the ring delay at most twice in one step. */
+    private static final int RING_DELAYS = 4;
+
+    /** The longest keep-alive period of a stream session, and the TCP user timeout of its connection. */
+    private static final Duration SESSION_CHECKS = Duration.ofMinutes(5);
+
+    /** The observable progress of an operation, and the time at which it was first seen. */
+    private record Progress(String step, long bytes, long total, Duration since) {}
+
+    private final Scenario scenario;
+    private final RunningRing ring;
+    private final RunLog log;
+    private final SettlingTracker settling;
+    private final InvariantChecks invariants;
+    private final Duration silenceMax;
+    private final IdentityHashMap<RingOperation, Progress> progress = new IdentityHashMap<>();
+    private final List<RingOperation> hanging = new ArrayList<>();
+    private List<RunListener.Stream> streams = List.of();
+    private List<Long> diskTimes = List.of();
+    private Duration lastWork = Duration.ZERO;
+
+    HangDetector(
+            Scenario scenario, RunningRing ring, RunLog log, SettlingTracker settling, InvariantChecks invariants) {
+        this.scenario = scenario;
+        this.ring = ring;
+        this.log = log;
+        this.settling = settling;
+        this.invariants = invariants;
+        var replaceDelay = scenario.model().tuning().operations().replaceDelay();
+        this.silenceMax = (replaceDelay.compareTo(FIXED_WAITS) > 0 ? replaceDelay : FIXED_WAITS)
+                .plus(scenario.model().ringDelay().multipliedBy(RING_DELAYS))
+                .plus(RingHealth.detectionTime(scenario.model()).multipliedBy(2));
+    }
+
+    /** Returns whether the operation has been found to hang, and has not ended since. */
+    boolean hangs(RingOperation operation) {
+        return !operation.isDone() && hanging.contains(operation);
+    }
+
+    /** Samples the progress of the running operations, and reports those that hang. */
+    void poll() {
+        var running = log.openOperations().stream()
+                .filter(requested -> !requested.operation().isDone() && !hangs(requested.operation()))
+                .toList();
+        if (running.isEmpty()) {
+            return;
+        }
+        sampleWork();
+        for (var requested : running) {
+            var since = latest(sample(requested.operation()), lastWork);
+            settling.undisturbedSince()
+                    .map(undisturbed -> ring.now().minus(latest(since, undisturbed)))
+                    .filter(this::exceedsAllTimeouts)
+                    .ifPresent(silence -> report(requested, since));
+        }
+    }
+
+    private Duration sample(RingOperation operation) {
+        var before = progress.get(operation);
+        long bytes = operation.progress().bytes();
+        long total = operation.progress().total();
+        if (before != null && before.equals(new Progress(operation.step(), bytes, total, before.since()))) {
+            return before.since();
+        }
+        progress.put(operation, new Progress(operation.step(), bytes, total, ring.now()));
+        return ring.now();
+    }
+
+    /** Notes work that an operation may be waiting for: streamed bytes, or a disk that is busy most of the time. */
+    private void sampleWork() {
+        var newStreams = log.sessions().activeStreams();
+        var newDiskTimes =
+                ring.nodes().stream().map(node -> node.disk().busyNanos()).toList();
+        boolean isDiskBusy = newDiskTimes.size() != diskTimes.size()
+                || IntStream.range(0, diskTimes.size())
+                        .anyMatch(i -> newDiskTimes.get(i) - diskTimes.get(i) > INTERVAL.toNanos() / 2);
+        boolean isCleaning = ring.nodes().stream().anyMatch(node -> node.isRunning() && node.isCleaning());
+        if (isDiskBusy || isCleaning || !newStreams.equals(streams)) {
+            lastWork = ring.now();
+        }
+        streams = newStreams;
+        diskTimes = newDiskTimes;
+    }
+
+    private boolean exceedsAllTimeouts(Duration silence) {
+        var excess = silence.minus(silenceMax);
+        var sessionTimeout = scenario.model().streaming().socketTimeout().plus(SESSION_CHECKS);
+        return !excess.isNegative() && (excess.compareTo(sessionTimeout) >= 0 || !hasOpenSessions());
+    }
+
+    private boolean hasOpenSessions() {
+        return !Invariant.nothingLeaks().violations(ring).isEmpty();
+    }
+
+    private void report(RunLog.RequestedOperation requested, Duration since) {
+        var operation = requested.operation();
+        hanging.add(operation);
+        boolean isExpected = scenario.expect().stream()
+                .anyMatch(expected ->
+                        expected.expectsOutcome(requested.word(), operation.node(), Expectation.Outcome.UNFINISHED));
+        var step = operation.step().isEmpty() ? "it has reached no step" : operation.step();
+        var message = name(requested) + " hangs (started at " + Amounts.timestamp(operation.started())
+                + ", no progress since " + Amounts.timestamp(since) + "): " + step;
+        invariants.reportAlways(Check.OPERATIONS_END, CheckResult.of(1, isExpected ? List.of() : List.of(message)));
+    }
+
+    /** Reports the operations that have ended, and those that were still running when the run ended. */
+    void conclude() {
+        for (var requested : log.requested()) {
+            var operation = requested.operation();
+            if (!hanging.contains(operation)) {
+                invariants.report(
+                        Check.OPERATIONS_END,
+                        operation.isDone()
+                                ? CheckResult.of(1, List.of())
+                                : CheckResult.skipped(name(requested)
+                                        + " was still running when the run ended, and had not been found to hang"));
+            }
+        }
+    }
+
+    private static String name(RunLog.RequestedOperation requested) {
+        return requested.word() + " " + requested.operation().node();
+    }
+
+    private static Duration latest(Duration one, Duration other) {
+        return one.compareTo(other) >= 0 ? one : other;
+    }
+}

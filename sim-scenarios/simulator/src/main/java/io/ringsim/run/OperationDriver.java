@@ -1,0 +1,354 @@
+package io.ringsim.run;
+
+import static java.util.Objects.requireNonNull;
+
+import io.ringsim.check.InvariantChecks;
+import io.ringsim.check.expectation.OperationEnds;
+import io.ringsim.deployment.RingNode;
+import io.ringsim.deployment.RingObserver;
+import io.ringsim.deployment.RingOperation;
+import io.ringsim.deployment.RunningRing;
+import io.ringsim.history.RunLog;
+import io.ringsim.node.Mode;
+import io.ringsim.node.Node;
+import io.ringsim.operation.Bootstrap;
+import io.ringsim.operation.Operation;
+import io.ringsim.operation.Operation.Outcome;
+import io.ringsim.operation.RemoveNode;
+import io.ringsim.ring.NodeId;
+import io.ringsim.scenario.Expectation;
+import io.ringsim.scenario.OperatorAction;
+import io.ringsim.scenario.Step;
+import io.ringsim.scenario.fault.Crash;
+import io.ringsim.scenario.fault.Start;
+import io.ringsim.spi.NodeRecord;
+import io.ringsim.verdict.Check;
+import io.ringsim.verdict.CheckResult;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.NavigableSet;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/**
+ * Starts the operations of a run, retries those that have a retry interval, and reports unexpected outcomes.
+ *
+ * <p>A node that failed to join or leave blocks the replacement of a dead member, and may itself need that member's
+ * data. Its operation is therefore aborted as an operator would do it: the process is stopped, and the operation is
+ * retried once the dead member has been replaced or removed. A node whose replacement of itself is rejected also exits,
+ * as Cassandra does, and restarts on the next retry. If Cassandra 5.0 does not resume a join, the retry restarts the node
+ * with {@code cassandra.reset_bootstrap_progress=true}.
+ */
+final class OperationDriver implements RingObserver {
+    private static final Duration RESTART_DELAY = Duration.ofSeconds(1);
+
+    private final RunningRing ring;
+    private final Operator operator;
+    private final RunSchedule agenda;
+    private final RunLog log;
+    private final ExpectationChecker checker;
+    private final SettlingTracker settling;
+    private final InvariantChecks invariants;
+    private final FaultInjector faults;
+    private final FollowUps followUps;
+    /** The nodes that are stopped until a dead member has been replaced or removed. */
+    private final NavigableSet<NodeId> stopped = new TreeSet<>();
+
+    /** The operations that are retried until they complete. */
+    private final IdentityHashMap<RingOperation, Step> retried = new IdentityHashMap<>();
+
+    /** The steps with retries, by operation name and node. An attempt that the node begins by itself belongs to them too. */
+    private final SortedMap<String, Step> retriedSteps = new TreeMap<>();
+
+    /** The operations of a running test, which may still inspect their outcomes. */
+    private final List<RunLog.RequestedOperation> deferred = new ArrayList<>();
+
+    /** The operations whose outcomes the test has accepted. */
+    private final List<RunLog.RequestedOperation> handled = new ArrayList<>();
+
+    /** The progress of the latest attempt of each step. */
+    private final IdentityHashMap<Step, StepProgress> attempts = new IdentityHashMap<>();
+
+    /** The joins that a node began at its start, and whose outcome is that of a later step. */
+    private final IdentityHashMap<RingOperation, RunLog.RequestedOperation> awaited = new IdentityHashMap<>();
+
+    private boolean hasStoppedNodes;
+
+    OperationDriver(
+            RunningRing ring,
+            Operator operator,
+            RunSchedule agenda,
+            RunLog log,
+            ExpectationChecker checker,
+            SettlingTracker settling,
+            InvariantChecks invariants,
+            FaultInjector faults) {
+        this.ring = ring;
+        this.operator = operator;
+        this.agenda = agenda;
+        this.log = log;
+        this.checker = checker;
+        this.settling = settling;
+        this.invariants = invariants;
+        this.faults = faults;
+        this.followUps = new FollowUps(ring);
+    }
+
+    StepProgress start(Step step, OperatorAction operation) {
+        if (operation instanceof OperatorAction.Resume resume) {
+            resume.resetProgress().ifPresent(reset -> restartJoin(resume.node(), reset));
+        }
+        var begun = operator.begin(operation);
+        log.requested(ring.now(), operation.name(), begun);
+        if (begun.isAutomatic() && !ring.hasHosts()) {
+            awaited.put(begun, new RunLog.RequestedOperation(operation.name(), begun));
+        }
+        if (step.retry().isPresent()) {
+            retried.put(begun, step);
+            retriedSteps.put(begun.toString(), step);
+        }
+        attempts.put(
+                step,
+                () -> begun.ended()
+                        .filter(any -> step.retry().isEmpty()
+                                || Expectation.Outcome.of(begun.outcome().orElseThrow())
+                                        == Expectation.Outcome.COMPLETED));
+        return () -> requireNonNull(attempts.get(step)).ended();
+    }
+
+    @Override
+    public void onEvent(Duration now, Node.Event event) {}
+
+    @Override
+    public void onAutomaticOperation(Duration now, RingOperation operation) {
+        log.requested(now, operation.name(), operation);
+    }
+
+    /** Records an operation that a test has started. Its outcome is not checked before {@link #checkDeferred}. */
+    void startedByTest(String name, RingOperation operation) {
+        log.requested(ring.now(), name, operation);
+        deferred.add(new RunLog.RequestedOperation(name, operation));
+    }
+
+    /** Checks the outcomes that the test has not handled. Returns the failures that it has handled, as expectations. */
+    List<Expectation> checkDeferred(Optional<Throwable> testFailure) {
+        var expected = new ArrayList<Expectation>();
+        for (var requested : deferred) {
+            var operation = requested.operation();
+            if (operation.wasHandled(testFailure)) {
+                handled.add(requested);
+                operation
+                        .outcome()
+                        .map(Expectation.Outcome::of)
+                        .filter(ending -> ending != Expectation.Outcome.COMPLETED)
+                        .ifPresent(ending -> expected.add(
+                                new OperationEnds(requested.word(), operation.node(), ending, Optional.empty())));
+            }
+            if (operation.isDone() && !log.openOperations().contains(requested)) {
+                check(
+                        requested,
+                        operation.outcome().orElseThrow(),
+                        operation.ended().orElseThrow());
+            }
+        }
+        deferred.clear();
+        return expected;
+    }
+
+    private void check(RunLog.RequestedOperation requested, Outcome outcome, Duration at) {
+        invariants.report(Check.OPERATIONS_COMPLETE, CheckResult.of(1, unexpected(requested, outcome)), at);
+    }
+
+    /** Retries an operation, unless its goal has been reached in the meantime. */
+    private void retry(Step step, OperatorAction operation) {
+        startSoon(followUps.removals());
+        if (!isForDead(operation) && hasPendingDeadMember()) {
+            abort(operation);
+            retryLater(step, operation);
+            return;
+        }
+        settling.retried(step);
+        if (stopped.remove(operation.node())) {
+            new Start(operation.node()).inject(faults);
+        }
+        if (!operator.isDone(operation, checker.members())) {
+            if (isResumeDisabled(operation.node()) && !(operation instanceof OperatorAction.Requested)) {
+                restartJoin(operation.node(), true);
+            }
+            start(step, operation);
+        } else {
+            var now = Optional.of(ring.now());
+            attempts.put(step, () -> now);
+        }
+    }
+
+    private boolean isResumeDisabled(NodeId id) {
+        return ring.find(id)
+                .flatMap(RingNode::operation)
+                .flatMap(RingOperation::outcome)
+                .filter(outcome -> outcome.cause() == Operation.Cause.RESUME_DISABLED)
+                .isPresent();
+    }
+
+    /** Restarts a node whose join is unfinished, with a value for {@code cassandra.reset_bootstrap_progress}. */
+    private void restartJoin(NodeId id, boolean resetProgress) {
+        ring.find(id).filter(node -> node.unfinishedJoin().isPresent()).ifPresent(node -> {
+            if (node.isRunning()) {
+                hasStoppedNodes = true;
+                new Crash(Crash.Kind.KILL, List.of(id), Optional.empty()).inject(faults);
+            }
+            node.setResetBootstrapProgress(resetProgress);
+            new Start(id).inject(faults);
+        });
+    }
+
+    private void retryLater(Step step, OperatorAction operation) {
+        agenda.at(ring.now().plus(step.retry().orElseThrow()), () -> retry(step, operation));
+    }
+
+    private static boolean isForDead(OperatorAction operation) {
+        return operation instanceof OperatorAction.Replace
+                || (operation instanceof OperatorAction.Requested requested
+                        && requested.request() instanceof RemoveNode);
+    }
+
+    /** Returns whether a dead member still has to be replaced or removed. */
+    private boolean hasPendingDeadMember() {
+        return attempts.keySet().stream()
+                .filter(step -> step.retry().isPresent())
+                .map(step -> (OperatorAction) step.action())
+                .anyMatch(operation -> isForDead(operation) && !operator.isDone(operation, checker.members()));
+    }
+
+    /** Schedules the follow-up operations after the timeline has finished. Returns false if there are none. */
+    boolean followUp() {
+        return startSoon(followUps.removals()) || startSoon(followUps.lastRepairs());
+    }
+
+    private boolean startSoon(List<Step> steps) {
+        steps.forEach(step -> agenda.at(ring.now(), () -> start(step, (OperatorAction) step.action())));
+        return !steps.isEmpty();
+    }
+
+    private void noteEnd(RingOperation operation) {
+        var step = retried.get(operation);
+        if (step == null && operation.isAutomatic() && !ring.hasHosts()) {
+            step = retriedSteps.get(operation.toString());
+        }
+        if (step != null) {
+            startSoon(followUps.ended(
+                    operation, step, faults.isFaultFreeFor(ring.now().minus(operation.started()))));
+        }
+    }
+
+    private void abort(OperatorAction failed) {
+        if (ring.find(failed.node()).filter(this::isStuckMoving).isPresent()) {
+            hasStoppedNodes = true;
+            new Crash(failed.node(), Optional.of(RESTART_DELAY)).inject(faults);
+            return;
+        }
+        boolean replacesItself =
+                failed instanceof OperatorAction.Replace replace && replace.isSameNode() && !ring.hasHosts();
+        if (!replacesItself && (isForDead(failed) || !hasPendingDeadMember())) {
+            return;
+        }
+        var mode = ring.nodes().stream()
+                .filter(node -> node.id().equals(failed.node()) && node.isRunning())
+                .filter(node ->
+                        node.operation().filter(other -> !other.isDone()).isEmpty())
+                .findFirst()
+                .map(RingNode::mode);
+        if (replacesItself) {
+            // rejected before peers saw the new generation, which would overwrite their state of the old one
+            mode.filter(Mode.STARTING::equals)
+                    .ifPresent(any -> new Crash(failed.node(), Optional.empty()).inject(faults));
+        } else if (mode.filter(is -> is == Mode.JOINING || (is == Mode.STARTING && hasBegunToJoin(failed)))
+                .isPresent()) {
+            stopped.add(failed.node());
+            hasStoppedNodes = true;
+            new Crash(failed.node(), Optional.empty()).inject(faults);
+        } else if (mode.filter(Mode.LEAVING::equals).isPresent()) {
+            hasStoppedNodes = true;
+            new Crash(failed.node(), Optional.of(RESTART_DELAY)).inject(faults);
+        }
+    }
+
+    /**
+     * Returns whether the node had started to bootstrap. After a restart, its peers see it as joining for as long as it
+     * runs.
+     */
+    private boolean hasBegunToJoin(OperatorAction failed) {
+        return ring.node(failed.node()).disk().stage() != NodeRecord.Stage.COMPLETED
+                && ring.operations().stream()
+                        .anyMatch(each ->
+                                each.is(Bootstrap.class) && each.node().equals(failed.node()) && each.isBegun());
+    }
+
+    /** Returns whether a move of the node has failed in a Cassandra profile, where only a restart undoes it. */
+    private boolean isStuckMoving(RingNode node) {
+        return node.mode() == Mode.MOVING
+                && node.operation().filter(any -> !any.isDone()).isEmpty()
+                && ring.peek(node)
+                        .filter(state -> state.knowledge().topology().isEmpty())
+                        .isPresent();
+    }
+
+    /** Returns whether an operation was aborted by stopping its node, which the ring sees as a crash. */
+    boolean hasStoppedNodes() {
+        return hasStoppedNodes;
+    }
+
+    /** Checks the outcome of each operation that has ended since the previous call, or schedules its retry. */
+    void checkEnded() {
+        for (var requested : log.openOperations()) {
+            requested.operation().outcome().ifPresent(outcome -> {
+                log.sessions()
+                        .failSessionsOfStoppedNodes(
+                                ring.now(), node -> ring.node(node).isRunning());
+                log.ended(ring.now(), requested, outcome);
+                noteEnd(requested.operation());
+                if (isRetried(requested, outcome)) {
+                    var step = requireNonNull(retried.get(requested.operation()));
+                    settling.failed(
+                            step, requested.word() + " " + requested.operation().node() + ": " + outcome.reason());
+
+                    abort((OperatorAction) step.action());
+                    retryLater(step, (OperatorAction) step.action());
+                } else if (!deferred.contains(requested)) {
+                    check(awaited.getOrDefault(requested.operation(), requested), outcome, ring.now());
+                }
+            });
+        }
+    }
+
+    private boolean isRetried(RunLog.RequestedOperation requested, Outcome outcome) {
+        return retried.containsKey(requested.operation())
+                && Expectation.Outcome.of(outcome) != Expectation.Outcome.COMPLETED;
+    }
+
+    /**
+     * Returns whether the outcome is acceptable: either the operation is retried, or the scenario expects the outcome.
+     */
+    boolean isExpected(RunLog.RequestedOperation requested, Expectation.Outcome outcome) {
+        return requested
+                        .operation()
+                        .outcome()
+                        .filter(end -> isRetried(requested, end))
+                        .isPresent()
+                || (requested.operation().isAutomatic() && !awaited.containsKey(requested.operation()))
+                || handled.contains(requested)
+                || checker.isExpected(awaited.getOrDefault(requested.operation(), requested), outcome);
+    }
+
+    private List<String> unexpected(RunLog.RequestedOperation requested, Outcome outcome) {
+        var ending = Expectation.Outcome.of(outcome);
+        return isExpected(requested, ending)
+                ? List.of()
+                : List.of(requested.word() + " " + requested.operation().node() + " " + ending.word() + ": "
+                        + outcome.reason());
+    }
+}

@@ -1,0 +1,211 @@
+package io.ringsim.run;
+
+import io.ringsim.deployment.RingNode;
+import io.ringsim.deployment.RingOperation;
+import io.ringsim.deployment.RunningRing;
+import io.ringsim.node.Launch;
+import io.ringsim.node.Mode;
+import io.ringsim.operation.Move;
+import io.ringsim.operation.Operation;
+import io.ringsim.operation.RemoveNode;
+import io.ringsim.operation.TakeSnapshot;
+import io.ringsim.ring.CassandraTokenAllocator;
+import io.ringsim.ring.NodeId;
+import io.ringsim.ring.Token;
+import io.ringsim.ring.TokenAllocator;
+import io.ringsim.ring.TokenRing;
+import io.ringsim.ring.movement.Refusal;
+import io.ringsim.scenario.OperatorAction;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Supplier;
+
+/** The simulated operator, which sends the timeline's operation requests to the nodes. */
+final class Operator {
+    private final RunningRing ring;
+    private final Map<NodeId, List<Token>> joiners;
+    private final Set<NodeId> allocated = new TreeSet<>();
+    private final Supplier<TokenAllocator> allocator;
+
+    /**
+     * Creates the operator of a ring.
+     *
+     * @param joiners the tokens of the nodes that will bootstrap
+     * @param allocator chooses the tokens of the other nodes when they start
+     */
+    Operator(RunningRing ring, Map<NodeId, List<Token>> joiners, Supplier<TokenAllocator> allocator) {
+        this.ring = ring;
+        this.joiners = new TreeMap<>(joiners);
+        this.allocator = allocator;
+    }
+
+    RingOperation begin(OperatorAction operation) {
+        if (operation instanceof OperatorAction.ForceRemoval force) {
+            return forceRemoval(force);
+        }
+        if (operation instanceof OperatorAction.Requested requested
+                && requested.request().isRunByAnotherNode()) {
+            return requestFromPeer(requested);
+        }
+        var known = find(operation.node());
+        if (operation instanceof OperatorAction.Replace replace) {
+            return replace(replace, known);
+        }
+        if (operation instanceof OperatorAction.Bootstrap
+                && known.filter(host -> host.starts() == 0).isPresent()) {
+            known.get().restart(); // the first start of a host that is not a seed
+        }
+        if (known.isPresent() && !known.get().isRunning()) {
+            return refused(operation, Refusal.down(operation.node()).reason());
+        }
+        if (known.isEmpty() && !(operation instanceof OperatorAction.Bootstrap)) {
+            return refused(operation, "node " + operation.node() + " does not exist yet");
+        }
+        if (operation instanceof OperatorAction.Bootstrap bootstrap) {
+            try {
+                if (known.isEmpty()) {
+                    ring.add(
+                            bootstrap.node(),
+                            bootstrap.location(),
+                            joiners.computeIfAbsent(bootstrap.node(), any -> allocate(bootstrap)));
+                } else if (allocated.contains(bootstrap.node()) && wasRefused(known.get())) {
+                    // A refused node has saved no tokens, and another node may have taken them since.
+                    known.get().setTokens(allocate(bootstrap));
+                    joiners.put(bootstrap.node(), known.get().tokens());
+                }
+            } catch (CassandraTokenAllocator.Rejected rejected) {
+                return refused(operation, String.valueOf(rejected.getMessage()));
+            }
+        }
+        var node = ring.node(operation.node());
+        if (operation instanceof OperatorAction.DrainAndRestart restart) {
+            return node.drainAndRestart(restart.downtime());
+        }
+        return operation.request(joiners).map(node::operate).orElseGet(node::resumeOperation);
+    }
+
+    /**
+     * Returns whether the operation's goal has been reached, regardless of the outcome of earlier attempts.
+     *
+     * @param members the token ring as seen by a running member
+     */
+    boolean isDone(OperatorAction operation, Optional<TokenRing> members) {
+        if (operation instanceof OperatorAction.Requested requested
+                && requested.request().isRunByAnotherNode()) {
+            return members.filter(ring -> !ring.isMember(operation.node())).isPresent();
+        }
+        if (operation instanceof OperatorAction.Requested requested
+                && requested.request() instanceof TakeSnapshot snapshot) {
+            // The node may have stopped between taking the snapshot and replying.
+            return find(operation.node())
+                    .filter(node -> node.hasSnapshot(snapshot.scope().name()))
+                    .isPresent();
+        }
+        if (operation instanceof OperatorAction.DrainAndRestart) {
+            return find(operation.node()).filter(node -> !node.isPresent()).isPresent();
+        }
+        if (operation instanceof OperatorAction.Requested requested
+                && requested.request() instanceof Move move
+                && members.filter(ring -> ring.isMember(move.node())
+                                && ring.tokensOf(move.node()).contains(move.token()))
+                        .isPresent()) {
+            return true;
+        }
+        var mode = find(operation.node()).map(RingNode::mode);
+        boolean joins = operation instanceof OperatorAction.Bootstrap || operation instanceof OperatorAction.Replace;
+        return joins
+                ? mode.filter(is -> is == Mode.NORMAL || is == Mode.DECOMMISSIONED)
+                        .isPresent()
+                : find(operation.node())
+                        .filter(node -> node.mode().hasLeft() || !node.isPresent())
+                        .isPresent();
+    }
+
+    /**
+     * Starts a replacement: either restarts the dead node with an empty disk, or adds a new node with the dead node's
+     * tokens.
+     */
+    private RingOperation replace(OperatorAction.Replace replace, Optional<RingNode> known) {
+        ring.setTokenOrigin(replace.node(), Launch.TokenOrigin.REPLACED);
+        if (replace.isSameNode() && known.isPresent() && !known.get().isRunning()) {
+            known.get().loseDisk();
+            known.get().restart();
+        }
+        var node = known.orElseGet(() -> ring.add(
+                replace.node(), replace.location(), ring.node(replace.dead()).tokens()));
+        return node.isRunning()
+                ? node.replace(replace.dead().value())
+                : refused(replace, Refusal.down(node.id()).reason());
+    }
+
+    private RingOperation requestFromPeer(OperatorAction.Requested requested) {
+        var by = requested.by().isPresent() ? requested.by().flatMap(this::find) : anyMemberBut(requested.node());
+        return by.filter(RingNode::isRunning)
+                .map(node -> node.operate(requested.request()))
+                .orElseGet(() -> refused(
+                        requested,
+                        requested
+                                .by()
+                                .map(node -> Refusal.down(node).reason())
+                                .orElse("no other member is available to coordinate the operation")));
+    }
+
+    /** Forces the removal on the node that coordinates it. The original removal operation reports the outcome. */
+    private RingOperation forceRemoval(OperatorAction.ForceRemoval force) {
+        var removing = ring.nodes().stream()
+                .filter(RingNode::isRunning)
+                .filter(node -> node.operation()
+                        .filter(running -> running.is(RemoveNode.class)
+                                && running.node().equals(force.node())
+                                && !running.isDone())
+                        .isPresent())
+                .findFirst();
+        removing.ifPresent(RingNode::forceRemoval);
+        return removing.flatMap(RingNode::operation)
+                .orElseGet(() -> refused(force, "No nodes to force removal on, call 'removenode' first"));
+    }
+
+    private static boolean wasRefused(RingNode node) {
+        return node.hasAbandonedJoin()
+                && node.operation()
+                        .flatMap(RingOperation::outcome)
+                        .filter(Operation.Refused.class::isInstance)
+                        .isPresent();
+    }
+
+    private List<Token> allocate(OperatorAction.Bootstrap join) {
+        if (!join.tokens().isEmpty()) {
+            return join.tokens();
+        }
+        allocated.add(join.node());
+        var reserved = joiners.entrySet().stream()
+                .filter(later -> find(later.getKey()).isEmpty())
+                .flatMap(later -> later.getValue().stream())
+                .toList();
+        return ring.newTokens(
+                allocator.get(), join.node(), join.location(), join.numTokens(), reserved, RingNode::hasAbandonedJoin);
+    }
+
+    private Optional<RingNode> anyMemberBut(NodeId dead) {
+        return ring.nodes().stream()
+                .filter(node -> node.isRunning()
+                        && node.mode() == Mode.NORMAL
+                        && !node.id().equals(dead)
+                        && node.operation()
+                                .filter(operation -> !operation.isDone())
+                                .isEmpty())
+                .findFirst();
+    }
+
+    private RingOperation refused(OperatorAction operation, String reason) {
+        return RingOperation.refused(operation.name(), operation.node(), ring, reason);
+    }
+
+    private Optional<RingNode> find(NodeId id) {
+        return ring.find(id);
+    }
+}

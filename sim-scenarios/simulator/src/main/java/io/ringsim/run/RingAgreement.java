@@ -1,0 +1,43 @@
+package io.ringsim.run;
+
+import io.ringsim.deployment.RingNode;
+import io.ringsim.deployment.RunningRing;
+import io.ringsim.node.Mode;
+import io.ringsim.node.Node;
+import io.ringsim.ring.RingView;
+
+/**
+ * Decides when a topology change is done for an operator: when {@code nodetool status} and {@code describecluster} show
+ * the same on every live node. Reads the nodes without messages, so that waiting does not change a run.
+ */
+final class RingAgreement {
+    private RingAgreement() {}
+
+    /** Returns whether all running members have the same keyspaces, and the same view with every completed change. */
+    static boolean isReached(RunningRing ring) {
+        var live = ring.nodes().stream()
+                .filter(node -> node.isPresent() && !node.isPaused())
+                .flatMap(node -> ring.peek(node).stream())
+                .filter(state -> state.mode() != Mode.STARTING && !state.mode().hasLeft())
+                .map(Node.State::knowledge)
+                .toList();
+        if (live.isEmpty()) {
+            return true;
+        }
+        var first = live.get(0);
+        return live.stream()
+                        .allMatch(other -> other.view().equals(first.view())
+                                && other.keyspaces().equals(first.keyspaces()))
+                && ring.nodes().stream().noneMatch(node -> isBehind(first.view(), node));
+    }
+
+    /** A node that stops just after its operation may have told no peer, and the peers then agree on an outdated ring. */
+    private static boolean isBehind(RingView view, RingNode node) {
+        return node.mode().hasLeft()
+                ? view.ring().isMember(node.id())
+                : node.ownsTokens()
+                        && (node.mode() == Mode.NORMAL || node.mode() == Mode.STARTING)
+                        && (view.joining().containsKey(node.id())
+                                || view.moving().containsKey(node.id()));
+    }
+}

@@ -1,0 +1,171 @@
+package io.ringsim.run;
+
+import io.ringsim.deployment.RingOperation;
+import io.ringsim.hardware.UnreadableDisk;
+import io.ringsim.history.EarlyEnd;
+import io.ringsim.history.RunListener;
+import io.ringsim.history.RunResult;
+import io.ringsim.node.Subsystems;
+import io.ringsim.plugin.PluginException;
+import io.ringsim.ring.Token;
+import io.ringsim.runtime.ActorFailed;
+import io.ringsim.scenario.OperatorAction;
+import io.ringsim.scenario.Scenario;
+import io.ringsim.scenario.Step;
+import io.ringsim.workload.RunningWorkload;
+import io.ringsim.workload.Workload;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+
+/**
+ * The execution of one scenario with one seed. A run passes through four phases, which share the {@link RunParts}:
+ *
+ * <ol>
+ *   <li>{@link TimelinePhase} executes the steps.
+ *   <li>{@link WorkloadPhase} stops the clients, and checks what they wrote.
+ *   <li>{@link SettlingPhase} waits until the nodes agree, and checks the ring.
+ *   <li>{@link RunVerdict} builds the result.
+ * </ol>
+ *
+ * <p>A {@linkplain RunLimits limit} or a fatal violation skips to the verdict. A {@link ScriptedRun} adds the steps of a
+ * Java test, and can return to the first two phases any number of times before it calls {@link #runAfterTest}.
+ */
+final class RingRun implements AutoCloseable {
+    private final RunParts parts;
+    private final RunLimits limits;
+    private final TimelinePhase timeline;
+    private final WorkloadPhase workloads;
+    private final RunVerdict verdict;
+
+    RingRun(Scenario written, long seed, RunListener listener, UnaryOperator<Subsystems> subsystems) {
+        this.parts = new RunParts(written, seed, listener, subsystems);
+        this.limits = new RunLimits(parts);
+        this.timeline = new TimelinePhase(parts, limits);
+        this.workloads = new WorkloadPhase(parts);
+        this.verdict = new RunVerdict(parts);
+    }
+
+    RunParts parts() {
+        return parts;
+    }
+
+    /**
+     * Runs the scenario to the end. The caller fills in the wall-clock time. An exception in an actor, or an unreadable
+     * disk, ends the run with a failed result instead of an exception, so that a sweep can continue and the run can be
+     * replayed and shrunk.
+     */
+    RunResult run() {
+        return run(Optional.empty());
+    }
+
+    private RunResult run(Optional<String> testFailure) {
+        try {
+            begin();
+            var limit = testFailure.isPresent()
+                    ? Optional.of(new EarlyEnd(EarlyEnd.Kind.TEST_FAILED, "the test failed"))
+                    : unlessEnded(finishWorkload(), () -> new SettlingPhase(parts).finish(limits));
+            return verdict.conclude(limit, testFailure);
+        } catch (ActorFailed | PluginException | UnreadableDisk failure) {
+            return verdict.abortIfFatal(failure).orElseThrow();
+        }
+    }
+
+    /** Runs the next phase, unless the previous one has reached a limit or found a fatal violation. */
+    private Optional<EarlyEnd> unlessEnded(Optional<EarlyEnd> limit, Supplier<Optional<EarlyEnd>> nextPhase) {
+        return limit.isEmpty() && !parts.invariants.hasFatalViolation() ? nextPhase.get() : limit;
+    }
+
+    /** Starts the first phase. Only the first call has an effect. */
+    void begin() {
+        timeline.begin();
+    }
+
+    /** Runs the first phase to its end. Returns the limit that was reached first, if any. */
+    Optional<EarlyEnd> finishSteps() {
+        return timeline.finish();
+    }
+
+    /** Runs the first two phases to their end. Returns the limit that was reached first, if any. */
+    Optional<EarlyEnd> finishWorkload() {
+        var limit = finishSteps();
+        parts.ring.stopBackgroundTraffic();
+        return unlessEnded(limit, workloads::finish);
+    }
+
+    /** Runs the timeline until a condition is true or the timeout expires. Returns the limit that was reached first, if any. */
+    Optional<EarlyEnd> runUntil(BooleanSupplier condition, Optional<Duration> within) {
+        if (within.isEmpty()) {
+            return timeline.runUntil(condition);
+        }
+        var longest = parts.scenario().limits().virtual().plusNanos(1);
+        var end = parts.ring.now().plus(Collections.min(List.of(within.get(), longest)));
+        try {
+            return timeline.runUntil(condition, end);
+        } finally {
+            if (parts.ring.now().compareTo(end) >= 0) {
+                workloads.ranUntil(end);
+            }
+        }
+    }
+
+    /** Returns the first violation, if a violation has ended the run. */
+    Optional<String> fatalViolation() {
+        return parts.invariants.firstViolation().filter(any -> parts.invariants.hasFatalViolation());
+    }
+
+    /** Updates the record of the timeline, from which the checks derive their exemptions. Executes no step. */
+    void amend(Consumer<List<Step>> change) {
+        var steps = new ArrayList<>(parts.scenario().timeline());
+        change.accept(steps);
+        parts.amend(parts.scenario().withTimeline(steps));
+        timeline.reopen();
+    }
+
+    /** Starts a workload that a test has requested. */
+    RunningWorkload startClients(Workload workload, List<Token> joining) {
+        var started = workloads.start(workload, joining);
+        timeline.include(workload);
+        return started;
+    }
+
+    /** Executes an action that a test has requested. */
+    void runInteractive(Step.Action action) {
+        var step = new Step(new Step.At(parts.ring.now()), action);
+        parts.timeline.add(step, parts.act(step));
+        parts.agenda.runDue(parts.ring.now());
+    }
+
+    /** Records an operation that a test has started as a step. */
+    void started(OperatorAction action, RingOperation operation) {
+        var step = new Step(new Step.At(parts.ring.now()), action);
+        amend(steps -> steps.add(step));
+        parts.timeline.add(step, operation::ended);
+        parts.operations.startedByTest(action.name(), operation);
+    }
+
+    /** Ends the steps of a test, and returns the result. If the test has passed, the run first continues to its end. */
+    RunResult runAfterTest(Optional<Throwable> thrown) {
+        var expected = parts.operations.checkDeferred(thrown);
+        var scenario = parts.scenario();
+        parts.amend(scenario.withExpect(
+                Stream.concat(scenario.expect().stream(), expected.stream()).toList()));
+        var testFailure = thrown.map(failure -> "the test failed: "
+                + String.valueOf(failure instanceof AssertionError ? failure.getMessage() : failure)
+                        .strip()
+                        .replaceAll("\\s+", " "));
+        return thrown.flatMap(verdict::abortIfFatal).orElseGet(() -> run(testFailure));
+    }
+
+    @Override
+    public void close() {
+        parts.ring.close();
+    }
+}

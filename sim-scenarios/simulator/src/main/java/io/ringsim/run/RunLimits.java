@@ -1,0 +1,77 @@
+package io.ringsim.run;
+
+import io.ringsim.data.Amounts;
+import io.ringsim.deployment.RunningRing;
+import io.ringsim.history.EarlyEnd;
+import io.ringsim.input.Units;
+import io.ringsim.workload.Clients;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** The limits that end a run before its timeline is over. */
+final class RunLimits {
+    private final RunParts parts;
+    private final RunningRing ring;
+    private boolean isOverdue;
+
+    RunLimits(RunParts parts) {
+        this.parts = parts;
+        this.ring = parts.ring;
+    }
+
+    /** Looks for an expectation whose deadline has passed. That is too slow for each call of {@link #reached}. */
+    void pollExpectations() {
+        isOverdue = parts.scenario().expect().stream().anyMatch(expectation -> expectation.isOverdue(parts.checker));
+    }
+
+    /** Returns the future times at which a limit is reached. */
+    Stream<Duration> upcoming() {
+        return Stream.of(deadline(), Optional.of(parts.scenario().limits().virtual()))
+                .flatMap(Optional::stream)
+                .filter(limit -> limit.compareTo(ring.now()) > 0);
+    }
+
+    Optional<EarlyEnd> reached() {
+        var limits = parts.scenario().limits();
+        if (parts.progress.isStopped()) {
+            return Optional.of(EarlyEnd.INTERRUPTED);
+        }
+        if (deadline().filter(end -> ring.now().compareTo(end) >= 0).isPresent()) {
+            return Optional.of(EarlyEnd.limit("the ring did not settle"));
+        }
+        if (isOverdue) {
+            return Optional.of(EarlyEnd.limit("the deadline of an expectation passed"));
+        }
+        if (ring.now().compareTo(limits.virtual()) >= 0) {
+            return Optional.of(EarlyEnd.limit(
+                    "the limit of " + Units.formatDuration(limits.virtual()) + " of virtual time was reached"));
+        }
+        if (parts.clients.stream().anyMatch(RunClients::isAtLimit)) {
+            return Optional.of(EarlyEnd.limit("the limit of " + Amounts.count(Clients.REQUESTS_MAX, "request")
+                    + " (a workload's requests: key replaces it) was reached"));
+        }
+        if (ring.simulation().trace().events() >= limits.events()) {
+            return Optional.of(EarlyEnd.limit("the limit of " + limits.events() + " events was reached"));
+        }
+        return Optional.empty();
+    }
+
+    /** Returns the time after the given delay, or the settling deadline if that is earlier. */
+    Duration within(Duration time) {
+        var most = ring.now().plus(time);
+        return deadline().filter(due -> due.compareTo(most) < 0).orElse(most);
+    }
+
+    /**
+     * Returns the time by which the ring must have settled. Empty if the scenario sets no limit, a fault is active or a
+     * step is pending.
+     */
+    private Optional<Duration> deadline() {
+        return parts.scenario().expect().stream()
+                .flatMap(expectation -> expectation.settlesWithin().stream())
+                .min(Comparator.naturalOrder())
+                .flatMap(time -> parts.settling.faultFreeSince().map(time.plusNanos(1)::plus));
+    }
+}

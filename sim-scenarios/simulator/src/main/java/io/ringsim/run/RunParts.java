@@ -1,0 +1,264 @@
+package io.ringsim.run;
+
+import io.ringsim.check.HostChecks;
+import io.ringsim.check.InvariantChecks;
+import io.ringsim.check.MetadataChecks;
+import io.ringsim.check.Quarantines;
+import io.ringsim.check.RestoredRanges;
+import io.ringsim.check.SendingRates;
+import io.ringsim.check.StrictSources;
+import io.ringsim.check.availability.AvailabilityChecker;
+import io.ringsim.check.availability.RingHealth;
+import io.ringsim.check.membership.MembershipChecks;
+import io.ringsim.check.statement.Statements;
+import io.ringsim.deployment.RingNode;
+import io.ringsim.deployment.RunningRing;
+import io.ringsim.history.RunListener;
+import io.ringsim.history.RunLog;
+import io.ringsim.history.RunResult;
+import io.ringsim.node.Launch;
+import io.ringsim.node.Subsystems;
+import io.ringsim.plugin.PluginException;
+import io.ringsim.ring.NodeId;
+import io.ringsim.ring.Token;
+import io.ringsim.ring.TokenAllocator;
+import io.ringsim.runtime.SimulationSettings;
+import io.ringsim.scenario.ClientStep;
+import io.ringsim.scenario.Fault;
+import io.ringsim.scenario.OperatorAction;
+import io.ringsim.scenario.Scenario;
+import io.ringsim.scenario.SettingChange;
+import io.ringsim.scenario.Statement;
+import io.ringsim.scenario.Step;
+import io.ringsim.scenario.generate.ScenarioGenerator;
+import io.ringsim.scenario.generate.ScenarioRing;
+import io.ringsim.setup.MembershipKind;
+import io.ringsim.setup.TokenAllocation;
+import io.ringsim.workload.RunningWorkload;
+import io.ringsim.workload.Workload;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+import java.util.function.IntConsumer;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+
+/**
+ * The simulated ring of one run, and the objects that drive and observe it. All phases of a {@link RingRun} share them.
+ * The order in which the constructor starts and subscribes them is part of the trace.
+ */
+final class RunParts {
+    final RunListener listener;
+    final ScenarioRing start;
+    final RunningRing ring;
+    final RunSchedule agenda = new RunSchedule();
+    final RunSchedule scheduledChecks = new RunSchedule();
+    final RunLog log;
+    final RunProgress progress;
+    final ExpectationChecker checker;
+    final FaultInjector faults;
+    final ProbeLog probes;
+    final SettlingTracker settling;
+    final MembershipChecks membership;
+    final Quarantines quarantines;
+    final StepScheduler timeline;
+    final InvariantChecks invariants;
+    final StrictSources sources;
+    final SendingRates sendingRates;
+    final OperationDriver operations;
+    final StepClient stepClient;
+    final Statements statements;
+    final HostChecks hosts;
+    final MetadataChecks metadata;
+    final HangDetector hangs;
+    final RingHealth health;
+    final List<RunClients> clients = new ArrayList<>();
+
+    private Scenario scenario;
+    private Optional<AvailabilityChecker> availability = Optional.empty();
+
+    RunParts(Scenario written, long seed, RunListener listener, UnaryOperator<Subsystems> subsystems) {
+        this.scenario = ScenarioGenerator.of(written, seed);
+        this.listener = listener;
+        int members = scenario.ring().members().size();
+        var allocated = RunListener.SetUp.ALLOCATING_TOKENS.reportingTo(listener, members);
+        this.start = ScenarioRing.of(scenario, seed, allocated);
+        this.ring = RunningRing.start(
+                start.design(),
+                start.settings(),
+                SimulationSettings.defaults().seed(seed),
+                ScenarioRing.layout(scenario),
+                subsystems,
+                empty -> {
+                    setTokenOrigins(empty, scenario, seed, allocated);
+                    empty.observeStart(RunListener.SetUp.STARTING_NODES.reportingTo(listener, members));
+                    start.applyOverrides(scenario, empty);
+                    listener.beforeStart(empty);
+                });
+        this.log = new RunLog(listener, ring);
+        this.progress = new RunProgress(ring, log, listener);
+        this.stepClient = new StepClient(ring, agenda, listener, scenario.clientTimeout());
+        this.health = new RingHealth(scenario);
+        this.faults = new FaultInjector(ring, agenda, log, scenario.model(), health);
+        this.probes = new ProbeLog(ring);
+        this.settling = new SettlingTracker(ring, faults);
+        this.invariants = new InvariantChecks(ring, log, scenario);
+        this.hangs = new HangDetector(scenario, ring, log, settling, invariants);
+        this.statements = new Statements(scenario, ring, log, invariants, () -> availability);
+        this.hosts = new HostChecks(scenario, ring, log, invariants);
+        this.metadata = new MetadataChecks(ring, invariants);
+        var joining = start.joiners().values().stream().flatMap(List::stream).toList();
+        scenario.workloads().forEach(workload -> startClients(workload, joining));
+        this.checker = new ExpectationChecker(
+                scenario, ring, log, this::ringClients, this::steps, settling, invariants, hangs, statements, probes);
+        this.membership = new MembershipChecks(ring, start.settings(), scenario.model(), invariants);
+        var gossip = start.settings().gossip();
+        var quarantine = (ring.membership() == MembershipKind.GOSSIP
+                        ? gossip.scaledToRingDelay(scenario.model().ringDelay())
+                        : gossip)
+                .timeouts()
+                .quarantine();
+        this.quarantines =
+                new Quarantines(ring, log, quarantine.plus(scenario.model().ringDelay()));
+
+        var operator = new Operator(ring, start.configuredTokens(scenario), this::tokenAllocator);
+        this.operations = new OperationDriver(ring, operator, agenda, log, checker, settling, invariants, faults);
+
+        this.sources = new StrictSources(
+                ring, invariants, start.settings().operations().consistentRangeMovement());
+
+        this.sendingRates = new SendingRates(ring);
+        this.timeline = new StepScheduler(scenario.timeline(), checker, log, agenda, settling, this::act);
+        ring.listen(log);
+        ring.listen(operations);
+        ring.listen(sources);
+        ring.listen(quarantines);
+        ring.listen(membership);
+        ring.listen(hosts);
+        ring.listen(metadata);
+        if (start.settings().operations().quorumSources()) {
+            ring.listen(new RestoredRanges(ring, invariants));
+        }
+        faults.listen(membership::onFault);
+        ring.network().observe(log.sessions());
+        ring.network().observe(sendingRates);
+    }
+
+    /** A lock file lists generated tokens like configured ones, so they are recognized by generating them again. */
+    private static void setTokenOrigins(RunningRing ring, Scenario scenario, long seed, IntConsumer progress) {
+        var generated = generatedOrigin(scenario);
+        var allocation =
+                new TokenAllocation(TokenAllocation.RANDOM, scenario.ring().partitioner(), List.of(), seed);
+        BiConsumer<NodeId, List<Token>> setOrigin = (node, tokens) -> {
+            if (tokens.isEmpty()) {
+                ring.setTokenOrigin(node, generated);
+            } else if (allocation.areRandom(node, tokens)) {
+                ring.setTokenOrigin(node, Launch.TokenOrigin.RANDOM);
+            }
+        };
+        scenario.ring().nodes().forEach(member -> setOrigin.accept(member.node(), member.tokens()));
+        scenario.bootstraps().forEach(joining -> setOrigin.accept(joining.node(), joining.tokens()));
+        ScenarioRing.lockedAllocations(scenario, seed, progress).forEach(node -> ring.setTokenOrigin(node, generated));
+    }
+
+    static Launch.TokenOrigin generatedOrigin(Scenario scenario) {
+        var plugins = scenario.model().plugins();
+        boolean isRandom = plugins.hasRandomTokens(scenario.profile())
+                || (plugins.tokenAllocator().isEmpty()
+                        && scenario.ring().partitioner().preservesOrder());
+        return isRandom ? Launch.TokenOrigin.RANDOM : Launch.TokenOrigin.ALLOCATED;
+    }
+
+    /** Returns the allocator for a node that joins now. */
+    TokenAllocator tokenAllocator() {
+        var plugins = scenario.model().plugins();
+        // Reading the current keyspaces runs the simulation, which could change the trace.
+        var keyspaces = plugins.allocateForKeyspace().isPresent()
+                ? ring.keyspaces()
+                : start.design().keyspaces();
+        return plugins.newTokenAllocator(scenario.profile(), keyspaces);
+    }
+
+    /** Returns the scenario, with the steps, workload and expectations that a test has added so far. */
+    Scenario scenario() {
+        return scenario;
+    }
+
+    /** Updates the record of the scenario, from which the checks derive their exemptions. */
+    void amend(Scenario amended) {
+        scenario = amended;
+    }
+
+    /** Returns the checker of the workloads' requests, which exists once the first workload has started. */
+    Optional<AvailabilityChecker> availability() {
+        return availability;
+    }
+
+    private List<RunResult.StepRun> steps() {
+        return timeline.steps();
+    }
+
+    List<RunningWorkload> ringClients() {
+        return clients.stream().map(RunClients::clients).toList();
+    }
+
+    RunningWorkload startClients(Workload workload, List<Token> joining) {
+        var started = RunClients.start(scenario, workload, joining, ring, log);
+        if (!scenario.workloads().contains(workload)) {
+            scenario = scenario.withWorkloads(Stream.concat(scenario.workloads().stream(), Stream.of(workload))
+                    .toList());
+        }
+        clients.add(started);
+        if (availability.isEmpty()) {
+            invariants.clientsStarted();
+            availability = Optional.of(AvailabilityChecker.watch(
+                    started.clients().timelines(), ring, start.settings(), health, invariants));
+        }
+        started.clients().observe(availability.orElseThrow());
+        return started.clients();
+    }
+
+    /** Reports the responses and anomalies of all workloads since the previous report. */
+    void checkClients() {
+        clients.forEach(some -> some.report(invariants));
+    }
+
+    /** Hands a step to the object that executes its kind of action. */
+    StepProgress act(Step step) {
+        if (step.action() instanceof Statement statement) {
+            return statements.start(statement, step.retry())::get;
+        }
+        if (step.action() instanceof SettingChange change) {
+            return changeSettings(change);
+        }
+        if (step.action() instanceof ClientStep client) {
+            return stepClient.start(client);
+        }
+        return step.action() instanceof Fault fault
+                ? faults.start(fault)
+                : operations.start(step, (OperatorAction) step.action());
+    }
+
+    /** Changes the nodes that nodetool could reach, and logs the result for each node. */
+    private StepProgress changeSettings(SettingChange change) {
+        var now = ring.now();
+        var present = ring.nodes().stream().filter(RingNode::isPresent).map(RingNode::id);
+        for (var id : change.nodes().isEmpty() ? present.toList() : change.nodes()) {
+            var reached = ring.find(id).filter(node -> node.isRunning() && !node.isPaused());
+            reached.ifPresent(node -> node.reconfigure(change.applyTo(node.tuningAt(now))));
+            log.settingsChanged(id, change, reached.isPresent());
+        }
+        return () -> Optional.of(now);
+    }
+
+    /** Ends the run if a plug-in has crashed an actor. Otherwise a consequence, such as a hang, would be the verdict. */
+    void rethrowPluginFailure() {
+        for (var failure : ring.simulation().failures()) {
+            var ofPlugin = PluginException.in(failure.cause());
+            if (ofPlugin.isPresent()) {
+                throw ofPlugin.get();
+            }
+        }
+    }
+}

@@ -1,0 +1,72 @@
+package io.ringsim.run;
+
+import io.ringsim.deployment.RingOperation;
+import io.ringsim.deployment.RunningRing;
+import io.ringsim.history.RunListener;
+import io.ringsim.history.RunLog;
+import java.time.Duration;
+
+/** The progress reports of a run to its listener, which can respond by stopping the run. */
+final class RunProgress {
+    private static final int TURNS_PER_REPORT = 5_000;
+
+    private final RunningRing ring;
+    private final RunLog log;
+    private final RunListener listener;
+    private int turns;
+    private Duration reportedAt = Duration.ZERO;
+    private boolean isStopped;
+
+    RunProgress(RunningRing ring, RunLog log, RunListener listener) {
+        this.ring = ring;
+        this.log = log;
+        this.listener = listener;
+    }
+
+    /** Returns whether the listener has asked to stop the run. */
+    boolean isStopped() {
+        return isStopped;
+    }
+
+    /** Counts a turn of an actor, and returns {@link #isStopped}. Every wait outside the timeline calls this method. */
+    boolean isInterrupted() {
+        afterTurn();
+        return isStopped;
+    }
+
+    /** Counts a turn of an actor, and reports progress every few thousand turns; returns whether it did. */
+    boolean afterTurn() {
+        log.afterTurn();
+        if (++turns < TURNS_PER_REPORT) {
+            return false;
+        }
+        turns = 0;
+        reportProgress();
+        return true;
+    }
+
+    /** Reports progress if the listener's pace requires it. Returns whether the listener has stopped the run. */
+    boolean keepPace() {
+        if (ring.now().minus(reportedAt).compareTo(listener.pace()) >= 0) {
+            reportProgress();
+        }
+        return isStopped;
+    }
+
+    private void reportProgress() {
+        reportedAt = ring.now();
+        var underway = ring.unfinishedOperations().stream().map(this::underway).toList();
+        var progress = new RunListener.Progress(
+                ring.now(),
+                ring.simulation().trace().events(),
+                underway,
+                log.sessions().activeStreams());
+        isStopped |= !listener.onProgress(progress);
+    }
+
+    private RunListener.Underway underway(RingOperation operation) {
+        long bytes = operation.progress().bytes();
+        long total = operation.progress().total();
+        return new RunListener.Underway(operation.name(), operation.node(), operation.step(), bytes, total);
+    }
+}

@@ -1,0 +1,266 @@
+package io.ringsim.run;
+
+import io.ringsim.check.InvariantChecks;
+import io.ringsim.check.StreamChecks;
+import io.ringsim.deployment.RunningRing;
+import io.ringsim.hardware.UnreadableDisk;
+import io.ringsim.history.EarlyEnd;
+import io.ringsim.history.RequestCounts;
+import io.ringsim.history.RunResult;
+import io.ringsim.plugin.PluginException;
+import io.ringsim.ring.NodeId;
+import io.ringsim.ring.TokenRing;
+import io.ringsim.runtime.ActorFailed;
+import io.ringsim.scenario.Expectation;
+import io.ringsim.storage.StoreNotOpened;
+import io.ringsim.verdict.Check;
+import io.ringsim.verdict.CheckResult;
+import io.ringsim.workload.History;
+import io.ringsim.workload.RunningWorkload;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The last phase of a run, which also follows an early end. Closes the checks, and builds the {@link RunResult}. */
+final class RunVerdict {
+    private final RunParts parts;
+    private final RunningRing ring;
+    private final InvariantChecks invariants;
+
+    RunVerdict(RunParts parts) {
+        this.parts = parts;
+        this.ring = parts.ring;
+        this.invariants = parts.invariants;
+    }
+
+    /**
+     * Returns the result of a run that has ended.
+     *
+     * @param limit the limit that ended the run early, if any
+     * @param testFailure the failure of the Java test that drove the run, if any
+     */
+    RunResult conclude(Optional<EarlyEnd> limit, Optional<String> testFailure) {
+        ring.flushStreams();
+        parts.membership.finish();
+        parts.availability()
+                .ifPresent(requests -> invariants.report(
+                        Check.CONDITIONAL_WRITES_ARE_LINEARIZABLE,
+                        CheckResult.of(requests.serialSuccesses(), List.of())));
+        parts.hangs.conclude();
+        parts.faults.close();
+        parts.log.sessions().close(ring.now());
+        parts.sources.finish();
+        new StreamChecks(parts.scenario(), ring, parts.log, invariants).check(parts.sendingRates);
+        parts.checkClients();
+        var counts = Stream.concat(
+                        parts.availability().stream().flatMap(judged -> judged.counts().stream()),
+                        parts.statements.check().stream())
+                .toList();
+        var histories =
+                parts.ringClients().stream().map(RunningWorkload::history).toList();
+        if (!histories.isEmpty()) {
+            parts.listener.onHistory(histories);
+        }
+        parts.rethrowPluginFailure();
+        return judge(limit, testFailure, histories, counts);
+    }
+
+    private RunResult judge(
+            Optional<EarlyEnd> limit,
+            Optional<String> testFailure,
+            List<History> histories,
+            List<RequestCounts> counts) {
+        var findings = parts.checker.findings();
+        var nodes = nodes();
+        invariants.report(
+                Check.NO_ACTOR_THROWS, CheckResult.of(ring.simulation().trace().events(), exceptions()));
+        invariants.report(Check.FILES_ARE_READABLE, CheckResult.of(ring.storesRows() ? nodes.size() : 0, List.of()));
+        var earlyEnd = limit.or(() -> invariants.hasFatalViolation()
+                ? Optional.of(new EarlyEnd(EarlyEnd.Kind.CHECK_FAILED, "a check failed"))
+                : Optional.empty());
+        var expectations = findings.stream()
+                .map(finding -> RunResult.ExpectationRun.of(finding, earlyEnd.map(EarlyEnd::reason)))
+                .toList();
+        var failure = testFailure
+                .or(() -> failureReason(expectations))
+                .or(() -> limit.isPresent() ? Optional.empty() : untriggeredStep());
+        var reason = failure.or(() -> limit.map(reached -> reached.reason() + open(findings)));
+        var verdict = failure.isPresent()
+                ? RunResult.Verdict.FAILED
+                : limit.isPresent() ? RunResult.Verdict.UNDECIDED : RunResult.Verdict.PASSED;
+        return result(
+                verdict,
+                reason.orElse(""),
+                earlyEnd,
+                invariants.results(earlyEnd.map(EarlyEnd::reason)),
+                expectations,
+                nodes,
+                parts.availability().isEmpty() && parts.statements.measured().isEmpty()
+                        ? Optional.empty()
+                        : Optional.of(RunResult.ClientsRun.of(
+                                Stream.concat(
+                                                histories.stream().flatMap(history -> history.requests().stream()),
+                                                parts.statements.measured().stream())
+                                        .toList(),
+                                parts.timeline.steps(),
+                                counts)));
+    }
+
+    /** Returns a failed result if the exception is one that ends the simulation. */
+    Optional<RunResult> abortIfFatal(Throwable failure) {
+        if (failure instanceof ActorFailed || failure instanceof PluginException) {
+            return Optional.of(abort(Check.NO_ACTOR_THROWS, rootCause(failure)));
+        }
+        return failure instanceof UnreadableDisk
+                ? Optional.of(abort(Check.FILES_ARE_READABLE, String.valueOf(failure.getMessage())))
+                : Optional.empty();
+    }
+
+    /** Abandons the simulation, whose nodes cannot be queried any more, and returns a result in which this check failed. */
+    private RunResult abort(Check check, String detail) {
+        invariants.report(check, CheckResult.of(1, List.of(detail)));
+        parts.checkClients();
+        var earlyEnd = new EarlyEnd(EarlyEnd.Kind.CHECK_FAILED, "the simulation was abandoned");
+        var checked = invariants.results(Optional.of(earlyEnd.reason()));
+        var result = result(
+                RunResult.Verdict.FAILED,
+                check.title() + ": " + detail,
+                Optional.of(earlyEnd),
+                checked,
+                parts.checker.skipAll(earlyEnd.reason()),
+                List.of(),
+                Optional.empty());
+        ring.simulation().leave();
+        return result;
+    }
+
+    private RunResult result(
+            RunResult.Verdict verdict,
+            String reason,
+            Optional<EarlyEnd> earlyEnd,
+            List<RunResult.InvariantRun> checked,
+            List<RunResult.ExpectationRun> expectations,
+            List<RunResult.NodeRun> nodes,
+            Optional<RunResult.ClientsRun> requests) {
+        return new RunResult(
+                parts.scenario().name(),
+                ring.seed(),
+                Optional.of(parts.scenario().profile().toString()),
+                Optional.of(parts.scenario().membership().toString()),
+                verdict,
+                reason,
+                ring.now(),
+                Duration.ZERO,
+                ring.simulation().trace().events(),
+                String.format("%016x", ring.simulation().trace().hash()),
+                parts.log.operations(ring.now(), parts.operations::isExpected),
+                checked,
+                expectations,
+                traffic(),
+                parts.log.faults(),
+                parts.timeline.steps(),
+                nodes,
+                requests,
+                parts.log.resources(),
+                parts.log.backlogs(),
+                earlyEnd,
+                parts.start.isBalanced() ? Optional.of("balanced") : Optional.empty(),
+                parts.probes.counts());
+    }
+
+    /**
+     * Describes the exceptions of actors that no parent watches, such as those of client requests. A store that cannot
+     * be opened is a modelled fault.
+     */
+    private List<String> exceptions() {
+        return ring.simulation().failures().stream()
+                .filter(failure -> !ring.hasHosts() || failure.actor().contains("/user")) // Akka restarts its own
+                .filter(failure -> Stream.iterate(failure.cause(), Objects::nonNull, Throwable::getCause)
+                        .noneMatch(StoreNotOpened.class::isInstance))
+                .map(failure -> rootCause(failure.cause()))
+                .distinct()
+                .toList();
+    }
+
+    /** Describes the root cause of an exception and its topmost RingSim stack frame. */
+    private static String rootCause(Throwable failure) {
+        var ofPlugin = PluginException.in(failure).map(Throwable::getMessage);
+        if (ofPlugin.isPresent()) {
+            return ofPlugin.get();
+        }
+        var cause = failure;
+        for (var deeper = failure.getCause(); deeper != null; deeper = deeper.getCause()) {
+            cause = deeper;
+        }
+        var place = Stream.of(cause.getStackTrace())
+                .filter(frame -> frame.getClassName().startsWith("io.ringsim."))
+                .findFirst()
+                .map(frame -> " at " + frame.getFileName() + ":" + frame.getLineNumber())
+                .orElse("");
+        return cause + place;
+    }
+
+    private Optional<String> failureReason(List<RunResult.ExpectationRun> expectations) {
+        var unmet = expectations.stream()
+                .filter(RunResult.ExpectationRun::failsRun)
+                .map(expectation -> expectation.name() + ": " + expectation.detail())
+                .findFirst();
+        return ring.backgroundFailure().or(invariants::firstViolation).or(() -> unmet);
+    }
+
+    private Optional<String> untriggeredStep() {
+        return parts.timeline.untriggered().map(trigger -> "a step was never triggered: " + trigger);
+    }
+
+    private static String open(List<Expectation.Finding> findings) {
+        var names = findings.stream()
+                .filter(Expectation.Finding::isOpen)
+                .map(Expectation.Finding::name)
+                .collect(Collectors.joining("; "));
+        return names.isEmpty() ? "" : " before it was decided whether " + names;
+    }
+
+    private SortedMap<String, Long> traffic() {
+        var counters = new TreeMap<String, Long>();
+        ring.network().traffic().total().forEach((kind, amount) -> {
+            counters.put("messages." + kind, amount.messages());
+            counters.put("bytes." + kind, amount.bytes());
+        });
+        return counters;
+    }
+
+    /** Returns the current state of all nodes. */
+    List<RunResult.NodeRun> nodes() {
+        var members = parts.checker.members();
+        var owned = members.map(this::ownership).orElseGet(TreeMap::new);
+        return ring.nodes().stream()
+                .map(node -> new RunResult.NodeRun(
+                        node.id(),
+                        node.location(),
+                        members.filter(any -> any.isMember(node.id()))
+                                .map(any -> any.tokensOf(node.id()))
+                                .orElse(List.of()),
+                        node.mode().toString(),
+                        node.isRunning(),
+                        node.disk().bytes(),
+                        ring.streams().bytesIn(node.id()),
+                        ring.streams().bytesOut(node.id()),
+                        owned.getOrDefault(node.id(), 0.0)))
+                .toList();
+    }
+
+    /**
+     * Returns the effective ownership in the first keyspace, or the primary range ownership if there is no keyspace.
+     */
+    private SortedMap<NodeId, Double> ownership(TokenRing members) {
+        return ring.keyspaces().stream()
+                .findFirst()
+                .map(keyspace -> members.ownership(keyspace.replication()))
+                .orElseGet(members::ownership);
+    }
+}

@@ -1,0 +1,87 @@
+package io.ringsim.run;
+
+import io.ringsim.check.DiskChecks;
+import io.ringsim.check.Invariant;
+import io.ringsim.check.InvariantChecks;
+import io.ringsim.deployment.RunningRing;
+import io.ringsim.history.EarlyEnd;
+import io.ringsim.verdict.Check;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/** The third phase of a run. Waits until the nodes agree and are idle, and then checks their views and disks. */
+final class SettlingPhase {
+    /** The interval at which a run tests whether the nodes agree. */
+    static final Duration STEP = Duration.ofSeconds(1);
+
+    static final String FAULT_AT_END = "a fault was still active at the end";
+
+    /** The time allowed for the ring to settle after the last step. It exceeds the longest timeout of a node. */
+    private static final Duration SETTLING_MAX = Duration.ofMinutes(30);
+
+    private final RunParts parts;
+    private final RunningRing ring;
+    private final InvariantChecks invariants;
+
+    SettlingPhase(RunParts parts) {
+        this.parts = parts;
+        this.ring = parts.ring;
+        this.invariants = parts.invariants;
+    }
+
+    /** Waits for the ring to settle, then checks the end-of-run invariants. */
+    Optional<EarlyEnd> finish(RunLimits limits) {
+        var end = limits.within(SETTLING_MAX);
+        while (ring.now().compareTo(end) < 0) {
+            parts.scheduledChecks.runDue(ring.now());
+            if (parts.settling.isAgreed()
+                    && Invariant.requestsEnd().violations(ring).isEmpty()
+                    && Invariant.nothingLeaks().violations(ring).isEmpty()) {
+                break;
+            }
+            ring.runUntil(parts.progress::isInterrupted, STEP);
+            if (parts.progress.isStopped()) {
+                return Optional.of(EarlyEnd.INTERRUPTED);
+            }
+        }
+        if (parts.settling.faultFreeSince().isPresent()) {
+            parts.statements.finish(time -> !ring.runUntil(parts.progress::isInterrupted, time));
+            parts.metadata.finish(time -> !ring.runUntil(parts.progress::isInterrupted, time));
+            // After its response, a read waits for late replicas.
+            ring.runUntil(
+                    () -> parts.progress.isInterrupted()
+                            || Invariant.requestsEnd().violations(ring).isEmpty(),
+                    parts.scenario().clientTimeout());
+            if (parts.progress.isStopped()) {
+                return Optional.of(EarlyEnd.INTERRUPTED);
+            }
+            invariants.check(Invariant.livenessIsKnown());
+        } else {
+            parts.statements.skipFinish(FAULT_AT_END);
+            List.of(Check.LIVENESS_IS_KNOWN, Check.VOTERS_ARE_MEMBERS, Check.SCHEMAS_AGREE)
+                    .forEach(check -> invariants.skip(check, FAULT_AT_END));
+        }
+        checkSettledRing();
+        return Optional.empty();
+    }
+
+    private void checkSettledRing() {
+        for (var invariant : List.of(
+                Invariant.viewsAgree(),
+                Invariant.replicasHoldTheirRanges(),
+                Invariant.bytesAreConserved(),
+                Invariant.sessionsAgree(),
+                Invariant.membershipMatchesOperations(),
+                Invariant.requestsEnd(),
+                Invariant.nothingLeaks())) {
+            invariants.check(invariant);
+        }
+        parts.hosts.finish(parts.settling.faultFreeSince().isPresent());
+        var disks = new DiskChecks(parts.scenario().model(), ring, parts.log, invariants);
+        disks.checkCleanups(parts.faults.faultFreeSince());
+        disks.checkFiles();
+        disks.checkIndexes();
+        parts.scenario().invariants().forEach(invariants::check);
+    }
+}

@@ -1,0 +1,119 @@
+package io.ringsim.run;
+
+import io.ringsim.check.Invariant;
+import io.ringsim.deployment.RingNode;
+import io.ringsim.deployment.RingOperation;
+import io.ringsim.deployment.RunningRing;
+import io.ringsim.node.Mode;
+import io.ringsim.scenario.Step;
+import io.ringsim.spi.NodeRecord;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Tracks whether a ring has settled: since when it has been free of faults, and which activities are unfinished. */
+final class SettlingTracker {
+    /** An operation that did not complete and is waiting for its retry. */
+    private record PendingRetry(Step step, String reason) {}
+
+    /** Longer than a host needs to reconnect after a partition, and to retry a failed join. */
+    private static final Duration JOINING_MAX = Duration.ofMinutes(4);
+
+    private final RunningRing ring;
+    private final FaultInjector faults;
+    private final List<PendingRetry> retries = new ArrayList<>();
+    private int pendingSteps;
+    private Duration lastStep = Duration.ZERO;
+
+    SettlingTracker(RunningRing ring, FaultInjector faults) {
+        this.ring = ring;
+        this.faults = faults;
+    }
+
+    /** Records that a timed step is pending. */
+    void planned() {
+        pendingSteps++;
+    }
+
+    /** Withdraws a pending step. */
+    void cancelled() {
+        pendingSteps--;
+    }
+
+    void begun() {
+        lastStep = ring.now();
+    }
+
+    void failed(Step step, String reason) {
+        retries.add(new PendingRetry(step, reason));
+    }
+
+    void retried(Step step) {
+        retries.removeIf(one -> one.step().equals(step));
+    }
+
+    /** Returns the time since which no fault has been active and no timed step pending, or empty if either still is. */
+    Optional<Duration> faultFreeSince() {
+        return pendingSteps > 0
+                ? Optional.empty()
+                : faults.faultFreeSince().map(since -> since.compareTo(lastStep) > 0 ? since : lastStep);
+    }
+
+    /**
+     * Returns the time of the last step or change of a fault, or empty if another is still scheduled. Faults without an
+     * end may still be active.
+     */
+    Optional<Duration> undisturbedSince() {
+        return pendingSteps > 0 || faults.isAnyEndScheduled()
+                ? Optional.empty()
+                : Optional.of(faults.lastChange().compareTo(lastStep) > 0 ? faults.lastChange() : lastStep);
+    }
+
+    /**
+     * Returns whether all restarted nodes are up and all ring views agree. Without an active fault, the liveness views
+     * must also be accurate.
+     */
+    boolean isAgreed() {
+        return !isAnyNodeRestarting()
+                && Invariant.viewsAgree().violations(ring).isEmpty()
+                && (faultFreeSince().isEmpty()
+                        || Invariant.livenessIsKnown().violations(ring).isEmpty());
+    }
+
+    boolean isAnyNodeRestarting() {
+        return ring.nodes().stream()
+                .anyMatch(node -> node.startsAgain()
+                        || (node.isRunning()
+                                && node.mode() == Mode.STARTING
+                                && node.disk().stage() == NodeRecord.Stage.COMPLETED));
+    }
+
+    /** Returns whether a host is starting or joining by itself, and may still succeed because the last change was recent. */
+    boolean isAnyHostJoining() {
+        return ring.hasHosts()
+                && ring.nodes().stream()
+                        .anyMatch(node -> node.isRunning()
+                                && node.isPresent()
+                                && (node.mode() == Mode.STARTING || node.mode() == Mode.JOINING))
+                && undisturbedSince()
+                        .filter(since -> since.plus(JOINING_MAX).compareTo(ring.now()) < 0)
+                        .isEmpty();
+    }
+
+    /** Returns one message for each unfinished activity. */
+    List<String> unsettled() {
+        var open = new ArrayList<String>();
+        ring.unfinishedOperations().forEach(operation -> open.add(waiting(operation)));
+        retries.forEach(one -> open.add(one.step().action().name() + " has not completed: " + one.reason()));
+        ring.nodes().stream().filter(RingNode::startsAgain).forEach(node -> open.add(node + " cannot start"));
+        open.addAll(Invariant.viewsAgree().violations(ring));
+        open.addAll(Invariant.livenessIsKnown().violations(ring));
+        open.addAll(Invariant.nothingLeaks().violations(ring));
+        return open;
+    }
+
+    private static String waiting(RingOperation operation) {
+        return operation.name() + " " + operation.node() + " is still running: " + operation.step();
+    }
+}

@@ -1,0 +1,124 @@
+package io.ringsim.run;
+
+import io.ringsim.client.ReadOutcome;
+import io.ringsim.client.WriteOutcome;
+import io.ringsim.data.Bytes;
+import io.ringsim.data.Cell;
+import io.ringsim.data.Key;
+import io.ringsim.data.Mutation;
+import io.ringsim.data.Partition;
+import io.ringsim.data.PartitionQuery;
+import io.ringsim.data.Row;
+import io.ringsim.deployment.ClientRequest;
+import io.ringsim.deployment.RingNode;
+import io.ringsim.deployment.RunningRing;
+import io.ringsim.history.RunEvent;
+import io.ringsim.history.RunListener;
+import io.ringsim.ring.NodeId;
+import io.ringsim.scenario.ClientStep;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** The client that sends the requests of {@code read} and {@code write} steps, and logs their outcomes. */
+final class StepClient {
+
+    /** A row that workloads neither write nor read. */
+    private static final Bytes ROW = Bytes.utf8("step");
+
+    private static final Bytes COLUMN = Bytes.utf8("value");
+
+    private final RunningRing ring;
+    private final Duration timeout;
+    private final RunSchedule agenda;
+    private final RunListener listener;
+    private final Map<RunEvent.RequestSent, ClientRequest<?>> open = new LinkedHashMap<>();
+    private final Map<Integer, Duration> ends = new HashMap<>();
+    private int count;
+    private long timestamp;
+
+    StepClient(RunningRing ring, RunSchedule agenda, RunListener listener, Duration timeout) {
+        this.ring = ring;
+        this.timeout = timeout;
+        this.agenda = agenda;
+        this.listener = listener;
+    }
+
+    StepProgress start(ClientStep step) {
+        var now = ring.now();
+        if (!(step instanceof ClientStep.Send send)) {
+            return () -> Optional.of(now);
+        }
+        var sent = new RunEvent.RequestSent(now, send.node(), ++count, send.name(), send.key(), send.text());
+        listener.onEvent(sent);
+        ring.nodes().stream()
+                .filter(node -> node.id().equals(send.node()) && node.isRunning())
+                .findFirst()
+                .ifPresentOrElse(
+                        node -> open.put(sent, send(send, node)),
+                        () -> end(sent, false, "connection refused: " + send.node() + " is not running"));
+        agenda.at(now.plus(timeout), () -> {
+            if (open.containsKey(sent)) {
+                end(sent, false, "client timeout: " + send.node() + " did not respond");
+            }
+        });
+        return () -> Optional.ofNullable(ends.get(sent.request()));
+    }
+
+    private ClientRequest<?> send(ClientStep.Send step, RingNode node) {
+        var key = Key.of(ring.design().partitioner(), Bytes.utf8(step.key()));
+        if (step.value().isEmpty()) {
+            return node.read(PartitionQuery.named(step.table(), key, List.of(ROW)), step.level());
+        }
+        // As in a driver, the later of two writes at one instant wins.
+        timestamp = Math.max(
+                timestamp + 1,
+                ChronoUnit.MICROS.between(
+                        Instant.EPOCH, ring.simulation().clock().instant()));
+        var row =
+                Row.of(ROW, Cell.live(COLUMN, timestamp, Bytes.utf8(step.value().get())));
+        return node.write(Mutation.of(step.table(), Partition.of(key, row)), step.level());
+    }
+
+    /** Logs the responses that have arrived, and returns whether there were any. */
+    boolean poll() {
+        int before = open.size();
+        if (before > 0) {
+            new LinkedHashMap<>(open)
+                    .forEach((sent, request) -> request.outcome().ifPresent(outcome -> end(sent, outcome)));
+        }
+        return open.size() < before;
+    }
+
+    private void end(RunEvent.RequestSent sent, Object outcome) {
+        if (outcome instanceof WriteOutcome.Written written) {
+            end(
+                    sent,
+                    true,
+                    written.replicas().isEmpty() ? "stored as a hint" : "acknowledged by " + names(written.replicas()));
+        } else if (outcome instanceof ReadOutcome.Found found) {
+            var value = found.partition().rows().stream()
+                    .flatMap(row -> row.cell(COLUMN).stream())
+                    .map(cell -> "'" + cell.value().toUtf8() + "'")
+                    .findFirst();
+            end(sent, true, value.orElse("no value") + " from " + names(found.replicas()));
+        } else {
+            end(sent, false, outcome.toString());
+        }
+    }
+
+    private void end(RunEvent.RequestSent sent, boolean succeeded, String result) {
+        open.remove(sent);
+        ends.put(sent.request(), ring.now());
+        listener.onEvent(new RunEvent.RequestEnded(ring.now(), sent.node(), sent.request(), succeeded, result));
+    }
+
+    private static String names(List<NodeId> nodes) {
+        return String.join(", ", nodes.stream().map(NodeId::value).toList());
+    }
+}

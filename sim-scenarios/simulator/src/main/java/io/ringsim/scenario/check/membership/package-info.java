@@ -1,7 +1,0 @@
-/** The checks of membership and failure detection. Start with {@link io.ringsim.scenario.check.membership.MembershipChecks}. */
-@API(status = API.Status.INTERNAL)
-@NullMarked
-package io.ringsim.scenario.check.membership;
-
-import org.apiguardian.api.API;
-import org.jspecify.annotations.NullMarked;

@@ -1,7 +1,0 @@
-/** The invariants that are checked during and after a run. */
-@API(status = API.Status.INTERNAL)
-@NullMarked
-package io.ringsim.scenario.check;
-
-import org.apiguardian.api.API;
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,84 @@
+package io.ringsim.setup;
+
+import io.ringsim.ring.Location;
+import io.ringsim.ring.NodeId;
+import io.ringsim.ring.Partitioner;
+import io.ringsim.ring.Token;
+import io.ringsim.setup.TokenAllocation.Demand;
+import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.random.RandomGenerator;
+import org.apiguardian.api.API;
+
+/** Computes evenly spaced tokens, as operators did before vnodes existed. */
+@API(status = API.Status.INTERNAL)
+public final class EvenTokens {
+    private static final BigInteger OFFSET = BigInteger.valueOf(100);
+
+    /** A token of a node, at a fraction of the ring. */
+    private record Slot(NodeId node, double at) {}
+
+    private EvenTokens() {}
+
+    /**
+     * Returns evenly spaced tokens in ascending order, or empty if the partitioner's tokens are not numeric.
+     *
+     * @param datacenter the index of the datacenter, which offsets the tokens slightly so that datacenters do not
+     *     collide
+     */
+    public static Optional<List<Token>> of(Partitioner partitioner, int count, int datacenter) {
+        BigInteger first;
+        BigInteger whole;
+        if (partitioner == Partitioner.MURMUR3) {
+            first = BigInteger.valueOf(Long.MIN_VALUE).add(BigInteger.ONE);
+            whole = BigInteger.ONE.shiftLeft(64);
+        } else if (partitioner == Partitioner.RANDOM) {
+            first = BigInteger.ZERO;
+            whole = BigInteger.ONE.shiftLeft(127);
+        } else {
+            return Optional.empty();
+        }
+        BigInteger start = first.add(OFFSET.multiply(BigInteger.valueOf(datacenter)));
+        var tokens = new ArrayList<Token>();
+        for (int i = 0; i < count; i++) {
+            BigInteger step = whole.multiply(BigInteger.valueOf(i)).divide(BigInteger.valueOf(count));
+            tokens.add(partitioner.parse(start.add(step).toString()));
+        }
+        return Optional.of(tokens);
+    }
+
+    /**
+     * Distributes evenly spaced tokens among nodes. The racks take turns, so ownership is balanced for any replication
+     * factor. Within a rack the order is random, so that each token of a node has other neighbors.
+     */
+    static Map<NodeId, List<Token>> balanced(Partitioner partitioner, List<Demand> members, RandomGenerator random) {
+        var racks = new LinkedHashMap<Location, List<Slot>>();
+        for (var member : members) {
+            var rack = racks.computeIfAbsent(member.location(), any -> new ArrayList<>());
+            for (int i = 0; i < member.count(); i++) {
+                rack.add(new Slot(member.node(), (i + random.nextDouble()) / member.count()));
+            }
+        }
+        var slots = new ArrayList<Slot>();
+        double offset = 0;
+        for (var rack : racks.values()) {
+            rack.sort(Comparator.comparingDouble(Slot::at));
+            for (int i = 0; i < rack.size(); i++) {
+                slots.add(new Slot(rack.get(i).node(), (i + offset) / rack.size()));
+            }
+            offset += 1.0 / racks.size();
+        }
+        slots.sort(Comparator.comparingDouble(Slot::at));
+        var tokens = of(partitioner, slots.size(), 0).orElseThrow().iterator();
+        var byNode = new HashMap<NodeId, List<Token>>();
+        slots.forEach(slot ->
+                byNode.computeIfAbsent(slot.node(), any -> new ArrayList<>()).add(tokens.next()));
+        return byNode;
+    }
+}

@@ -1,0 +1,111 @@
+package io.ringsim.setup;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.DoubleUnaryOperator;
+import org.apiguardian.api.API;
+
+/**
+ * A request rate that follows stages, and then keeps the last rate. Immutable and thread-safe.
+ *
+ * @param stages the stages in order; not empty
+ */
+@API(status = API.Status.EXPERIMENTAL)
+public record RequestRate(List<Stage> stages) {
+    /**
+     * A period in which the rate changes linearly.
+     *
+     * @param from the requests per second at the start
+     * @param to the requests per second at the end
+     * @param length the duration, which may be zero
+     */
+    public record Stage(double from, double to, Duration length) {}
+
+    /**
+     * Validates the stages, and makes an immutable copy of the list.
+     *
+     * @throws IllegalArgumentException if there is no stage, or a value is negative or not finite
+     */
+    public RequestRate {
+        stages = List.copyOf(stages);
+        if (stages.isEmpty()
+                || stages.stream()
+                        .anyMatch(stage -> stage.from < 0
+                                || stage.to < 0
+                                || !Double.isFinite(stage.from + stage.to)
+                                || stage.length.isNegative())) {
+            throw new IllegalArgumentException("invalid request rate: " + stages);
+        }
+    }
+
+    /**
+     * {@return a constant rate}
+     *
+     * @param perSecond the requests per second; zero or more
+     */
+    public static RequestRate of(double perSecond) {
+        return new RequestRate(List.of(new Stage(perSecond, perSecond, Duration.ZERO)));
+    }
+
+    /** {@return the highest rate, in requests per second} */
+    public double peak() {
+        return stages.stream()
+                .mapToDouble(stage -> Math.max(stage.from, stage.to))
+                .max()
+                .orElseThrow();
+    }
+
+    /** {@return the duration of all stages, which is zero for a constant rate} */
+    public Duration length() {
+        return stages.stream().map(Stage::length).reduce(Duration.ZERO, Duration::plus);
+    }
+
+    /** {@return the requests per second at a time since the start of the first stage} */
+    public double at(Duration time) {
+        long left = time.toNanos();
+        for (var stage : stages) {
+            if (left < stage.length.toNanos()) {
+                return stage.from + (stage.to - stage.from) * left / stage.length.toNanos();
+            }
+            left -= stage.length.toNanos();
+        }
+        return stages.get(stages.size() - 1).to;
+    }
+
+    /** {@return a copy in which a function has replaced the rates of each stage} */
+    public RequestRate map(DoubleUnaryOperator rates) {
+        return new RequestRate(stages.stream()
+                .map(stage -> new Stage(rates.applyAsDouble(stage.from), rates.applyAsDouble(stage.to), stage.length))
+                .toList());
+    }
+
+    /**
+     * Returns the time by which, starting at {@code since}, as many requests have arrived as the peak rate sends in the
+     * given nanoseconds. Returns empty if the rate drops to zero for good before that.
+     */
+    public Optional<Duration> advance(Duration since, double nanosAtPeak) {
+        double peak = peak();
+        double left = nanosAtPeak;
+        var time = since;
+        var end = Duration.ZERO;
+        for (var stage : stages) {
+            end = end.plus(stage.length);
+            if (time.compareTo(end) < 0) {
+                double first = at(time) / peak;
+                double last = stage.to / peak;
+                double span = (double) end.minus(time).toNanos();
+                double area = (first + last) / 2 * span;
+                if (left < area) {
+                    // The rate is linear in time, so its square is linear in the number of requests.
+                    double reached = Math.sqrt(first * first + (last * last - first * first) * left / area);
+                    return Optional.of(time.plusNanos((long) (2 * left / (first + reached))));
+                }
+                left -= area;
+                time = end;
+            }
+        }
+        double last = at(end);
+        return last == 0 ? Optional.empty() : Optional.of(time.plusNanos((long) (left * (peak / last))));
+    }
+}

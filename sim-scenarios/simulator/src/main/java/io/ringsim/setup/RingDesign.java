@@ -1,0 +1,268 @@
+package io.ringsim.setup;
+
+import io.ringsim.data.TableId;
+import io.ringsim.data.TableMetadata;
+import io.ringsim.data.TableOptions;
+import io.ringsim.node.NodeSettings;
+import io.ringsim.ring.Endpoint;
+import io.ringsim.ring.Keyspace;
+import io.ringsim.ring.Location;
+import io.ringsim.ring.NodeId;
+import io.ringsim.ring.Partitioner;
+import io.ringsim.ring.Status;
+import io.ringsim.ring.Token;
+import io.ringsim.ring.TokenRing;
+import io.ringsim.runtime.Randomness;
+import io.ringsim.storage.Coverage;
+import io.ringsim.storage.sized.Compaction;
+import io.ringsim.storage.sized.SizedStore;
+import io.ringsim.storage.sized.SizedTable;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.apiguardian.api.API;
+
+/**
+ * The initial state of a simulated ring: its members and their tokens, its keyspaces, and its tables. Each table is
+ * size-only or stores real rows. Immutable and thread-safe.
+ *
+ * @param members the initial members; the first three are the seed nodes
+ * @param tables the size-only tables; must be empty if there are row tables
+ * @param rowTables the tables with real rows
+ */
+@API(status = API.Status.INTERNAL)
+public record RingDesign(
+        Partitioner partitioner,
+        List<Member> members,
+        List<Keyspace> keyspaces,
+        List<Table> tables,
+        List<RowTable> rowTables) {
+    /**
+     * The estimated on-disk bytes per row in addition to its value. {@code COMPRESSED} is the estimated compression
+     * ratio of the value.
+     */
+    private static final int ROW_OVERHEAD = 60;
+
+    private static final double COMPRESSED = 0.6;
+
+    /** The number of initial members that are seeds. */
+    public static final int SEEDS = 3;
+
+    private static final int ROW_SSTABLES = 3;
+
+    /** An initial member of the ring. Immutable. */
+    public record Member(NodeId node, Location location, List<Token> tokens) {
+        /** Creates a member with an immutable copy of the tokens. */
+        public Member {
+            tokens = List.copyOf(tokens);
+        }
+    }
+
+    /**
+     * A size-only table, which is modelled by its bytes and SSTable count and stores no rows. Immutable.
+     *
+     * @param bytes the bytes on each member; a member that is not listed has none
+     * @param sstables the number of SSTables into which each member's bytes are split
+     * @param traffic the background traffic
+     * @param compaction the compaction strategy; LCS and UCS determine the number of SSTables themselves
+     */
+    public record Table(
+            TableId id, SortedMap<NodeId, Long> bytes, int sstables, TableTraffic traffic, Compaction compaction) {
+        /**
+         * Creates a size-tiered table without background traffic.
+         *
+         * @param bytes the bytes on each initial member
+         * @param sstables the number of SSTables on each member
+         */
+        public Table(TableId id, SortedMap<NodeId, Long> bytes, int sstables) {
+            this(id, bytes, sstables, TableTraffic.NONE, Compaction.SIZE_TIERED);
+        }
+
+        /** Creates a table with an immutable copy of the sizes. */
+        public Table {
+            bytes = Collections.unmodifiableSortedMap(new TreeMap<>(bytes));
+        }
+    }
+
+    /**
+     * A table with real rows, one per partition. Each member starts with the rows that it replicates. Immutable.
+     *
+     * @param rows the number of rows in the whole table; at least 1
+     * @param rowBytes the size of each row's value, in bytes; at least 1
+     * @param gcGrace the minimum time for which tombstones are kept: {@code gc_grace_seconds}
+     */
+    public record RowTable(TableId id, int rows, int rowBytes, Duration gcGrace) {
+        /**
+         * Creates a table with the default {@code gc_grace_seconds}.
+         *
+         * @param rows the number of rows in the whole table; at least 1
+         * @param rowBytes the size of each row's value, in bytes; at least 1
+         */
+        public RowTable(TableId id, int rows, int rowBytes) {
+            this(id, rows, rowBytes, TableOptions.defaults().gcGrace());
+        }
+
+        /** Returns the table's schema. */
+        public TableMetadata metadata() {
+            return TableMetadata.standard(id).with(TableOptions.defaults().withGcGrace(gcGrace));
+        }
+
+        /**
+         * Validates the components.
+         *
+         * @throws IllegalArgumentException if {@code rows} or {@code rowBytes} is less than 1
+         */
+        public RowTable {
+            if (rows < 1 || rowBytes < 1) {
+                throw new IllegalArgumentException(
+                        id + " needs a positive row count and row size, but got " + rows + ", " + rowBytes);
+            }
+        }
+    }
+
+    /** Creates a design with immutable copies of the lists. */
+    public RingDesign {
+        members = List.copyOf(members);
+        keyspaces = List.copyOf(keyspaces);
+        tables = List.copyOf(tables);
+        rowTables = List.copyOf(rowTables);
+    }
+
+    /** Creates a design with size-only tables. */
+    public RingDesign(Partitioner partitioner, List<Member> members, List<Keyspace> keyspaces, List<Table> tables) {
+        this(partitioner, members, keyspaces, tables, List.of());
+    }
+
+    /** {@return whether any table stores real rows} */
+    public boolean hasRows() {
+        return !rowTables.isEmpty();
+    }
+
+    /** {@return whether a table stores real rows} */
+    public boolean hasRows(TableId table) {
+        return rowTables.stream().anyMatch(any -> any.id().equals(table));
+    }
+
+    /** {@return the seed nodes, as in cassandra.yaml: the first three members} */
+    public List<NodeId> seeds() {
+        return members.stream().map(Member::node).limit(SEEDS).toList();
+    }
+
+    /**
+     * Returns the tables of a keyspace.
+     *
+     * @return an immutable list in declaration order; empty if the keyspace is unknown
+     */
+    public List<TableId> tablesOf(String keyspace) {
+        return Stream.concat(tables.stream().map(Table::id), rowTables.stream().map(RowTable::id))
+                .filter(table -> table.keyspace().equals(keyspace))
+                .toList();
+    }
+
+    /** {@return the schemas of the row tables, as an immutable list in declaration order} */
+    public List<TableMetadata> rowMetadata() {
+        return rowTables.stream().map(RowTable::metadata).toList();
+    }
+
+    /**
+     * {@return all tables as size-only tables} The size of a row table is estimated from each member's effective
+     * ownership.
+     */
+    public List<Table> sizes() {
+        if (!hasRows()) {
+            return tables;
+        }
+        var ring = ring();
+        var sizes = new ArrayList<>(tables);
+        for (var keyspace : keyspaces) {
+            var owned = ring.ownership(keyspace.replication());
+            for (var table : rowTables) {
+                if (table.id().keyspace().equals(keyspace.name())) {
+                    double all = table.rows() * (table.rowBytes() * COMPRESSED + ROW_OVERHEAD);
+                    var bytes = new TreeMap<NodeId, Long>();
+                    owned.forEach((node, share) -> bytes.put(node, Math.round(all * share)));
+                    sizes.add(new Table(table.id(), bytes, ROW_SSTABLES));
+                }
+            }
+        }
+        return sizes;
+    }
+
+    /** {@return the token ring of the initial members} */
+    public TokenRing ring() {
+        return TokenRing.of(
+                partitioner,
+                members.stream()
+                        .map(member -> new TokenRing.Member(member.node(), member.location(), member.tokens()))
+                        .toList());
+    }
+
+    /**
+     * Returns whether a table starts without data on every member.
+     *
+     * @return true if the ring is size-only and no member has any bytes of the table
+     */
+    public boolean isEmpty(TableId table) {
+        return !hasRows(table)
+                && tables.stream()
+                        .filter(any -> any.id().equals(table))
+                        .allMatch(any -> any.bytes().values().stream().allMatch(bytes -> bytes == 0));
+    }
+
+    /**
+     * {@return the initial size-only store of each member} Each table's bytes are spread evenly over the ranges that
+     * the member replicates.
+     */
+    public SortedMap<NodeId, SizedStore> stores() {
+        var ring = ring();
+        var stores = new TreeMap<NodeId, SizedStore>();
+        members.forEach(member -> stores.put(member.node(), SizedStore.EMPTY));
+        for (var keyspace : keyspaces) {
+            for (var member : members) {
+                var covered = Coverage.of(keyspace.replication().rangesOf(ring, member.node()));
+                for (var table : tables) {
+                    if (table.id().keyspace().equals(keyspace.name())) {
+                        long bytes = table.bytes().getOrDefault(member.node(), 0L);
+                        var sized = SizedTable.of(table.id(), bytes, table.sstables(), table.compaction(), covered);
+                        stores.merge(member.node(), SizedStore.EMPTY.with(sized), (store, one) -> store.with(sized));
+                    }
+                }
+            }
+        }
+        return stores;
+    }
+
+    /**
+     * Generates random tokens for a node.
+     *
+     * @param randomness the simulation's random source; only its seed and the node's name affect the random sequence
+     * @param taken the tokens already in use, which are skipped; the new tokens are added to this set
+     * @return the new tokens, in ascending order
+     */
+    public static List<Token> generateTokens(
+            Partitioner partitioner, Randomness randomness, NodeId node, int count, TreeSet<Token> taken) {
+        var tokens =
+                TokenAllocation.randomTokens(partitioner, randomness.fork("tokens " + node), count, taken::contains);
+        taken.addAll(tokens);
+        return tokens;
+    }
+
+    /** Returns the endpoint state that a member with the given load has announced when the ring starts. */
+    public Endpoint endpoint(Member member, int generation, long load) {
+        return new Endpoint(
+                member.node(),
+                member.location(),
+                generation,
+                1,
+                Status.NORMAL,
+                member.tokens(),
+                List.of(),
+                NodeSettings.schemaOf(keyspaces),
+                load);
+    }
+}

@@ -1,0 +1,183 @@
+package io.ringsim.setup;
+
+import io.ringsim.coordinator.CoordinatorSettings;
+import io.ringsim.gossip.cassandra.GossipSettings;
+import io.ringsim.gossip.cassandra.WireFormat;
+import io.ringsim.gossip.simulated.ClusterSettings;
+import io.ringsim.host.HostSettings.Tuning;
+import io.ringsim.host.Profile;
+import io.ringsim.network.simulated.NetworkSettings;
+import io.ringsim.operation.OperationSettings;
+import io.ringsim.runtime.SchedulingPolicy;
+import io.ringsim.storage.engine.EngineSettings;
+import io.ringsim.storage.engine.SyncMode;
+import io.ringsim.storage.sized.StorageSettings;
+import io.ringsim.streaming.StreamingSettings;
+import java.util.List;
+import org.apiguardian.api.API;
+
+/**
+ * The settings of all subsystems of a simulated ring. Start from {@link #defaults} and change parts with the
+ * {@code with} methods. Immutable and thread-safe.
+ *
+ * @param policy the order in which the simulation runs actors that are ready at the same time
+ * @param tuning the settings of each node's subsystems, which a host has too. A crash can lose acknowledged writes unless
+ *     the commit log is fsynced before the acknowledgement
+ * @param membership the membership protocol
+ * @param cluster the settings of the Akka Cluster model; used only with {@link MembershipKind#CLUSTER}
+ * @param gossip the gossip settings, whose timeouts the ring scales to its ring delay; used only with
+ *     {@link MembershipKind#GOSSIP}
+ * @param storage the speed and capacity of the disks, and the size model of size-only tables
+ * @param network the latency, loss and bandwidth of the network
+ * @param costs the CPU of each node, and the cost of requests and streams
+ */
+@API(status = API.Status.INTERNAL)
+public record RingSettings(
+        SchedulingPolicy policy,
+        Tuning tuning,
+        MembershipKind membership,
+        ClusterSettings cluster,
+        GossipSettings gossip,
+        StorageSettings storage,
+        NetworkSettings network,
+        ServiceCosts costs) {
+    /** {@return the default settings, which are those of {@link Profile#RINGSIM} and of a scenario file} */
+    public static RingSettings defaults() {
+        return of(Profile.RINGSIM);
+    }
+
+    /**
+     * Returns the settings of a profile. A scenario file that names the profile has the same defaults.
+     *
+     * @param profile the profile; the Cassandra versions use their gossip, and {@link Profile#RINGSIM} uses the model of
+     *     the cluster layer
+     */
+    public static RingSettings of(Profile profile) {
+        var gossip = switch (profile) {
+            case V0_6 -> GossipSettings.profile06(List.of());
+            case V2_1 -> GossipSettings.profile21(List.of());
+            case V3_11 -> GossipSettings.ofRelease(profile + ".0", WireFormat.V2_1, 1, List.of());
+            case V4_0 -> GossipSettings.ofRelease(profile + ".0", WireFormat.V4_1, 2, List.of());
+            case V5_0 -> GossipSettings.ofRelease(profile + ".0", WireFormat.V4_1, 10, List.of());
+            case V4_1, RINGSIM -> GossipSettings.profile41(List.of());
+        };
+        var disks = StorageSettings.defaults();
+        return new RingSettings(
+                SchedulingPolicy.SEEDED,
+                new Tuning(
+                        EngineSettings.simulated()
+                                .withStreamEntireSSTables(profile.streamsEntireSSTables())
+                                .withStreamsSurviveSchemaChanges(profile == Profile.RINGSIM)
+                                .withProtectsPaxosState(profile == Profile.RINGSIM),
+                        profile.streaming(),
+                        profile.operations(),
+                        profile.requests()),
+                profile == Profile.RINGSIM ? MembershipKind.CLUSTER : MembershipKind.GOSSIP,
+                ClusterSettings.defaults(List.of()),
+                gossip,
+                disks.withModel(disks.model().withEntireSSTables(profile.streamsEntireSSTables()))
+                        .withChecksStreamSpace(profile.isAtLeast(Profile.V5_0)),
+                NetworkSettings.defaults(),
+                // The receiver of 0.6 stores the files that the sender has split (IncomingStreamReader#read).
+                profile == Profile.V0_6 ? ServiceCosts.DEFAULTS.withoutRewriting() : ServiceCosts.DEFAULTS);
+    }
+
+    /** {@return the settings of topology operations, such as the ring delay} */
+    public OperationSettings operations() {
+        return tuning.operations();
+    }
+
+    /** {@return the coordinator settings for client requests, such as timeouts and hints} */
+    public CoordinatorSettings requests() {
+        return tuning.requests();
+    }
+
+    /** {@return the streaming settings} */
+    public StreamingSettings streaming() {
+        return tuning.streaming();
+    }
+
+    /** {@return the storage engine settings for row tables} */
+    public EngineSettings engine() {
+        return tuning.engine();
+    }
+
+    /**
+     * Returns a copy of a profile's settings with the node settings that a user has set by key. A profile without
+     * consistent range movement cannot gain it.
+     */
+    public RingSettings tuned(Tuning other) {
+        var operations = other.operations();
+        boolean isStrict = operations().consistentRangeMovement() && operations.consistentRangeMovement();
+        return with(other.with(other.streamingInEffect()).with(operations.withConsistentRangeMovement(isStrict)))
+                .with(storage.withCleanupBytesPerSecond(
+                                other.engine().compaction().throughput())
+                        .withModel(storage.model()
+                                .withEntireSSTables(other.engine().streamEntireSSTables())));
+    }
+
+    /** {@return a copy with the given settings of each node's subsystems} */
+    public RingSettings with(Tuning other) {
+        return new RingSettings(policy, other, membership, cluster, gossip, storage, network, costs);
+    }
+
+    /** {@return a copy with the given scheduling policy} */
+    public RingSettings with(SchedulingPolicy other) {
+        return new RingSettings(other, tuning, membership, cluster, gossip, storage, network, costs);
+    }
+
+    /** {@return a copy with the given operation settings} */
+    public RingSettings with(OperationSettings other) {
+        return with(tuning.with(other));
+    }
+
+    /** {@return a copy with the given coordinator settings} */
+    public RingSettings with(CoordinatorSettings other) {
+        return with(tuning.with(other));
+    }
+
+    /** {@return a copy with the given settings of the Akka Cluster model} */
+    public RingSettings with(ClusterSettings other) {
+        return new RingSettings(policy, tuning, membership, other, gossip, storage, network, costs);
+    }
+
+    /** {@return a copy with the given membership protocol} */
+    public RingSettings with(MembershipKind other) {
+        return new RingSettings(policy, tuning, other, cluster, gossip, storage, network, costs);
+    }
+
+    /** {@return a copy with the given gossip settings} */
+    public RingSettings with(GossipSettings other) {
+        return new RingSettings(policy, tuning, membership, cluster, other, storage, network, costs);
+    }
+
+    /** {@return a copy with the given streaming settings} */
+    public RingSettings with(StreamingSettings other) {
+        return with(tuning.with(other));
+    }
+
+    /** {@return a copy with the given disk settings} */
+    public RingSettings with(StorageSettings other) {
+        return new RingSettings(policy, tuning, membership, cluster, gossip, other, network, costs);
+    }
+
+    /** {@return a copy whose storage engine uses the given commit log sync mode} */
+    public RingSettings with(SyncMode other) {
+        return with(engine().withSync(other));
+    }
+
+    /** {@return a copy with the given storage engine settings} */
+    public RingSettings with(EngineSettings other) {
+        return with(tuning.with(other));
+    }
+
+    /** {@return a copy with the given network settings} */
+    public RingSettings with(NetworkSettings other) {
+        return new RingSettings(policy, tuning, membership, cluster, gossip, storage, other, costs);
+    }
+
+    /** {@return a copy with the given CPU and service costs} */
+    public RingSettings with(ServiceCosts other) {
+        return new RingSettings(policy, tuning, membership, cluster, gossip, storage, network, other);
+    }
+}

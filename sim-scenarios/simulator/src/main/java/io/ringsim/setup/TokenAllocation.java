@@ -1,0 +1,224 @@
+package io.ringsim.setup;
+
+import io.ringsim.data.Amounts;
+import io.ringsim.host.Profile;
+import io.ringsim.plugin.PluginKind;
+import io.ringsim.ring.CassandraTokenAllocator;
+import io.ringsim.ring.GrowingRing;
+import io.ringsim.ring.Keyspace;
+import io.ringsim.ring.Location;
+import io.ringsim.ring.NodeId;
+import io.ringsim.ring.Partitioner;
+import io.ringsim.ring.Token;
+import io.ringsim.ring.TokenAllocator;
+import io.ringsim.ring.TokenRing;
+import io.ringsim.runtime.Randomness;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.random.RandomGenerator;
+import org.apiguardian.api.API;
+import org.jspecify.annotations.Nullable;
+
+/** The assignment of tokens to successive nodes by a {@link TokenAllocator}. Not thread-safe. */
+@API(status = API.Status.INTERNAL)
+public final class TokenAllocation {
+    public static final TokenAllocator RANDOM = new RandomTokens();
+
+    public static final PluginKind<TokenAllocator> KIND =
+            new PluginKind<>("token allocator", TokenAllocator.class, List.of(RANDOM), List.of("cassandra"));
+
+    /** The most initial members that Cassandra's allocator places. It examines the whole ring for each of them. */
+    public static final int CASSANDRA_NODES_MAX = 1_000;
+
+    private final TokenAllocator allocator;
+    private final Partitioner partitioner;
+    private final List<Keyspace> keyspaces;
+    private final Randomness randomness;
+    private final Map<NodeId, TokenRing.Member> unmerged = new TreeMap<>();
+    private final Set<Token> taken = new HashSet<>();
+    private final Set<Token> owned = new HashSet<>();
+    private Map<NodeId, List<Token>> balanced = new HashMap<>();
+    private TokenRing ring;
+    private @Nullable GrowingRing growing;
+
+    /** An initial member that needs tokens. */
+    public record Demand(NodeId node, Location location, int count) {}
+
+    public TokenAllocation(TokenAllocator allocator, Partitioner partitioner, List<Keyspace> keyspaces, long seed) {
+        this.allocator = allocator;
+        this.partitioner = partitioner;
+        this.keyspaces = List.copyOf(keyspaces);
+        this.randomness = Randomness.of(seed);
+        this.ring = TokenRing.empty(partitioner);
+    }
+
+    /** Returns an allocation for nodes that are members from the start, which no rack layout can prevent from joining. */
+    public static TokenAllocation ofInitialRing(
+            TokenAllocator allocator, Partitioner partitioner, List<Keyspace> keyspaces, long seed) {
+        return new TokenAllocation(
+                allocator instanceof CassandraTokenAllocator strict ? strict.lenient() : allocator,
+                partitioner,
+                keyspaces,
+                seed);
+    }
+
+    public static TokenAllocator defaultOf(Profile profile) {
+        return profile.tokenAllocator().map(TokenAllocator.class::cast).orElse(RANDOM);
+    }
+
+    /**
+     * Prepares {@link EvenTokens#balanced} tokens for {@link #allocate}, if there are too many initial members for
+     * Cassandra's allocator. Returns whether it did.
+     */
+    public boolean balanceIfLarge(List<Demand> members) {
+        if (allocator instanceof CassandraTokenAllocator
+                && !partitioner.preservesOrder()
+                && members.size() > CASSANDRA_NODES_MAX) {
+            balanced = EvenTokens.balanced(partitioner, members, randomness.fork("balanced tokens"));
+        }
+        return !balanced.isEmpty();
+    }
+
+    /** Keeps tokens free for a node that is not a member yet. */
+    public void reserve(List<Token> tokens) {
+        taken.addAll(tokens);
+    }
+
+    /** Adds a member with the given tokens, and returns them. */
+    public List<Token> add(NodeId node, Location location, List<Token> tokens) {
+        reserve(tokens);
+        // A token can occur twice: a replacement repeats a dead node's, and a bootstrap may ask for one that is in use.
+        var own = tokens.stream().filter(owned::add).toList();
+        if (!own.isEmpty()) {
+            var member = new TokenRing.Member(node, location, own);
+            if (unmerged.put(node, member) != null || ring.isMember(node)) {
+                growing = null; // the node gives up its earlier tokens
+            } else if (growing != null) {
+                growing.add(member);
+            }
+        }
+        return tokens;
+    }
+
+    /** Adds a member with new tokens, and returns them in ascending order. */
+    public List<Token> allocate(NodeId node, Location location, int count) {
+        var tokens = choose(node, location, count);
+        var usable = tokens.stream()
+                .filter(token -> isOfPartitioner(token) && !taken.contains(token))
+                .distinct()
+                .sorted()
+                .toList();
+        if (tokens.size() != count || usable.size() != count) {
+            throw KIND.invalidResult(
+                    allocator.name(),
+                    "returned " + tokens + " for " + node + "; return " + Amounts.count(count, "distinct token")
+                            + " of " + partitioner.name() + " that no other node has");
+        }
+        return add(node, location, usable);
+    }
+
+    private List<Token> choose(NodeId node, Location location, int count) {
+        var prepared = balanced.remove(node);
+        if (prepared != null && prepared.stream().noneMatch(taken::contains)) {
+            return prepared;
+        }
+        if (allocator instanceof CassandraTokenAllocator cassandra) {
+            growing = growing == null ? new GrowingRing(ring()) : growing;
+            return cassandra.allocate(growing, location, count, randomOf(node), taken::contains);
+        }
+        return allocator.allocate(
+                new Candidate(node, location, count, partitioner, keyspaces, randomOf(node), this::ring, taken));
+    }
+
+    /** Returns whether the tokens are the ones that {@link #RANDOM} generates for the node from this seed. */
+    public boolean areRandom(NodeId node, List<Token> tokens) {
+        return randomTokens(partitioner, randomOf(node), tokens.size(), taken::contains)
+                .equals(tokens);
+    }
+
+    /** Removes a member, and frees its tokens. */
+    public void remove(NodeId node) {
+        for (var token : ring().tokensOf(node)) {
+            taken.remove(token);
+            owned.remove(token);
+        }
+        ring = ring.without(node);
+        growing = null;
+    }
+
+    /** Builds the ring on demand, because that would dominate the start of a large ring with random tokens. */
+    private TokenRing ring() {
+        if (ring.size() == 0) {
+            ring = TokenRing.of(partitioner, unmerged.values());
+        } else {
+            unmerged.values().forEach(member -> ring = ring.with(member.node(), member.location(), member.tokens()));
+        }
+        unmerged.clear();
+        return ring;
+    }
+
+    private RandomGenerator randomOf(NodeId node) {
+        return randomness.fork("tokens " + node);
+    }
+
+    private boolean isOfPartitioner(Token token) {
+        try {
+            return partitioner.parse(token.toString()).equals(token);
+        } catch (IllegalArgumentException invalid) {
+            return false;
+        }
+    }
+
+    /** Returns random tokens that are not taken, in ascending order. */
+    static List<Token> randomTokens(
+            Partitioner partitioner, RandomGenerator random, int count, Predicate<Token> isTaken) {
+        var tokens = new TreeSet<Token>();
+        while (tokens.size() < count) {
+            var token = partitioner.randomToken(random);
+            if (!isTaken.test(token)) {
+                tokens.add(token);
+            }
+        }
+        return List.copyOf(tokens);
+    }
+
+    private record RandomTokens() implements TokenAllocator {
+        @Override
+        public String name() {
+            return "random";
+        }
+
+        @Override
+        public List<Token> allocate(NewNode node) {
+            return randomTokens(node.partitioner(), node.random(), node.numTokens(), node::isTaken);
+        }
+    }
+
+    private record Candidate(
+            NodeId id,
+            Location location,
+            int numTokens,
+            Partitioner partitioner,
+            List<Keyspace> keyspaces,
+            RandomGenerator random,
+            Supplier<TokenRing> members,
+            Set<Token> taken)
+            implements TokenAllocator.NewNode {
+        @Override
+        public TokenRing ring() {
+            return members.get();
+        }
+
+        @Override
+        public boolean isTaken(Token token) {
+            return taken.contains(token);
+        }
+    }
+}

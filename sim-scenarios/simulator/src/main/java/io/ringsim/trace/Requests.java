@@ -1,0 +1,65 @@
+package io.ringsim.trace;
+
+import io.ringsim.coordinator.StorageMessage;
+import io.ringsim.network.Channel;
+import io.ringsim.network.WireMessage;
+import io.ringsim.ring.NodeId;
+import io.ringsim.streaming.StreamMessage;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Finds the earlier message that a message refers to: the request of a response, or the header of a streamed file. A
+ * response names neither its table nor its key.
+ */
+final class Requests {
+    /** An exchange that one node has opened with another, and the values by which its messages identify it. */
+    private record Exchange(NodeId from, NodeId to, List<?> id) {}
+
+    private final Map<Exchange, WireMessage> opened = new HashMap<>();
+
+    /** Records a message, and returns the message that it refers to. Call this for all messages, in send order. */
+    Optional<WireMessage> sent(NodeId from, NodeId to, Channel<?> channel, WireMessage wrapped) {
+        var unstamped = StorageMessage.unstamped(wrapped);
+        WireMessage message = unstamped instanceof StorageMessage.Traced traced ? traced.message() : unstamped;
+        var id = id(channel, message);
+        if (id.isEmpty()) {
+            return Optional.empty();
+        } else if (message instanceof StorageMessage.RemoveBatch || message instanceof StreamMessage.Chunk) {
+            return Optional.ofNullable(opened.get(new Exchange(from, to, id)));
+        } else if (isResponse(message)) {
+            return Optional.ofNullable(opened.get(new Exchange(to, from, id)));
+        }
+        var earlier = opened.put(new Exchange(from, to, id), message);
+        return message instanceof StreamMessage.File ? Optional.ofNullable(earlier) : Optional.empty();
+    }
+
+    private static List<?> id(Channel<?> channel, WireMessage message) {
+        if (message instanceof StorageMessage.StoreTrace) {
+            return List.of();
+        } else if (message instanceof StorageMessage storage) {
+            return List.of(channel.name(), storage.id());
+        } else if (message instanceof StreamMessage.File file) {
+            return List.of(file.session(), file.table(), file.sequence());
+        } else if (message instanceof StreamMessage.Chunk chunk) {
+            return List.of(chunk.session(), chunk.table(), chunk.sequence());
+        } else if (message instanceof StreamMessage.Received file) {
+            return List.of(file.session(), file.table(), file.sequence());
+        } else if (message instanceof StreamMessage.Retry file) {
+            return List.of(file.session(), file.table(), file.sequence());
+        } else if (message instanceof StreamMessage.StreamFinished file) {
+            return List.of(file.session(), file.table(), file.sequence());
+        }
+        return channel.name().equals("repair")
+                ? List.of(channel.name(), Components.of((Record) message).getOrDefault("id", 0L))
+                : List.of();
+    }
+
+    private static boolean isResponse(WireMessage message) {
+        return message instanceof StreamMessage
+                ? !(message instanceof StreamMessage.File)
+                : message instanceof StorageMessage.Response || message.kind().endsWith("_RSP");
+    }
+}

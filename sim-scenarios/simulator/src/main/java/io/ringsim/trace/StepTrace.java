@@ -1,0 +1,159 @@
+package io.ringsim.trace;
+
+import io.ringsim.coordinator.StorageMessage;
+import io.ringsim.data.Bytes;
+import io.ringsim.data.Key;
+import io.ringsim.deployment.RunningRing;
+import io.ringsim.history.RunEvent;
+import io.ringsim.network.Channel;
+import io.ringsim.network.WireMessage;
+import io.ringsim.network.simulated.NetworkObserver;
+import io.ringsim.ring.NodeId;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+
+/**
+ * Records the messages and outcomes of the {@code read} and {@code write} steps of a run. Messages are matched to steps
+ * by coordinator and key, and responses to messages by ID. Not thread-safe.
+ */
+public final class StepTrace implements NetworkObserver {
+    /**
+     * A request. Times are microseconds of virtual time.
+     *
+     * @param end the time of the outcome, or -1 while the request is open
+     */
+    public record Traced(
+            NodeId node, String text, long start, long end, boolean succeeded, String result, List<Hop> messages) {}
+
+    /**
+     * A message between two nodes. Times are microseconds of virtual time.
+     *
+     * @param arrived the time of delivery, or -1 if the message has not arrived
+     */
+    public record Hop(NodeId from, NodeId to, String verb, String text, long sent, long arrived) {}
+
+    private record Exchange(NodeId from, NodeId to, String channel, Object id) {}
+
+    private record Transit(Exchange exchange, String kind) {}
+
+    private record Entry(RunEvent.RequestSent sent, Key key, Map<Transit, Hop> hops) {}
+
+    private final RunningRing ring;
+    private final WireMessageText format;
+    private final List<Entry> entries = new ArrayList<>();
+    private final Map<Integer, RunEvent.RequestEnded> ends = new HashMap<>();
+    private final Map<Exchange, Entry> exchanges = new HashMap<>();
+
+    /** Creates a trace, which the caller registers with the ring's network. */
+    public StepTrace(RunningRing ring) {
+        this.ring = ring;
+        this.format = new WireMessageText(DataText.began(ring), new Abbreviations(false), Optional.empty());
+    }
+
+    public void onEvent(RunEvent event) {
+        if (event instanceof RunEvent.RequestSent sent) {
+            entries.add(new Entry(
+                    sent, Key.of(ring.design().partitioner(), Bytes.utf8(sent.key())), new LinkedHashMap<>()));
+        } else if (event instanceof RunEvent.RequestEnded ended) {
+            ends.put(ended.request(), ended);
+        }
+    }
+
+    @Override
+    public void sent(NodeId from, NodeId to, Channel<?> channel, WireMessage sent) {
+        var message = StorageMessage.unstamped(sent);
+        if (entries.isEmpty() || !(message instanceof StorageMessage storage)) {
+            return;
+        }
+        var transit = transit(from, to, channel, storage);
+        if (!(message instanceof StorageMessage.Response)) {
+            exchanges.compute(
+                    transit.exchange(), (any, old) -> cause(from, to, message).orElse(null));
+        }
+        var entry = exchanges.get(transit.exchange());
+        if (entry != null) {
+            entry.hops()
+                    .put(
+                            transit,
+                            new Hop(
+                                    from,
+                                    to,
+                                    message.kind(),
+                                    format.of(message, Optional.empty()),
+                                    micros(ring.now()),
+                                    -1));
+        }
+    }
+
+    /** Returns the oldest open request that has yet to send this message. A read sends a write only as a read repair. */
+    private Optional<Entry> cause(NodeId from, NodeId to, WireMessage message) {
+        var candidates = entries.stream()
+                .filter(entry -> entry.sent().node().equals(from)
+                        && !ends.containsKey(entry.sent().request()))
+                .filter(entry -> Components.concerns(message, entry.key()))
+                .filter(entry -> entry.hops().values().stream()
+                        .noneMatch(hop -> hop.to().equals(to) && hop.verb().equals(message.kind())))
+                .toList();
+        String type = message instanceof StorageMessage.Read ? "read" : "write";
+        return Stream.of(type, "read")
+                .flatMap(wanted -> candidates.stream()
+                        .filter(entry -> entry.sent().action().equals(wanted)))
+                .findFirst();
+    }
+
+    @Override
+    public void delivered(NodeId from, NodeId to, Channel<?> channel, WireMessage message) {
+        if (StorageMessage.unstamped(message) instanceof StorageMessage storage) {
+            var transit = transit(from, to, channel, storage);
+            var entry = exchanges.get(transit.exchange());
+            if (entry != null) {
+                entry.hops()
+                        .computeIfPresent(
+                                transit,
+                                (any, hop) ->
+                                        new Hop(from, to, hop.verb(), hop.text(), hop.sent(), micros(ring.now())));
+            }
+        }
+    }
+
+    private static Transit transit(NodeId from, NodeId to, Channel<?> channel, StorageMessage message) {
+        return new Transit(
+                message instanceof StorageMessage.Response
+                        ? new Exchange(to, from, channel.name(), message.id())
+                        : new Exchange(from, to, channel.name(), message.id()),
+                message.kind());
+    }
+
+    public boolean hasOpenRequests() {
+        return ends.size() < entries.size();
+    }
+
+    /** Returns a snapshot of the requests, in send order. */
+    public List<Traced> requests() {
+        return entries.stream().map(this::traced).toList();
+    }
+
+    private Traced traced(Entry entry) {
+        var sent = entry.sent();
+        var end = ends.get(sent.request());
+        return new Traced(
+                sent.node(),
+                sent.text(),
+                micros(sent.at()),
+                end == null ? -1 : micros(end.at()),
+                end != null && end.succeeded(),
+                end == null ? "" : end.result(),
+                List.copyOf(entry.hops().values()));
+    }
+
+    private static long micros(Duration time) {
+        return TimeUnit.MICROSECONDS.convert(time);
+    }
+}

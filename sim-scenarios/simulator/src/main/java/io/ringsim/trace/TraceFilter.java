@@ -1,0 +1,150 @@
+package io.ringsim.trace;
+
+import io.ringsim.data.Key;
+import io.ringsim.history.RunResult;
+import io.ringsim.input.BadInput;
+import io.ringsim.input.Suggestion;
+import io.ringsim.network.WireMessage;
+import io.ringsim.ring.NodeId;
+import io.ringsim.scenario.fault.Verb;
+import io.ringsim.streaming.StreamMessage;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Selects the messages of the nodes, sessions, keys and message types that the user has named. */
+final class TraceFilter {
+    private static final Pattern SESSION = Pattern.compile("op(\\d{1,6})-s(\\d{1,6})");
+
+    /**
+     * A message that was sent.
+     *
+     * @param request the request that the message responds to, or the header of the file that it refers to
+     */
+    record Sent(Duration at, NodeId from, NodeId to, WireMessage message, Optional<WireMessage> request) {}
+
+    private final RunResult run;
+    private final RunKeys known;
+    private final List<NodeId> nodes;
+    private final List<Predicate<Sent>> conditions = new ArrayList<>();
+    private final List<NodeId> namedNodes = new ArrayList<>();
+    private final List<Verb> types = new ArrayList<>();
+    private Optional<Key> key = Optional.empty();
+    private Optional<SessionChoice> session = Optional.empty();
+
+    /**
+     * Creates a filter for the messages that match all subjects.
+     *
+     * @param run the result of the run that is replayed
+     * @param nodes all nodes of the scenario
+     * @throws BadInput if the run has no such node, session, key or message type
+     */
+    TraceFilter(RunResult run, List<NodeId> nodes, RunKeys known, List<String> subjects) {
+        this.run = run;
+        this.nodes = nodes;
+        this.known = known;
+        subjects.forEach(this::add);
+    }
+
+    boolean matches(Sent sent) {
+        return (types.isEmpty() || types.stream().anyMatch(type -> type.matches(sent.message())))
+                && conditions.stream().allMatch(condition -> condition.test(sent));
+    }
+
+    /** Returns whether the user has named message types, which are then shown even if they are omitted by default. */
+    boolean hasTypes() {
+        return !types.isEmpty();
+    }
+
+    /** Returns the nodes among the subjects, in the given order and with repetitions. */
+    List<NodeId> namedNodes() {
+        return List.copyOf(namedNodes);
+    }
+
+    Optional<Key> key() {
+        return key;
+    }
+
+    Optional<SessionChoice> session() {
+        return session;
+    }
+
+    /** Returns whether the message is a Syn from the first named node that concerns all other named nodes. */
+    boolean startsRound(Sent sent) {
+        return Verb.GOSSIP_DIGEST_SYN.matches(sent.message())
+                && (namedNodes.isEmpty() || namedNodes.get(0).equals(sent.from()))
+                && matches(sent);
+    }
+
+    private void add(String subject) {
+        var node = nodes.stream().filter(any -> any.value().equals(subject)).findFirst();
+        var name = SESSION.matcher(subject);
+        var type = Verb.named(subject);
+        if (node.isPresent()) {
+            namedNodes.add(node.get());
+            conditions.add(sent -> sent.from().equals(node.get()) || sent.to().equals(node.get()));
+        } else if (name.matches()) {
+            conditions.add(session(subject, name));
+        } else if (type.isPresent()) {
+            types.add(type.get());
+        } else {
+            var named = known.find(subject).orElseThrow(() -> unknown(subject));
+            key = Optional.of(named);
+            conditions.add(
+                    sent -> Components.concerns(sent.message(), named) || Components.concerns(sent.request(), named));
+        }
+    }
+
+    /** Matches the messages of the sessions that can be the named one. */
+    private Predicate<Sent> session(String subject, Matcher name) {
+        int operation = Integer.parseInt(name.group(1));
+        int number = Integer.parseInt(name.group(2));
+        if (!sessions().contains("op" + operation + "-s" + number)) {
+            throw BadInput.in(
+                    subject,
+                    "this run has no such session",
+                    sessions().isEmpty() ? "no operation streamed" : "use one of " + String.join(", ", sessions()));
+        }
+        if (session.isPresent()) {
+            throw BadInput.in(subject, "a message belongs to only one session", "trace one session at a time");
+        }
+        var choice = new SessionChoice(run.operations().get(operation - 1), number - 1);
+        session = Optional.of(choice);
+        return sent -> sent.message() instanceof StreamMessage stream
+                && choice.isCandidate(stream.session(), sent.from(), sent.to());
+    }
+
+    private List<String> sessions() {
+        var names = new ArrayList<String>();
+        for (int operation = 0; operation < run.operations().size(); operation++) {
+            for (int i = 0; i < run.operations().get(operation).sessions().size(); i++) {
+                names.add("op" + (operation + 1) + "-s" + (i + 1));
+            }
+        }
+        return names;
+    }
+
+    private BadInput unknown(String subject) {
+        var names = nodes.stream().map(NodeId::value).toList();
+        var all = new ArrayList<>(names);
+        all.addAll(Verb.names());
+        all.addAll(sessions());
+        all.addAll(known.names());
+        String choices = "use a node (" + new Abbreviations(false).list(names, ", ", name -> name) + "), "
+                + (known.names().isEmpty() ? "" : "a key (such as " + known.examples() + "), ")
+                + (sessions().isEmpty()
+                        ? ""
+                        : "a session (such as " + sessions().get(0) + "), ")
+                + "or a message type (such as MUTATION, PAXOS_PROPOSE or FILE)";
+        return BadInput.in(
+                subject,
+                "this run has no such node, key, session or message type",
+                Suggestion.closest(subject, all)
+                        .map(name -> "did you mean " + name + "?")
+                        .orElse(choices));
+    }
+}

@@ -1,0 +1,58 @@
+package io.ringsim.verdict;
+
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+
+/** Accumulates the {@link CheckResult} of one check. Not thread-safe. */
+public final class CheckTally {
+    private final List<Violation> violations = new ArrayList<>();
+    private final List<CheckResult.Tolerated> tolerated = new ArrayList<>();
+    private final Set<String> skipped = new LinkedHashSet<>();
+    private long examined;
+    private String inapplicable = "";
+
+    /** Counts things that the check has judged, whatever it found. Things that are exempt do not count. */
+    public CheckTally examined(long count) {
+        examined += count;
+        return this;
+    }
+
+    public CheckTally violation(String message) {
+        return violation(Violation.of(message));
+    }
+
+    public CheckTally violation(Violation violation) {
+        violations.add(violation);
+        return this;
+    }
+
+    /** Records an anomaly that an exemption covers. */
+    public CheckTally tolerate(String anomaly, String reason) {
+        tolerated.add(new CheckResult.Tolerated(anomaly, reason));
+        return this;
+    }
+
+    /** Records that the check left something out. Each distinct reason is reported once. */
+    public CheckTally skip(String reason) {
+        skipped.add(reason);
+        return this;
+    }
+
+    /** Adds the result of one more evaluation of the check. */
+    public CheckTally add(CheckResult result) {
+        examined += result.examined();
+        violations.addAll(result.violations());
+        tolerated.addAll(result.tolerated());
+        skipped.addAll(result.skipped());
+        if (inapplicable.isEmpty()) {
+            inapplicable = result.inapplicable();
+        }
+        return this;
+    }
+
+    public CheckResult result() {
+        return new CheckResult(examined, violations, tolerated, List.copyOf(skipped), inapplicable);
+    }
+}

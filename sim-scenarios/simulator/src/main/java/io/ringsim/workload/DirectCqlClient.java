@@ -1,0 +1,84 @@
+package io.ringsim.workload;
+
+import io.ringsim.client.ConsistencyLevel;
+import io.ringsim.cql.response.CqlError;
+import io.ringsim.cql.server.DirectSession;
+import io.ringsim.cql.system.CqlClusterInfo;
+import io.ringsim.cql.type.CqlValue;
+import io.ringsim.data.Bytes;
+import io.ringsim.deployment.RingNode;
+import io.ringsim.deployment.RunningRing;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletionException;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** Executes CQL on a node that has no CQL server, as an application with an embedded ring does. */
+public final class DirectCqlClient implements CqlClient {
+    private static final CqlClusterInfo CLUSTER = new CqlClusterInfo("RingSim", node -> Optional.empty());
+
+    private final RunningRing ring;
+    private final RingNode node;
+    private final List<Consumer<CqlReply>> pending = new ArrayList<>();
+
+    /** The session with the current process of the node. */
+    private @Nullable DirectSession session;
+
+    public DirectCqlClient(RunningRing ring, RingNode node) {
+        this.ring = ring;
+        this.node = node;
+    }
+
+    @Override
+    public void send(
+            String cql, ConsistencyLevel level, long timestamp, CqlRequest.Paging paging, Consumer<CqlReply> callback) {
+        var state = ring.peek(node).filter(any -> node.acceptsClients());
+        if (state.isEmpty()) {
+            callback.accept(CqlReply.notSent("cannot connect"));
+            return;
+        }
+        pending.add(callback);
+        if (session == null) {
+            session = new DirectSession(ring.system(), node.process(), CLUSTER, state.get());
+        }
+        session.updateState(state.get());
+        var unused = session.execute(
+                        cql, new DirectSession.Parameters(List.of(), level, timestamp, paging.size(), paging.state()))
+                .whenComplete((page, failure) -> {
+                    if (pending.remove(callback)) {
+                        callback.accept(failure == null ? reply(page) : reply(failure));
+                    }
+                });
+    }
+
+    private static CqlReply reply(DirectSession.Page page) {
+        var rows = page.rows().stream()
+                .map(row -> row.stream()
+                        .map(value -> value instanceof CqlValue.Scalar scalar ? scalar.bytes() : Bytes.EMPTY)
+                        .toList())
+                .toList();
+        return CqlReply.of(page.columns(), new CqlRequest.Page(rows, page.next()));
+    }
+
+    private static CqlReply reply(Throwable failure) {
+        var cause = failure instanceof CompletionException ? failure.getCause() : failure;
+        return cause instanceof CqlError error
+                ? CqlReply.error(error.response().code, error.response().message)
+                : CqlReply.lost(String.valueOf(cause));
+    }
+
+    @Override
+    public void close(String reason) {
+        var failed = List.copyOf(pending);
+        pending.clear();
+        session = null;
+        failed.forEach(callback -> callback.accept(CqlReply.lost(reason)));
+    }
+
+    @Override
+    public boolean isClosed() {
+        return false;
+    }
+}

@@ -1,0 +1,62 @@
+package io.ringsim.deployment;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ringsim.check.Invariant;
+import io.ringsim.data.TableId;
+import io.ringsim.workload.Workload;
+import java.time.Duration;
+import org.junit.jupiter.api.Test;
+
+/** Tests the invariants that are checked during topology changes. */
+class PlacementTest {
+    private static final Duration HOURS = Duration.ofHours(2);
+
+    @Test
+    void holdWhileANodeJoinsAndAnotherLeaves() {
+        try (var ring = RunningRing.of(5).rows(20, 100).start()) {
+            for (var moving : new RingNode[] {ring.add("n6"), ring.node("n2")}) {
+                var operation = moving.id().value().equals("n6") ? moving.bootstrap() : moving.decommission();
+                while (!operation.isDone()) {
+                    ring.runFor(Duration.ofSeconds(5));
+                    ring.expect(Invariant.writesReachAllReplicas());
+                }
+                assertThat(operation.isCompleted()).isTrue();
+            }
+            ring.runFor(Duration.ofMinutes(1));
+            ring.expect(Invariant.livenessIsKnown(), Invariant.replicasHoldTheirRanges());
+        }
+    }
+
+    @Test
+    void aCrashedNodeStaysUpUntilItsFailureIsDetected() {
+        try (var ring = RunningRing.of(3).start()) {
+            ring.node("n2").crash();
+
+            assertThat(Invariant.livenessIsKnown().violations(ring))
+                    .containsExactly(
+                            "n1 marks n2 UP, but that node is not running",
+                            "n3 marks n2 UP, but that node is not running");
+            ring.runFor(Duration.ofMinutes(1));
+            ring.expect(Invariant.livenessIsKnown());
+        }
+    }
+
+    @Test
+    void aPausedNodeNeedNotRespond() {
+        try (var ring = RunningRing.of(3).rows(20, 100).start()) {
+            var clients = ring.run(Workload.on(new TableId("ks", "t")));
+            ring.runFor(Duration.ofSeconds(2));
+            ring.node("n2").pause();
+            ring.runFor(Duration.ofSeconds(30));
+            ring.node("n2").resume();
+            clients.finish();
+            ring.runUntil(clients::isDone, HOURS);
+
+            assertThat(clients.history().attempts())
+                    .anyMatch(attempt -> !attempt.result().isSuccess());
+            assertThat(clients.unanswered()).isEmpty();
+            ring.expect(Invariant.clientsReadWhatTheyWrote(clients));
+        }
+    }
+}

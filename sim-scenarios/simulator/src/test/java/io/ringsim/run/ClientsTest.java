@@ -1,0 +1,83 @@
+package io.ringsim.run;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ringsim.file.ScenarioReader;
+import io.ringsim.history.RunListener;
+import io.ringsim.history.RunResult;
+import io.ringsim.history.RunResult.Verdict;
+import io.ringsim.input.Problems;
+import io.ringsim.input.Source;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Clients write to and read from five nodes with replication factor 3. */
+class ClientsTest {
+    private static final String RING = """
+        ringsim: 1
+        ring: { datacenters: { dc1: { racks: [r1], nodes: 5, num_tokens: 4 } } }
+        keyspaces:
+          shop:
+            replication: { class: SimpleStrategy, replication_factor: 3 }
+            tables: { orders: { rows: 50, row: 100B } }
+        """;
+
+    private static RunResult run(String rest, long seed) {
+        var scenario =
+                ScenarioReader.read(Source.of("clients.yaml", RING + rest), Path.of("."), List.of(), new Problems());
+        return new RingRunner().run(scenario, seed, RunListener.SILENT);
+    }
+
+    @Tag("full")
+    @ParameterizedTest
+    @ValueSource(longs = {1, 2, 3})
+    void noAcknowledgedWriteIsLostWhileTheRingChangesAndNodesFail(long seed) {
+        var run = run("""
+            model: { commitlog_sync: batch, ring_delay: 5s }
+            workload: { keys: { spread: on-tokens }, equal_timestamps: 5% }
+            timeline:
+              - { at: 5s, do: bootstrap, node: n6 }
+              - { when: "n6 is NORMAL", fault: crash, node: n2, restart_after: 15s }
+              - { at: 60s, fault: partition, between: [n1, [n2, n3, n4, n5, n6]], for: 10s }
+              - { at: 90s, do: decommission, node: n3 }
+            expect: [{ acknowledged_writes_lost: 0 }]
+            """, seed);
+
+        assertThat(run.outcome()).as(run.reason()).isEqualTo(Verdict.PASSED);
+        assertThat(run.clients()).hasValueSatisfying(clients -> {
+            assertThat(clients.writes().succeeded()).isGreaterThan(500);
+            assertThat(clients.reads().succeeded()).isGreaterThan(400);
+        });
+    }
+
+    @Test
+    void periodicCommitLogSyncLosesWritesOnPowerLoss() {
+        String steps = """
+            workload: { rate: 50/s, mix: { writes: 100% }, requests: 200 }
+            timeline:
+              - { at: 5s, fault: crash, node: n1, restart_after: 10s }
+              - { at: 5s, fault: crash, node: n2, restart_after: 10s }
+              - { at: 5s, fault: crash, node: n3, restart_after: 10s }
+              - { at: 5s, fault: crash, node: n4, restart_after: 10s }
+              - { at: 5s, fault: crash, node: n5, restart_after: 10s }
+            """;
+        var allowed = run(steps + "model: { commitlog_sync: periodic(10s) }\n", 1);
+        var notExpected = run(steps + """
+            model: { commitlog_sync: periodic(10s) }
+            expect: [{ acknowledged_writes_lost: 0 }]
+            """, 1);
+        var safe = run(steps + """
+            model: { commitlog_sync: batch }
+            expect: [{ acknowledged_writes_lost: 0 }]
+            """, 1);
+
+        assertThat(allowed.outcome()).as(allowed.reason()).isEqualTo(Verdict.PASSED);
+        assertThat(notExpected.outcome()).isEqualTo(Verdict.FAILED);
+        assertThat(notExpected.reason()).contains("acknowledged writes lost").contains("fsyncs its commit log only");
+        assertThat(safe.outcome()).as(safe.reason()).isEqualTo(Verdict.PASSED);
+    }
+}

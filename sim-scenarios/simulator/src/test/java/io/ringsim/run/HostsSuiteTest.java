@@ -1,0 +1,367 @@
+package io.ringsim.run;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ringsim.deployment.RunningRing;
+import io.ringsim.explain.HistoryRecorder;
+import io.ringsim.explain.KeyHistory;
+import io.ringsim.file.ScenarioLock;
+import io.ringsim.file.ScenarioReader;
+import io.ringsim.file.ScenarioWriter;
+import io.ringsim.fixtures.Golden;
+import io.ringsim.history.RunEvent;
+import io.ringsim.history.RunListener;
+import io.ringsim.history.RunResult;
+import io.ringsim.input.Problems;
+import io.ringsim.input.Source;
+import io.ringsim.runtime.TestTier;
+import io.ringsim.scenario.Fault;
+import io.ringsim.scenario.Impact;
+import io.ringsim.scenario.Scenario;
+import io.ringsim.scenario.fault.Faults;
+import io.ringsim.sweep.Shrinker;
+import io.ringsim.sweep.TrialExecutor;
+import io.ringsim.verdict.Check;
+import io.ringsim.verdict.CheckResult;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Runs scenarios on whole hosts. Select the seeds of the sweep with {@code -Dringsim.seeds=1000..2000}. */
+@Tag("agent")
+class HostsSuiteTest {
+    private static final Path SUITES =
+            Path.of(System.getProperty("ringsim.root"), "sim-scenarios/simulator/src/main/resources/suites");
+
+    private static Scenario suite(String name, String... overrides) {
+        return ScenarioReader.read(
+                Source.read(SUITES.resolve(name + ".yaml")), SUITES, List.of(overrides), new Problems());
+    }
+
+    private static Scenario parse(String text) {
+        return ScenarioReader.read(Source.of("test.yaml", text), SUITES, List.of(), new Problems());
+    }
+
+    private static RunResult run(Scenario scenario, long seed) {
+        return new RingRunner().run(scenario, seed, RunListener.SILENT);
+    }
+
+    private static RunResult.InvariantRun check(RunResult run, Check check) {
+        return run.invariants().stream()
+                .filter(any -> any.name().equals(check.title()))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    @Tag("full")
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            alter-on-the-minority-side | SCHEMA_CHANGES_SURVIVE
+            concurrent-alters          | SCHEMA_CHANGES_SURVIVE
+            removal-is-forgotten         | MEMBERSHIP_MATCHES_OPERATIONS
+            removal-after-a-full-restart | MEMBERSHIP_MATCHES_OPERATIONS
+            departure-is-not-recorded    | MEMBERSHIP_MATCHES_OPERATIONS
+            hints-of-a-dropped-table     | READS_ARE_CONSISTENT
+            drop-on-full-disks           | FULL_DISKS_STORE_METADATA
+            wrong-directories            | DIRECTORIES_ARE_CHECKED
+            ready-before-formed          | READS_ARE_CONSISTENT
+            undeliverable-hint           | WRITES_REACH_REPLICAS
+            first-seed-loses-its-disk    | HOSTS_FORM_ONE_RING
+            wrong-clock                  | MEMBERSHIP_MATCHES_OPERATIONS
+            leaving-host-stops           | REQUESTS_SUCCEED
+            return-after-a-power-loss    | REQUESTS_SUCCEED
+            dc-partition                 | REQUESTS_SUCCEED
+            changes-during-a-partition   | HEALTHY_NODES_ARE_KEPT
+            """)
+    void aFixedDefectPassesItsCheck(String name, Check check) {
+        var run = run(suite("host-regressions/" + name), 42);
+
+        assertThat(run.outcome()).as(run.reason()).isEqualTo(RunResult.Verdict.PASSED);
+        assertThat(check(run, check).status()).isEqualTo(CheckResult.Status.PASSED);
+    }
+
+    /** Found by seed 18 of the suite: the host waited for its peers, and had not yet replayed the commit log. */
+    @Tag("full")
+    @Test
+    void aPowerLossSoonAfterTheRestartOfAKilledHostLosesNoOldWrites() {
+        var run = run(parse("""
+            ringsim: 1
+            hosts: { count: 3, seeds: 3, nodes: 1, num_tokens: 4 }
+            keyspaces:
+              shop: { replication: { class: NetworkTopologyStrategy, dc1: 3 }, tables: { orders: { rows: 10, row: 10B } } }
+            model: { commitlog_sync: periodic(10s) }
+            workload: { transport: cql, clients: 2, rate: 8/s, for: 1m30s }
+            timeline:
+              - { at: 29s, fault: kill, node: host1, restart_after: 20s }
+              - { at: 29s, fault: kill, node: [host2, host3], restart_after: 30s }
+              - { at: 50s, fault: crash, node: host1, restart_after: 1s }
+            """), 42);
+
+        assertThat(run.outcome()).as(run.reason()).isEqualTo(RunResult.Verdict.PASSED);
+    }
+
+    @Tag("full")
+    @ParameterizedTest
+    @ValueSource(strings = {"replacement-misses-writes", "removal-misses-writes"})
+    void quorumReadsNeedNoRepairAfterTheLossOfAHost(String name) {
+        var run = run(suite("host-regressions/" + name), 42);
+
+        assertThat(run.outcome()).as(run.reason()).isEqualTo(RunResult.Verdict.PASSED);
+        assertThat(check(run, Check.READS_ARE_CONSISTENT).examined()).isPositive();
+        assertThat(check(run, Check.READS_ARE_CONSISTENT).tolerated()).isEmpty();
+        assertThat(run.operations())
+                .extracting(RunResult.OperationRun::operation)
+                .doesNotContain("repair");
+    }
+
+    static LongStream seeds() {
+        return TestTier.seedStream(2);
+    }
+
+    @Tag("full")
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void hostsSurviveRandomFaultsOperationsAndSchemaChanges(long seed) {
+        var scenario = suite("hosts");
+
+        var run = run(scenario, seed);
+
+        assertThat(run.outcome()).as(run.reason()).isEqualTo(RunResult.Verdict.PASSED);
+        assertThat(check(run, Check.READS_ARE_CONSISTENT).examined()).isPositive();
+    }
+
+    @Tag("full")
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void theChaosSuiteRunsOnWholeHosts(long seed) {
+        var run = run(suite("chaos", "membership=akka-cluster"), seed);
+
+        assertThat(run.outcome()).as(run.reason()).isEqualTo(RunResult.Verdict.PASSED);
+    }
+
+    @Test
+    void aRingThatReplacesAHostPassesItsChecksAndReplaysFromItsLockFile() {
+        var scenario = parse("""
+            ringsim: 1
+            hosts: { count: 3, nodes: 1, num_tokens: 2 }
+            keyspaces:
+              shop: { replication: { class: SimpleStrategy, replication_factor: 3 }, tables: { orders: { rows: 5, row: 9B } } }
+            model: { ring_delay: 2s }
+            workload: { transport: cql, clients: 1, rate: 3/s, mix: { writes: 50%, deletes: 20%, batches: 20%, scans: 50%, adds: 50%, queues: 50%, statements: 50% }, keys: { count: 4 } }
+            timeline:
+              - { at: 8s, do: create, table: app.t, node: host1, retry: 1s }
+              - { after: previous, do: write, table: app.t, node: host2, rows: 3 }
+              - { after: previous, do: alter, table: app.t, node: host3 }
+              - { at: 12s, fault: lose-disk, node: host2 }
+              - { at: 20s, do: replace, dead: host2, retry: 2s }
+            expect: [{ failed_requests: 0, workload: timeline }]
+            """);
+
+        var run = run(scenario, 1);
+        var replay = run(parse(ScenarioLock.text(scenario, 1)), 1);
+
+        assertThat(run.reason()).isEmpty();
+        assertThat(List.of(
+                        Check.READS_ARE_CONSISTENT,
+                        Check.CONDITIONAL_WRITES_ARE_LINEARIZABLE,
+                        Check.INDEXES_ARE_COMPLETE,
+                        Check.WRITES_ARE_DURABLE,
+                        Check.SCHEMA_CHANGES_SURVIVE,
+                        Check.SCHEMAS_AGREE,
+                        Check.HOSTS_FORM_ONE_RING,
+                        Check.HOSTS_ARE_READY))
+                .allMatch(check -> check(run, check).status() == CheckResult.Status.PASSED);
+        assertThat(replay.traceHash()).isEqualTo(run.traceHash());
+    }
+
+    /** Seeds 18 and 99 of the suite: an inspection discarded the commit log, and a snapshot was retried for ever. */
+    @Tag("full")
+    @Test
+    void inspectingStoppedNodesLosesNoRowsAndAnExistingSnapshotEndsItsRetries() {
+        var scenario = parse("""
+            ringsim: 1
+            hosts: { count: 3, nodes: 1, num_tokens: 2 }
+            keyspaces:
+              shop: { replication: { class: SimpleStrategy, replication_factor: 3 }, tables: { orders: { rows: 5, row: 9B } } }
+            timeline:
+              - { at: 8s, do: snapshot, node: host1, tag: twice, retry: 1s }
+              - { at: 10s, do: snapshot, node: host1, tag: twice, retry: 1s }
+              - { at: 12s, do: create, table: app.t, node: host1, retry: 1s }
+              - { after: previous, do: write, table: app.t, node: host2, rows: 3 }
+              - { at: 25s, fault: kill, node: [host1, host2, host3], restart_after: 2s }
+              - { at: 50s, do: read, table: app.t, node: host3 }
+            expect: [{ failed_requests: 0, workload: timeline }, { settles_within: 1m }]
+            """);
+        var inspector = new RunListener() {
+            @Override
+            public void onEvent(RunEvent event) {}
+
+            @Override
+            public void onRing(RunningRing ring) {
+                ring.simulation()
+                        .events()
+                        .schedule(
+                                Duration.ofSeconds(26).toNanos(),
+                                () -> ring.nodes().forEach(node -> node.disk().bytes()));
+            }
+        };
+
+        assertThat(new RingRunner().run(scenario, 1, inspector).reason()).isEmpty();
+    }
+
+    /** Seed 68 of the suite: the shutdown waited for a stream that was blocked reading from a peer without power. */
+    @Tag("full")
+    @Test
+    void aHostShutsDownWhileItsStreamSourceIsSilent() {
+        var scenario = parse("""
+            ringsim: 1
+            hosts: { count: 3, nodes: 1, num_tokens: 2 }
+            keyspaces:
+              shop: { replication: { class: SimpleStrategy, replication_factor: 3 }, tables: { orders: { rows: 100, row: 100B } } }
+            model: { stream_throughput_outbound: 500B/s }
+            timeline:
+              - { at: 20s, do: rebuild, node: host1, retry: 1m }
+              - { at: 23s, fault: crash, node: [host2, host3], restart_after: 10s }
+              - { at: 24s, do: stop, node: host1, restart_after: 2s }
+            expect: [{ settles_within: 3m }]
+            """);
+
+        assertThat(run(scenario, 1).reason()).isEmpty();
+    }
+
+    /** Bytes are conserved only in size-only tables, whose files are the only ones that can arrive corrupt just once. */
+    @Tag("full")
+    @Test
+    void everyFaultButDuplicateRunsOnWholeHostsAndSoDoesEveryCheck() {
+        var faults = run(ScenarioReader.read(Golden.resource("scenarios/hosts/every-fault.yaml")), 1);
+        var operations = run(ScenarioReader.read(Golden.resource("scenarios/hosts/every-operation.yaml")), 1);
+
+        assertThat(faults.reason() + operations.reason()).isEmpty();
+        assertThat(Faults.shapes().keySet())
+                .filteredOn(kind -> faults.faults().stream()
+                        .noneMatch(fault -> fault.fault().equals(kind) && fault.impact() != Impact.NONE))
+                .as("the kinds without an impact")
+                .containsExactlyInAnyOrder("duplicate", "start", "heal", "wrong-clock");
+        assertThat(faults.faults())
+                .noneMatch(fault -> fault.injection() == Fault.Injection.NO_MATCH
+                        || fault.injection() == Fault.Injection.NO_TARGET);
+        assertThat(Check.values())
+                .filteredOn(check -> check(faults, check).examined()
+                                + check(operations, check).examined()
+                        == 0)
+                .isEmpty();
+    }
+
+    @Tag("full")
+    @Test
+    void aBugPlantedInWholeHostsIsExplainedAndShrunk() {
+        var runner = new RingRunner(parts -> new BuggySubsystems(Bug.LOSES_WRITES, parts));
+        var scenario = parse("""
+            ringsim: 1
+            membership: akka-cluster
+            ring: { datacenters: { dc1: { nodes: 3, num_tokens: 1 } } }
+            keyspaces:
+              shop: { replication: { class: SimpleStrategy, replication_factor: 3 }, tables: { orders: { rows: 1, row: 9B } } }
+            workload: { transport: cql, clients: 1, rate: 10/s, keys: { count: 1 }, for: 8s }
+            timeline:
+              - { at: 1s, fault: pause, node: n2, for: 1s }
+              - { at: 3s, fault: slow-disk, node: n3, factor: 2, for: 1s }
+            """);
+
+        var run = runner.run(scenario, scenario.seed(), RunListener.SILENT);
+        var recorder = new HistoryRecorder(run, "k0", "");
+        var replay = runner.run(scenario, scenario.seed(), recorder);
+        var shrunk = Shrinker.shrink(scenario, new TrialExecutor(() -> runner, 1, () -> false), progress -> {});
+
+        assertThat(run.outcome()).isEqualTo(RunResult.Verdict.FAILED);
+        assertThat(replay.traceHash()).isEqualTo(run.traceHash());
+        assertThat(recorder.history(replay).events())
+                .filteredOn(event -> event.event() == KeyHistory.Kind.LOGGED)
+                .map(event -> event.node().orElseThrow().value())
+                .contains("n1", "n2", "n3");
+        assertThat(recorder.history(replay).events())
+                .filteredOn(event -> event.event() == KeyHistory.Kind.LOGGED)
+                .allMatch(event -> event.detail().startsWith("write from")
+                        || event.detail().startsWith("hint from"));
+        assertThat(shrunk.orElseThrow().scenario().timeline()).isEmpty();
+    }
+
+    @Tag("full")
+    @Test
+    void aSlowDiskAndAModelWorkWithAHostsSection() {
+        var run = run(parse("""
+            ringsim: 1
+            hosts: { count: 3, nodes: 1, num_tokens: 4 }
+            model: { max_hint_window: 10s }
+            timeline:
+              - { at: 0s, do: start, node: [host1, host2, host3] }
+              - { at: 20s, do: create, table: t, node: host1 }
+              - { at: 24s, fault: slow-disk, node: host2, factor: 10, for: 20s }
+              - { at: 25s, do: write, table: t, node: host1, rows: 10 }
+            """), 1);
+
+        assertThat(run.outcome()).as(run.reason()).isEqualTo(RunResult.Verdict.PASSED);
+    }
+
+    @Tag("full")
+    @Test
+    void aHostThatNeverBecomesReadyFailsTheRun() {
+        var runner = new RingRunner(parts -> new BuggySubsystems(Bug.NEVER_FORGIVES, parts));
+        var scenario = parse("""
+            ringsim: 1
+            hosts: { count: 3, nodes: 1, num_tokens: 1 }
+            timeline: [{ at: 20s, fault: pause, node: host2, for: 8s }]
+            expect: [{ violated: reachable peers are marked up }]
+            """);
+
+        var run = runner.run(scenario, 1, RunListener.SILENT);
+
+        assertThat(check(run, Check.HOSTS_ARE_READY).status()).isEqualTo(CheckResult.Status.FAILED);
+    }
+
+    @Tag("full")
+    @Test
+    void aRollingRestartOfHostsIsOneStepAndLosesNoRow() {
+        var scenario = parse("""
+                ringsim: 1
+                hosts: { count: 3 }
+                timeline:
+                  - { at: 0s, do: create, table: t, node: host1, retry: 2s }
+                  - { after: previous, wait: 5s, do: write, table: t, node: host1, rows: 5 }
+                  - { after: previous, do: rolling-restart, node: [host1, host2], down: 5s }
+                """);
+
+        var run = run(scenario, 1);
+
+        assertThat(parse(ScenarioWriter.write(scenario))).isEqualTo(scenario);
+        assertThat(run.reason()).isEmpty();
+        assertThat(run.steps()).extracting(RunResult.StepRun::label).endsWith("write", "rolling-restart host1 host2");
+        assertThat(run.operations())
+                .extracting(RunResult.OperationRun::started)
+                .satisfies(starts ->
+                        assertThat(starts.get(1)).isEqualTo(starts.get(0)).isLessThan(starts.get(2)));
+    }
+
+    @Tag("full")
+    @Test
+    void aHostWithTwoNodesBootstrapsWithoutARestart() {
+        var run = run(parse("""
+            ringsim: 1
+            hosts: { count: 4, seeds: 3, nodes: 2, num_tokens: 2 }
+            model: { ring_delay: 2s }
+            timeline: [{ at: 15s, do: bootstrap, node: host4 }]
+            """), 42);
+
+        assertThat(run.outcome()).as(run.reason()).isEqualTo(RunResult.Verdict.PASSED);
+        assertThat(run.operations())
+                .extracting(RunResult.OperationRun::operation)
+                .containsExactly("bootstrap", "bootstrap");
+    }
+}
