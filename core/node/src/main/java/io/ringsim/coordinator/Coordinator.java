@@ -553,18 +553,22 @@ public final class Coordinator extends AbstractBehavior<Coordinator.Command> {
         } else if (from.message() instanceof StorageMessage.StoreTrace keep) {
             traces.store(keep.request());
         } else if (from.message() instanceof StorageMessage.Hint hint) {
-            onTransferred(hint);
+            onTransferred(from.peer(), hint);
+        } else if (from.message() instanceof StorageMessage.HintStored stored) {
+            var transferred = new Hints.Transferred(new PeerTable.Id(stored.replica(), stored.id()));
+            hints.ifPresent(hintsActor -> hintsActor.tell(transferred));
         } else {
             peers.on(from.peer(), from.message());
         }
         return this;
     }
 
-    private void onTransferred(StorageMessage.Hint hint) {
-        if (setup.budgets().hints().isFull()) {
-            requests.discards().add(RequestListener.Discard.OVERFLOW, 1, "a transferred hint for " + hint.replica());
-        } else {
-            hints.ifPresent(hintsActor -> new Hints.Store(hint.replica(), hint.write()).sendTo(hintsActor, setup));
+    /** An overloaded node does not respond, so the leaving node keeps the hint and tries another peer. */
+    private void onTransferred(NodeId peer, StorageMessage.Hint hint) {
+        if (hints.isPresent() && !setup.budgets().hints().isFull()) {
+            var stored = new StorageMessage.HintStored(hint.id(), hint.replica());
+            Runnable acknowledge = () -> setup.network().send(setup.self(), peer, StorageMessage.CHANNEL, stored);
+            new Hints.Store(hint.replica(), hint.write(), Optional.of(acknowledge)).sendTo(hints.get(), setup);
         }
     }
 

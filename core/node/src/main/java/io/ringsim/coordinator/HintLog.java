@@ -193,6 +193,7 @@ final class HintLog {
         var value = segment.hints.remove(hint);
         if (value != null) {
             segment.unsaved.remove(hint);
+            segment.inTransfer.remove(hint);
             deletedBytes += value.size();
             count(segment, hint.peer(), new Totals(1, value.size()).negated());
             save(segment, hint);
@@ -301,10 +302,16 @@ final class HintLog {
         }
     }
 
-    /** Unloads the segments that equal the table, except the one in use, and forgets those that are empty. */
+    /** Returns the segments with hints that wait for the acknowledgement of a peer. */
+    List<HintSegment> inTransfer() {
+        return loaded.values().stream().filter(segment -> !segment.inTransfer.isEmpty()).toList();
+    }
+
+    /** Unloads the segments that equal the table, except those in use, and forgets those that are empty. */
     void unload(@Nullable HintSegment inUse) {
         for (var segment : List.copyOf(loaded.values())) {
-            if (!segment.equals(open) && !segment.equals(inUse) && segment.writes == 0 && segment.unsaved.isEmpty()) {
+            boolean isInUse = segment.equals(open) || segment.equals(inUse) || !segment.inTransfer.isEmpty();
+            if (!isInUse && segment.writes == 0 && segment.unsaved.isEmpty()) {
                 loaded.remove(segment.id);
                 segment.hints.clear();
                 if (segment.totals.isEmpty()) {
@@ -403,6 +410,10 @@ final class HintLog {
         segment.writes--;
         writing.release(saved.bytes());
         setup.budgets().hints().release(saved.bytes());
+        var acknowledgement = segment.acknowledgements.remove(saved.hint());
+        if (acknowledgement != null && saved.outcome() instanceof LocalStore.Applied) {
+            acknowledgement.run();
+        }
         if (saved.outcome() instanceof LocalStore.Refused refused && segment.hints.containsKey(saved.hint())) {
             long unsavedBytes = loaded.values().stream()
                     .filter(other -> !other.equals(segment) && !other.unsaved.isEmpty())

@@ -50,6 +50,12 @@ final class HintSegment {
     /** The hints that the store has rejected, and that exist only on the heap. */
     final SortedSet<PeerTable.Id> unsaved = new TreeSet<>();
 
+    /** The hints that a leaving node has sent to a peer, which has not acknowledged them yet. */
+    final SortedSet<PeerTable.Id> inTransfer = new TreeSet<>();
+
+    /** The acknowledgements that a leaving peer gets once the store has applied its hints. */
+    final SortedMap<PeerTable.Id, Runnable> acknowledgements = new TreeMap<>();
+
     /** How often the delivery of each replica's first hint has failed. Its other hints were tried as often. */
     final SortedMap<NodeId, Integer> failures = new TreeMap<>();
 

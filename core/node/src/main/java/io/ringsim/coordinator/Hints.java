@@ -42,6 +42,9 @@ import org.jspecify.annotations.Nullable;
  * <p>A new replica may stream a range from one that has not received its hints yet. If the topology comes from the
  * metadata log, each hint is therefore copied for the nodes that gain its key, and deleted for a node that loses it.
  *
+ * <p>A leaving node transfers its hints to a peer, and keeps each one until the peer has stored it (Cassandra's
+ * {@code HintsDispatchExecutor.TransferHintsTask}). After a timeout it tries the next peer.
+ *
  * <p>An event that concerns stored hints marks their segments as stale. Stale segments are reviewed in the background, and
  * always before a delivery.
  */
@@ -49,13 +52,19 @@ final class Hints extends AbstractBehavior<Hints.Command> {
     /** The longest pause after a rejected hint, so that large undeliverable hints do not hold up the others. */
     private static final Duration MAX_PAUSE_AFTER_REJECTION = Duration.ofMillis(100);
 
-    /** The rate at which a leaving node sends its hints, which the recipient does not acknowledge. */
-    private static final double TRANSFER_BYTES_PER_SECOND = 32 << 20;
 
     interface Command {}
 
-    /** Stores a hint for a replica. */
-    record Store(NodeId replica, Mutation mutation) implements Command {
+    /**
+     * Stores a hint for a replica.
+     *
+     * @param acknowledgement responds to the leaving peer that has transferred the hint; empty for the node's own hints
+     */
+    record Store(NodeId replica, Mutation mutation, Optional<Runnable> acknowledgement) implements Command {
+        Store(NodeId replica, Mutation mutation) {
+            this(replica, mutation, Optional.empty());
+        }
+
         /** Sends this command, and counts it as a hint in progress until the actor has handled it. */
         void sendTo(ActorRef<Command> hints, Coordinator.Setup setup) {
             setup.budgets().hints().add(bytes());
@@ -78,13 +87,16 @@ final class Hints extends AbstractBehavior<Hints.Command> {
         INSTANCE
     }
 
+    /** A peer has stored a transferred hint. */
+    record Transferred(PeerTable.Id hint) implements Command {}
+
     private enum Timer implements Command {
         /** The periodic check for live replicas that have pending hints. */
         TICK,
         /** The throttle allows the next hint to be delivered. */
         NEXT_HINT,
-        /** The next segment may be transferred. */
-        NEXT_TRANSFER
+        /** The peer has not acknowledged all transferred hints in time. */
+        TRANSFER_TIMEOUT
     }
 
     /** The outcome of a delivery, with the size of the write on the wire. */
@@ -128,6 +140,9 @@ final class Hints extends AbstractBehavior<Hints.Command> {
     private boolean isWaiting;
 
     private boolean isLeaving;
+
+    /** The number of transfers that have timed out, which selects the peer. */
+    private int failedTransfers;
 
     /** The replicas that have hints, and had left the ring at the last tick. */
     private List<NodeId> departed = List.of();
@@ -181,7 +196,8 @@ final class Hints extends AbstractBehavior<Hints.Command> {
                 .onMessage(Delivered.class, this::onDelivered)
                 .onMessageEquals(Timer.TICK, this::onTick)
                 .onMessageEquals(Timer.NEXT_HINT, this::resumeRound)
-                .onMessageEquals(Timer.NEXT_TRANSFER, this::work)
+                .onMessage(Transferred.class, this::onTransferred)
+                .onMessageEquals(Timer.TRANSFER_TIMEOUT, this::onTransferTimeout)
                 .onMessageEquals(Transfer.INSTANCE, this::onTransfer)
                 .onSignal(PostStop.class, stop -> onStop())
                 .build();
@@ -192,6 +208,7 @@ final class Hints extends AbstractBehavior<Hints.Command> {
         long down = elapsedNanos() - downSince.getOrDefault(store.replica(), elapsedNanos());
         if (down > settings().window().toNanos()) {
             discards.add(Discard.EXPIRED, 1, "a hint for " + store.replica());
+            store.acknowledgement().ifPresent(Runnable::run);
             return this;
         }
         // Stays below the next generation, which may begin within this second.
@@ -199,7 +216,11 @@ final class Hints extends AbstractBehavior<Hints.Command> {
         var now = setup.ring().get();
         var replicas = new ArrayList<>(List.of(store.replica()));
         replicas.addAll(newReplicas(store.replica(), store.mutation(), now, now));
-        var segment = log.append(next++, store.mutation(), replicas, copiedFor);
+        var hint = new PeerTable.Id(store.replica(), next++);
+        var segment = log.append(hint.number(), store.mutation(), replicas, copiedFor);
+        if (segment.hints.containsKey(hint)) {
+            store.acknowledgement().ifPresent(respond -> segment.acknowledgements.put(hint, respond));
+        }
         Probe.HINT_CREATED.reach();
         if (isLeaving) {
             log.markStale(segment::equals);
@@ -236,6 +257,27 @@ final class Hints extends AbstractBehavior<Hints.Command> {
     private Behavior<Command> onTransfer() {
         isLeaving = true;
         log.markStale(any -> true);
+        return work();
+    }
+
+    private Behavior<Command> onTransferred(Transferred transferred) {
+        for (var segment : log.inTransfer()) {
+            if (segment.inTransfer.contains(transferred.hint())) {
+                log.remove(segment, transferred.hint());
+            }
+        }
+        if (log.inTransfer().isEmpty()) {
+            timers.cancel(Timer.TRANSFER_TIMEOUT);
+        }
+        return work();
+    }
+
+    private Behavior<Command> onTransferTimeout() {
+        var unacknowledged = log.inTransfer();
+        Probe.HINT_TRANSFER_REPEATED.reachIf(!unacknowledged.isEmpty());
+        unacknowledged.forEach(segment -> segment.inTransfer.clear());
+        log.markStale(unacknowledged::contains);
+        failedTransfers++;
         return work();
     }
 
@@ -280,7 +322,7 @@ final class Hints extends AbstractBehavior<Hints.Command> {
             reviewIfStale(stale.get());
             stale = log.nextStale();
         }
-        if (!log.isBusy() && !timers.isTimerActive(Timer.NEXT_TRANSFER)) {
+        if (!log.isBusy() && !timers.isTimerActive(Timer.TRANSFER_TIMEOUT)) {
             stale.ifPresent(log::load);
         }
         log.unload(current);
@@ -322,23 +364,26 @@ final class Hints extends AbstractBehavior<Hints.Command> {
                 }));
         segment.copiedFor = copiedFor;
         if (isLeaving) {
-            ring.view().ring().nodes().stream()
-                    .filter(node ->
-                            ring.up().contains(node) && !ring.view().leaving().contains(node))
-                    .findFirst()
-                    .ifPresent(peer -> transfer(segment, peer));
+            transfer(segment);
         }
     }
 
-    private void transfer(HintSegment segment, NodeId peer) {
-        timers.startSingleTimer(Timer.NEXT_TRANSFER, timeFor(segment.heapBytes(), TRANSFER_BYTES_PER_SECOND));
+    private void transfer(HintSegment segment) {
+        var peers = ring.view().ring().nodes().stream()
+                .filter(node -> ring.up().contains(node) && !ring.view().leaving().contains(node))
+                .toList();
+        if (peers.isEmpty()) {
+            return;
+        }
+        var peer = peers.get(failedTransfers % peers.size());
         for (var hint : List.copyOf(segment.hints.keySet())) {
-            deliverable(segment, hint).ifPresent(mutation -> {
+            var mutation = deliverable(segment, hint);
+            if (mutation.isPresent() && segment.inTransfer.add(hint)) {
                 Probe.HINTS_TRANSFERRED.reach();
-                var message = new StorageMessage.Hint(hint.number(), hint.peer(), mutation);
+                var message = new StorageMessage.Hint(hint.number(), hint.peer(), mutation.get());
                 setup.network().send(setup.self(), peer, StorageMessage.CHANNEL, message);
-                log.remove(segment, hint);
-            });
+                timers.startSingleTimer(Timer.TRANSFER_TIMEOUT, setup.settings().writeRequestTimeout());
+            }
         }
     }
 

@@ -120,7 +120,15 @@ public sealed interface StorageMessage extends WireMessage {
         }
     }
 
-    /** Transfers a hint from a node that is leaving the ring to a peer. */
+    /** Acknowledges a {@link Hint} that the store of the peer has applied, or that has expired. */
+    record HintStored(long id, NodeId replica) implements StorageMessage {
+        @Override
+        public String kind() {
+            return "HINT_RSP";
+        }
+    }
+
+    /** Transfers a hint from a node that is leaving the ring to a peer. It is repeated until a peer acknowledges it. */
     record Hint(long id, NodeId replica, Mutation write) implements StorageMessage {
         @Override
         public long wireBytes() {

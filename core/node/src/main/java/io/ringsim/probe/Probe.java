@@ -89,6 +89,7 @@ public enum Probe {
     HINT_SEGMENT_LOADED("one of several segments of hints is read from disk"),
     HINT_FAILED("the delivery of a hint fails"),
     HINTS_TRANSFERRED("a leaving node hands its hints to a peer"),
+    HINT_TRANSFER_REPEATED("a leaving node repeats a transfer of hints that its peer has not acknowledged"),
     HINTS_ORPHANED("hints are discarded, because their replica has left the ring"),
     REPAIR_FAILED("a repair session fails"),
 

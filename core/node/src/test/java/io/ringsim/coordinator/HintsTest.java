@@ -125,6 +125,26 @@ class HintsTest {
     }
 
     @Test
+    void aLeavingNodeKeepsItsHintsUntilAPeerHasStoredThem() {
+        try (var ring = new SmallRing(1, 3).withTopologyByGossip()) {
+            ring.members(4);
+            ring.crash("n3");
+            ring.runFor(MINUTE);
+            write(ring);
+
+            ring.network.partition(List.of(new NodeId("n2")));
+            ring.decommission("n1", true);
+            ring.runFor(Duration.ofMinutes(2));
+            ring.crash("n1");
+            ring.network.partition(List.of());
+            ring.start("n3");
+            ring.runFor(MINUTE);
+
+            assertThat(heldBy(ring, "n3")).isPositive();
+        }
+    }
+
+    @Test
     void atAnyAHintIsEnough() {
         try (var ring = new SmallRing(1, 1)) {
             ring.members(2);

@@ -148,6 +148,7 @@ final class WireMessageText {
     private void addStorage(Optional<Key> focus) {
         add(StorageMessage.Mutate.class, mutate -> value(mutate.mutation()));
         add(StorageMessage.Mutated.class, any -> "applied");
+        add(StorageMessage.HintStored.class, stored -> "for " + stored.replica());
         add(StorageMessage.Hint.class, hint -> "for " + hint.replica() + ", " + value(hint.write()));
         add(StorageMessage.Read.class, read -> value(read.query()));
         add(StorageMessage.Rows.class, rows -> value(rows.partition()));

@@ -41,6 +41,7 @@ public enum Verb {
     REQUEST_RESPONSE(Use.REQUESTS),
     /** A hint that a leaving node hands to a peer. A hint that is replayed to its replica is a {@link #MUTATION}. */
     HINT(Use.DEPARTURES),
+    HINT_RSP(Use.DEPARTURES),
     TRACE(Use.TRACING),
     /** The messages of the metadata log, which replaces DEFINITIONS_UPDATE and MIGRATION_REQUEST in all profiles. */
     METADATA_PREPARE(Use.METADATA),
