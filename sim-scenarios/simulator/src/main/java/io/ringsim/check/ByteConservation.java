@@ -15,6 +15,7 @@ import io.ringsim.storage.sized.SizedTable;
 import io.ringsim.verdict.CheckResult;
 import io.ringsim.verdict.CheckTally;
 import io.ringsim.verdict.Violation;
+import io.ringsim.verdict.ViolationKind;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -123,10 +124,12 @@ final class ByteConservation {
                 var location = new DataLocator(ring, members, keyspace.replication(), table.id())
                         .of(piece)
                         .sentBy(ring.streams().sources(keyspace.name(), piece.right(), node), node);
-                tally.violation(Violation.at(
-                        location,
-                        node + " has " + held + " bytes of " + table.id() + " in " + piece
-                                + ", but the initial replicas of that range had " + copies));
+                tally.violation(Violation.of(
+                                ViolationKind.BYTES_CHANGED,
+                                node + " has " + held + " bytes of " + table.id() + " in " + piece
+                                        + ", but the initial replicas of that range had " + copies,
+                                node)
+                        .at(location));
                 return;
             }
         }

@@ -13,6 +13,7 @@ import io.ringsim.ring.TokenRing;
 import io.ringsim.storage.Coverage;
 import io.ringsim.verdict.DataLocation;
 import io.ringsim.verdict.Violation;
+import io.ringsim.verdict.ViolationKind;
 import io.ringsim.workload.Attempt;
 import java.util.Comparator;
 import java.util.List;
@@ -80,7 +81,8 @@ public record DataLocator(RunningRing ring, TokenRing members, ReplicationStrate
             var token = finding.key()
                     .map(Key::token)
                     .orElseGet(() -> widest(finding).get(0).right());
-            return Violation.at(of(finding).sentBy(sources(token, node), node), describe(node, finding));
+            return Violation.of(ViolationKind.RANGE_MISSING, describe(node, finding), node)
+                    .at(of(finding).sentBy(sources(token, node), node));
         });
     }
 
@@ -89,7 +91,8 @@ public record DataLocator(RunningRing ring, TokenRing members, ReplicationStrate
         return ring.node(node)
                 .disk()
                 .foreignData(table, owned)
-                .map(finding -> Violation.at(of(finding), describe(node, finding)));
+                .map(finding -> Violation.of(ViolationKind.FOREIGN_DATA, describe(node, finding), node)
+                        .at(of(finding)));
     }
 
     private DataLocation of(DataLocation.Finding finding) {

@@ -14,6 +14,7 @@ import io.ringsim.verdict.Check;
 import io.ringsim.verdict.CheckTally;
 import io.ringsim.verdict.DataLocation;
 import io.ringsim.verdict.Violation;
+import io.ringsim.verdict.ViolationKind;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -94,10 +95,14 @@ public record DiskChecks(Model model, RunningRing ring, RunLog log, InvariantChe
                 .toList();
         var tally = new CheckTally();
         for (var node : ring.nodes()) {
-            var damage = node.disk().damage().map(problem -> node + " has a corrupt file: " + problem);
+            var damage = node.disk()
+                    .damage()
+                    .map(problem -> Violation.of(
+                            ViolationKind.FILE_CORRUPT, node + " has a corrupt file: " + problem, node.id()));
             var cause = corruptSource(node.id(), corrupted).map(source -> "a fault corrupted files of " + source);
             cause.ifPresentOrElse(
-                    reason -> damage.ifPresentOrElse(found -> tally.tolerate(found, reason), () -> tally.skip(reason)),
+                    reason -> damage.ifPresentOrElse(
+                            found -> tally.tolerate(found.message(), reason), () -> tally.skip(reason)),
                     () -> damage.ifPresent(tally::violation));
             tally.examined(cause.isEmpty() ? 1 : 0);
         }
@@ -121,8 +126,9 @@ public record DiskChecks(Model model, RunningRing ring, RunLog log, InvariantChe
                     node.disk().unindexedData(id).ifPresent(gap -> {
                         var key = gap.key().orElseThrow();
                         var replicas = keyspace.keyspace().replication().replicas(members, key.token());
-                        tally.violation(Violation.at(
-                                DataLocation.of(id, key, members, replicas), node.id() + " " + gap.text()));
+                        tally.violation(
+                                Violation.of(ViolationKind.INDEX_INCOMPLETE, node.id() + " " + gap.text(), node.id())
+                                        .at(DataLocation.of(id, key, members, replicas)));
                     });
                     invariants.reportAlways(Check.INDEXES_ARE_COMPLETE, tally.result());
                 }

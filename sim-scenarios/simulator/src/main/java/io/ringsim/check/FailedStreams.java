@@ -8,6 +8,8 @@ import io.ringsim.scenario.FaultTarget;
 import io.ringsim.scenario.Impact;
 import io.ringsim.scenario.fault.ConnectionReset;
 import io.ringsim.spi.RangeStreamer.FailureCause;
+import io.ringsim.verdict.Violation;
+import io.ringsim.verdict.ViolationKind;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Collections;
@@ -16,6 +18,7 @@ import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.BinaryOperator;
 
 /**
@@ -40,20 +43,26 @@ final class FailedStreams {
     private FailedStreams() {}
 
     /**
-     * Returns one violation message per unexplained failure. A disk whose capacity is too small needs no fault.
+     * Returns one violation per unexplained failure. A disk whose capacity is too small needs no fault.
      *
      * @param sessions all sessions, in the order of their ends
      */
-    static List<String> withoutCause(List<Failure> failures, List<SessionRun> sessions, List<FaultRun> faults) {
+    static List<Violation> withoutCause(List<Failure> failures, List<SessionRun> sessions, List<FaultRun> faults) {
         return failures.stream()
                 .filter(failure -> !failure.causes().contains(FailureCause.NO_SPACE))
                 .filter(failure -> faults.stream()
                         .noneMatch(fault ->
                                 isInTime(fault, failure.session(), faults) && explains(fault, failure, sessions)))
-                .map(Failure::session)
-                .map(session -> "the stream session of " + session.node() + " with " + session.peer() + " failed at "
-                        + Amounts.timestamp(session.ended()) + ", but no fault affected it: " + session.failure())
+                .map(FailedStreams::violation)
                 .toList();
+    }
+
+    private static Violation violation(Failure failure) {
+        var session = failure.session();
+        var message = "the stream session of " + session.node() + " with " + session.peer() + " failed at "
+                + Amounts.timestamp(session.ended()) + ", but no fault affected it: " + session.failure();
+        return Violation.of(ViolationKind.STREAM_FAILED, message, session.node(), session.peer())
+                .withCause(new TreeSet<>(failure.causes()).toString());
     }
 
     /**

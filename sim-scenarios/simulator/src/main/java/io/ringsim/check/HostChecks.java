@@ -17,6 +17,8 @@ import io.ringsim.scenario.Scenario;
 import io.ringsim.spi.StartupLog;
 import io.ringsim.verdict.Check;
 import io.ringsim.verdict.CheckResult;
+import io.ringsim.verdict.Violation;
+import io.ringsim.verdict.ViolationKind;
 import java.time.Duration;
 import java.util.EnumSet;
 import java.util.LinkedHashMap;
@@ -83,7 +85,11 @@ public final class HostChecks implements RingObserver {
                 invariants.reportAlways(
                         Check.HOSTS_FORM_ONE_RING,
                         CheckResult.of(
-                                0, List.of(node + " belongs to a second ring; the identities are " + identities)));
+                                0,
+                                List.of(Violation.of(
+                                        ViolationKind.SECOND_RING,
+                                        node + " belongs to a second ring; the identities are " + identities,
+                                        node.id()))));
             }
         });
     }
@@ -101,8 +107,12 @@ public final class HostChecks implements RingObserver {
                             1,
                             step == MetadataStep.SAVED
                                     ? List.of()
-                                    : List.of(id + " could not store the metadata of epoch " + state.epoch()
-                                            + " on its full disk")));
+                                    : List.of(Violation.of(
+                                                    ViolationKind.METADATA_NOT_STORED,
+                                                    id + " could not store the metadata of epoch " + state.epoch()
+                                                            + " on its full disk",
+                                                    id)
+                                            .withEpochs(state.epoch()))));
         }
     }
 
@@ -123,8 +133,11 @@ public final class HostChecks implements RingObserver {
                             1,
                             hasCause
                                     ? List.of()
-                                    : List.of("the host of " + node + " " + reason + " at " + Amounts.timestamp(now)
-                                            + ", without a cause")));
+                                    : List.of(Violation.of(
+                                            ViolationKind.HOST_EXITED,
+                                            "the host of " + node + " " + reason + " at " + Amounts.timestamp(now)
+                                                    + ", without a cause",
+                                            node.id()))));
         }
     }
 
@@ -173,7 +186,11 @@ public final class HostChecks implements RingObserver {
                 .flatMap(host -> host.wrongDirectoryStarts().stream())
                 .forEach(start -> invariants.reportAlways(
                         Check.DIRECTORIES_ARE_CHECKED,
-                        CheckResult.of(1, start.stream().toList())));
+                        CheckResult.of(
+                                1,
+                                start.stream()
+                                        .map(problem -> Violation.of(ViolationKind.WRONG_DIRECTORY, problem))
+                                        .toList())));
         var hosts = ring.nodes().stream()
                 .filter(node -> ring.hasHosts()
                         && node.isPresent()
@@ -193,7 +210,10 @@ public final class HostChecks implements RingObserver {
                                 .flatMap(node -> node
                                         .host()
                                         .flatMap(SimulatedHost::refusal)
-                                        .map(reason -> "the host of " + node + " exits: " + reason)
+                                        .map(reason -> Violation.of(
+                                                ViolationKind.HOST_EXITED,
+                                                "the host of " + node + " exits: " + reason,
+                                                node.id()))
                                         .stream())
                                 .toList()));
         // A join that a step has requested has its own outcome.
@@ -219,7 +239,10 @@ public final class HostChecks implements RingObserver {
                                 .flatMap(node -> node
                                         .host()
                                         .flatMap(SimulatedHost::notReadyReason)
-                                        .map(reason -> "the host of " + node + " is not ready: " + reason)
+                                        .map(reason -> Violation.of(
+                                                ViolationKind.HOST_NOT_READY,
+                                                "the host of " + node + " is not ready: " + reason,
+                                                node.id()))
                                         .stream())
                                 .toList()));
     }

@@ -17,6 +17,8 @@ import io.ringsim.storage.Coverage;
 import io.ringsim.verdict.Check;
 import io.ringsim.verdict.CheckResult;
 import io.ringsim.verdict.CheckTally;
+import io.ringsim.verdict.Violation;
+import io.ringsim.verdict.ViolationKind;
 import io.ringsim.workload.Anomaly;
 import io.ringsim.workload.Attempt;
 import io.ringsim.workload.RunningWorkload;
@@ -58,7 +60,12 @@ public interface Invariant extends Plugin {
     /** Checks the invariant like {@link #violations}, and also reports what was examined, skipped and tolerated. */
     @API(status = API.Status.INTERNAL)
     default CheckResult check(RunningRing ring) {
-        return CheckResult.of(1, violations(ring));
+        return CheckResult.of(
+                1,
+                violations(ring).stream()
+                        .map(message -> Violation.of(ViolationKind.CUSTOM_INVARIANT, message)
+                                .withSubject(name()))
+                        .toList());
     }
 
     /** {@return the invariant that all running members of a settled ring have the same ring view} */
@@ -128,16 +135,18 @@ public interface Invariant extends Plugin {
     static Invariant filesAreIntact() {
         return of(
                 Check.FILES_ARE_INTACT,
-                ring ->
-                        CheckResult.of(
-                                ring.storesRows() ? ring.nodes().size() : 0,
-                                ring.nodes().stream()
-                                        .flatMap(node -> node
-                                                .disk()
-                                                .damage()
-                                                .map(problem -> node + " has a corrupt file: " + problem)
-                                                .stream())
-                                        .toList()));
+                ring -> CheckResult.of(
+                        ring.storesRows() ? ring.nodes().size() : 0,
+                        ring.nodes().stream()
+                                .flatMap(node -> node
+                                        .disk()
+                                        .damage()
+                                        .map(problem -> Violation.of(
+                                                ViolationKind.FILE_CORRUPT,
+                                                node + " has a corrupt file: " + problem,
+                                                node.id()))
+                                        .stream())
+                                .toList()));
     }
 
     /** {@return the invariant that both ends of every completed stream session report the same number of bytes} */
@@ -174,7 +183,7 @@ public interface Invariant extends Plugin {
                                 .count(),
                         clients.anomalies().stream()
                                 .filter(anomaly -> !anomaly.isTolerated())
-                                .map(Anomaly::toString)
+                                .map(Anomaly::violation)
                                 .toList()));
     }
 
@@ -350,7 +359,10 @@ public interface Invariant extends Plugin {
                             && !view.moving().containsKey(mover)
                             && !hibernates;
                 })
-                .map(state -> state.node() + " does not know the pending ranges of " + mover)
+                .map(state -> Violation.of(
+                        ViolationKind.PENDING_RANGES_UNKNOWN,
+                        state.node() + " does not know the pending ranges of " + mover,
+                        state.node()))
                 .toList();
         return CheckResult.of(members.size(), violations);
     }
@@ -360,7 +372,7 @@ public interface Invariant extends Plugin {
         if (states.isEmpty()) {
             return noRunningMember();
         }
-        var violations = new ArrayList<String>();
+        var violations = new ArrayList<Violation>();
         var first = states.get(0);
         // Each message lists all members, so the nodes that have the same view share one.
         states.stream()
@@ -369,14 +381,16 @@ public interface Invariant extends Plugin {
                 .values()
                 .stream()
                 .skip(1)
-                .forEach(same -> violations.add(
+                .forEach(same -> violations.add(Violation.of(
+                        ViolationKind.VIEWS_DIFFER,
                         same.get(0).node() + (same.size() == 1 ? "" : ", like " + (same.size() - 1) + " more,")
-                                + " sees " + brief(same.get(0)) + ", " + first.node() + " sees " + brief(first)));
+                                + " sees " + brief(same.get(0)) + ", " + first.node() + " sees " + brief(first),
+                        same.stream().map(Node.State::node).toList())));
         return CheckResult.of(states.size(), violations);
     }
 
     private static CheckResult livenessErrors(RunningRing ring) {
-        var violations = new ArrayList<String>();
+        var violations = new ArrayList<Violation>();
         long pairs = 0;
         var stopped = ring.nodes().stream()
                 .filter(node -> !node.isRunning())
@@ -393,10 +407,16 @@ public interface Invariant extends Plugin {
                                             && ring.node(member).mode() == Mode.NORMAL))
                     .filter(member -> !member.equals(state.node()))
                     .sorted()
-                    .forEach(member -> violations.add(state.node() + " marks " + member
-                            + (up.contains(member)
-                                    ? " UP, but that node is not running"
-                                    : " DOWN, but that node is running")));
+                    .forEach(member -> violations.add(Violation.of(
+                            up.contains(member)
+                                    ? ViolationKind.DEAD_NODE_MARKED_UP
+                                    : ViolationKind.LIVE_NODE_MARKED_DOWN,
+                            state.node() + " marks " + member
+                                    + (up.contains(member)
+                                            ? " UP, but that node is not running"
+                                            : " DOWN, but that node is running"),
+                            state.node(),
+                            member)));
         }
         return CheckResult.of(pairs, violations);
     }
@@ -417,7 +437,7 @@ public interface Invariant extends Plugin {
     private static CheckResult missingRanges(RunningRing ring) {
         // a ring that ends without a running member serves no range, and this is the one check that fails for it
         if (referenceView(ring).isEmpty()) {
-            return CheckResult.of(0, noRunningMember().skipped());
+            return CheckResult.of(0, List.of(Violation.of(ViolationKind.NO_MEMBER_RUNNING, "no member is running")));
         }
         var tally = new CheckTally();
         tally.add(ofEveryReplica(ring, node -> !ring.node(node).hasLostDisk(), (table, node, owned) -> {
@@ -466,7 +486,7 @@ public interface Invariant extends Plugin {
     }
 
     private static CheckResult unfinishedChanges(RunningRing ring) {
-        var violations = new ArrayList<String>();
+        var violations = new ArrayList<Violation>();
         var view = referenceView(ring);
         if (view.isEmpty()) {
             return noRunningMember();
@@ -478,7 +498,10 @@ public interface Invariant extends Plugin {
                     && node.mode() == Mode.STARTING
                     && !node.startsAgain()
                     && !ring.hasLostDisk(member)) {
-                violations.add(node + " is a member, but has been stuck in STARTING since its restart");
+                violations.add(Violation.of(
+                        ViolationKind.STUCK_STARTING,
+                        node + " is a member, but has been stuck in STARTING since its restart",
+                        member));
             }
         }
         for (var node : ring.nodes()) {
@@ -496,20 +519,35 @@ public interface Invariant extends Plugin {
             boolean joined = last.get().hasCompleted()
                     || (last.get().wasInterrupted() && node.disk().stage() == NodeRecord.Stage.COMPLETED);
             if (!leaves && member != joined && !wasMember(ring, node)) {
-                violations.add(node
-                        + (member
-                                ? " is a member although its " + last.get().name() + " failed"
-                                : " joined but is not a member"));
+                violations.add(Violation.of(
+                                ViolationKind.WRONG_MEMBERSHIP,
+                                node
+                                        + (member
+                                                ? " is a member although its "
+                                                        + last.get().name() + " failed"
+                                                : " joined but is not a member"),
+                                node.id())
+                        .withCause("join"));
             }
             if (leaves && !member && node.isRunning() && node.mode() == Mode.NORMAL && ring.hasHosts()) {
-                violations.add(node + " was removed, but is NORMAL and serves clients");
+                violations.add(Violation.of(
+                                ViolationKind.WRONG_MEMBERSHIP,
+                                node + " was removed, but is NORMAL and serves clients",
+                                node.id())
+                        .withCause("removal"));
             }
             boolean left =
                     hasCompletedMeanwhile(ring, last.get()) || node.disk().stage() == NodeRecord.Stage.DECOMMISSIONED;
             boolean isOpen = !left && last.get().leadsTo(Status.REMOVED) && wasInterrupted(ring, node);
             if (leaves && !isOpen && member == left) {
-                violations.add(node
-                        + (member ? " is a member although it left" : " is not a member although it failed to leave"));
+                violations.add(Violation.of(
+                                ViolationKind.WRONG_MEMBERSHIP,
+                                node
+                                        + (member
+                                                ? " is a member although it left"
+                                                : " is not a member although it failed to leave"),
+                                node.id())
+                        .withCause("departure"));
             }
         }
         return CheckResult.of(ring.nodes().size(), violations);

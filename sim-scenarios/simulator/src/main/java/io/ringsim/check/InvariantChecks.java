@@ -8,6 +8,8 @@ import io.ringsim.scenario.Scenario;
 import io.ringsim.verdict.Check;
 import io.ringsim.verdict.CheckResult;
 import io.ringsim.verdict.CheckTally;
+import io.ringsim.verdict.Violation;
+import io.ringsim.verdict.ViolationKind;
 import java.time.Duration;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
@@ -81,7 +83,10 @@ public final class InvariantChecks {
         if (tally.result().violations().isEmpty()) {
             var result = CheckResult.of(
                     1,
-                    custom.computeIfAbsent(entry, any -> entry.plugin().get()).violations(ring));
+                    custom.computeIfAbsent(entry, any -> entry.plugin().get()).violations(ring).stream()
+                            .map(message -> Violation.of(ViolationKind.CUSTOM_INVARIANT, message)
+                                    .withSubject(entry.name()))
+                            .toList());
             tally.add(result);
             logViolations(ring.now(), entry.name(), result);
         }

@@ -17,6 +17,8 @@ import io.ringsim.ring.NodeId;
 import io.ringsim.schema.Schema;
 import io.ringsim.verdict.Check;
 import io.ringsim.verdict.CheckResult;
+import io.ringsim.verdict.Violation;
+import io.ringsim.verdict.ViolationKind;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
@@ -93,7 +95,11 @@ public final class MetadataChecks implements RingObserver, NetworkObserver {
                         1,
                         state.epoch() >= least
                                 ? List.of()
-                                : List.of(node + " went back from epoch " + least + " to epoch " + state.epoch())));
+                                : List.of(Violation.of(
+                                                ViolationKind.EPOCH_WENT_BACK,
+                                                node + " went back from epoch " + least + " to epoch " + state.epoch(),
+                                                node)
+                                        .withEpochs(least, state.epoch()))));
         state.committed().ifPresent(entry -> checkEntry(node, entry));
     }
 
@@ -127,8 +133,12 @@ public final class MetadataChecks implements RingObserver, NetworkObserver {
                         1,
                         isDurable
                                 ? List.of()
-                                : List.of(voter + " sent " + vote.kind() + " for the entry after epoch " + state.epoch()
-                                        + " before its fsync had ended")));
+                                : List.of(Violation.of(
+                                                ViolationKind.VOTE_NOT_DURABLE,
+                                                voter + " sent " + vote.kind() + " for the entry after epoch "
+                                                        + state.epoch() + " before its fsync had ended",
+                                                voter)
+                                        .withEpochs(state.epoch()))));
     }
 
     /** Returns the epoch that the node has fsynced on its current disk, or -1. */
@@ -152,9 +162,15 @@ public final class MetadataChecks implements RingObserver, NetworkObserver {
                 CheckResult.of(
                         1,
                         isNewConflict
-                                ? List.of(first.node() + " and " + node + " have different histories at epoch "
-                                        + entry.epoch() + ": " + first.node() + " has " + first.entry() + ", and "
-                                        + node + " has " + entry)
+                                ? List.of(Violation.of(
+                                                ViolationKind.METADATA_DIVERGED,
+                                                first.node() + " and " + node + " have different histories at epoch "
+                                                        + entry.epoch() + ": " + first.node() + " has " + first.entry()
+                                                        + ", and "
+                                                        + node + " has " + entry,
+                                                node,
+                                                first.node())
+                                        .withEpochs(entry.epoch()))
                                 : List.of()));
     }
 
@@ -194,7 +210,11 @@ public final class MetadataChecks implements RingObserver, NetworkObserver {
         var members = newest.orElseThrow().knowledge().view().ring();
         var violations = entry.voterNames().stream()
                 .filter(voter -> !members.isMember(voter))
-                .map(voter -> voter + " votes at epoch " + entry.epoch() + ", but is not a member")
+                .map(voter -> Violation.of(
+                                ViolationKind.VOTER_NOT_A_MEMBER,
+                                voter + " votes at epoch " + entry.epoch() + ", but is not a member",
+                                voter)
+                        .withEpochs(entry.epoch()))
                 .toList();
         return violations.isEmpty()
                         || entry.hasMajority(voter -> states.stream()
@@ -211,13 +231,17 @@ public final class MetadataChecks implements RingObserver, NetworkObserver {
         return CheckResult.of(schemas.size(), differentSchemas(schemas));
     }
 
-    static List<String> differentSchemas(NavigableMap<NodeId, Schema> schemas) {
+    static List<Violation> differentSchemas(NavigableMap<NodeId, Schema> schemas) {
         var first = schemas.firstEntry();
         return schemas.entrySet().stream()
                 .filter(other -> !other.getValue().equals(first.getValue()))
-                .map(other -> other.getKey() + " and " + first.getKey() + " have different schemas (versions "
-                        + other.getValue().version() + " and "
-                        + first.getValue().version() + ")")
+                .map(other -> Violation.of(
+                        ViolationKind.SCHEMAS_DIFFER,
+                        other.getKey() + " and " + first.getKey() + " have different schemas (versions "
+                                + other.getValue().version() + " and "
+                                + first.getValue().version() + ")",
+                        other.getKey(),
+                        first.getKey()))
                 .toList();
     }
 }

@@ -2,6 +2,8 @@ package io.ringsim.check;
 
 import io.ringsim.coordinator.Coordinator;
 import io.ringsim.deployment.RunningRing;
+import io.ringsim.verdict.Violation;
+import io.ringsim.verdict.ViolationKind;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -17,8 +19,8 @@ final class OpenRequests {
 
     private OpenRequests() {}
 
-    static List<String> of(RunningRing ring) {
-        var violations = new ArrayList<String>();
+    static List<Violation> of(RunningRing ring) {
+        var violations = new ArrayList<Violation>();
         for (var node : ring.nodes()) {
             if (node.isRunning() && !node.isPaused()) {
                 var open = ring.deployment().actorOf(node).stream()
@@ -27,8 +29,10 @@ final class OpenRequests {
                         .map(actor -> actor.substring(REQUESTS.length()))
                         .toList();
                 if (!open.isEmpty()) {
-                    violations.add(
-                            node + " still has " + open.size() + " requests in flight, starting with " + open.get(0));
+                    violations.add(Violation.of(
+                            ViolationKind.REQUEST_LEAKED,
+                            node + " still has " + open.size() + " requests in flight, starting with " + open.get(0),
+                            node.id()));
                 }
             }
         }

@@ -15,9 +15,12 @@ import io.ringsim.ring.TokenRange;
 import io.ringsim.ring.TokenRing;
 import io.ringsim.verdict.CheckResult;
 import io.ringsim.verdict.CheckTally;
+import io.ringsim.verdict.Violation;
+import io.ringsim.verdict.ViolationKind;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -101,7 +104,7 @@ final class PlacementCheck {
                                         .filter(known -> known.epoch() < epoch)
                                         .isPresent());
         var ring = own.view().ring();
-        var violations = new TreeSet<String>();
+        var violations = new LinkedHashSet<Violation>();
         for (var keyspace : own.keyspaces()) {
             var strategy = keyspace.replication();
             var after = own.view().futureRings().getOrDefault(mover, ring.without(mover));
@@ -110,7 +113,10 @@ final class PlacementCheck {
                         change.before().stream().filter(isUnaware).sorted().toList();
                 if (unaware.size() > change.before().size() / 2
                         || change.losing().stream().anyMatch(isUnaware)) {
-                    violations.add(mover + " streams, but the replicas " + unaware + " do not know its pending ranges");
+                    violations.add(Violation.of(
+                            ViolationKind.PENDING_RANGES_UNKNOWN,
+                            mover + " streams, but the replicas " + unaware + " do not know its pending ranges",
+                            unaware));
                 }
             }
         }
@@ -124,7 +130,7 @@ final class PlacementCheck {
                 .map(RingTopology.NodePlacement::state);
     }
 
-    private static Optional<String> missed(
+    private static Optional<Violation> missed(
             NodeId node, RingView view, TokenRing after, Keyspace keyspace, boolean isLogged) {
         var now = NaiveReplicas.in(view.ring());
         var then = NaiveReplicas.in(after);
@@ -135,8 +141,11 @@ final class PlacementCheck {
                     ? RequestTargets.inAllRings(view, keyspace, token)
                     : view.writeTargets(keyspace.replication(), token);
             if (!targets.containsAll(expected)) {
-                return Optional.of(node + " sends writes for token " + token + " in " + keyspace.name() + " to "
-                        + targets + ", but the current and pending replicas are " + expected);
+                return Optional.of(Violation.of(
+                        ViolationKind.WRITE_TARGET_OMITTED,
+                        node + " sends writes for token " + token + " in " + keyspace.name() + " to " + targets
+                                + ", but the current and pending replicas are " + expected,
+                        node));
             }
         }
         return Optional.empty();

@@ -15,6 +15,7 @@ import io.ringsim.ring.TokenRing;
 import io.ringsim.verdict.CheckResult;
 import io.ringsim.verdict.CheckTally;
 import io.ringsim.verdict.Violation;
+import io.ringsim.verdict.ViolationKind;
 import io.ringsim.workload.Clients;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -61,7 +62,10 @@ public final class ReplicaComparison {
             if (isRead) {
                 readable.add(node);
             } else {
-                tally.violation(node + " cannot read " + table + ", so its rows cannot be compared");
+                tally.violation(Violation.of(
+                        ViolationKind.FILE_UNREADABLE,
+                        node + " cannot read " + table + ", so its rows cannot be compared",
+                        node));
             }
         }
         var differences = new TreeMap<NodeId, List<Difference>>();
@@ -86,15 +90,20 @@ public final class ReplicaComparison {
             var location = new DataLocator(ring, members, replication, table)
                     .of(first.key())
                     .sentBy(first.senders(), node);
-            tally.violation(Violation.at(
-                    location,
-                    node + (ring.node(node).isRunning() ? "" : ", which is down,")
-                            + " differs from the other replicas: it lacks the latest write or deletion of "
-                            + Amounts.count(
-                                    all.stream().mapToLong(Difference::rows).sum(), "row") + " in "
-                            + Amounts.count(all.size(), "partition") + " of " + table
-                            + ", starting with the " + (first.isDeleted() ? "deletion" : "write") + " of row "
-                            + name(first.row()) + " of key " + Clients.name(first.key())));
+            tally.violation(Violation.of(
+                            ViolationKind.REPLICAS_DIFFER,
+                            node + (ring.node(node).isRunning() ? "" : ", which is down,")
+                                    + " differs from the other replicas: it lacks the latest write or deletion of "
+                                    + Amounts.count(
+                                            all.stream()
+                                                    .mapToLong(Difference::rows)
+                                                    .sum(),
+                                            "row") + " in "
+                                    + Amounts.count(all.size(), "partition") + " of " + table
+                                    + ", starting with the " + (first.isDeleted() ? "deletion" : "write") + " of row "
+                                    + name(first.row()) + " of key " + Clients.name(first.key()),
+                            node)
+                    .at(location));
         });
     }
 

@@ -13,6 +13,8 @@ import io.ringsim.ring.NodeId;
 import io.ringsim.ring.TokenRing;
 import io.ringsim.verdict.Check;
 import io.ringsim.verdict.CheckTally;
+import io.ringsim.verdict.Violation;
+import io.ringsim.verdict.ViolationKind;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -79,9 +81,13 @@ public final class RestoredRanges implements RingObserver {
                 var sources = ring.streams().sources(keyspace.name(), token, node);
                 tally.examined(1);
                 if (sources.size() < required) {
-                    tally.violation(node + " streamed the range of " + keyspace.name() + " that ends at token " + token
-                            + " from " + sources + ", but needs " + required + " of its replicas " + replicas
-                            + " to replace " + dead);
+                    tally.violation(Violation.of(
+                            ViolationKind.TOO_FEW_SOURCES,
+                            node + " streamed the range of " + keyspace.name() + " that ends at token " + token
+                                    + " from " + sources + ", but needs " + required + " of its replicas " + replicas
+                                    + " to replace " + dead,
+                            node,
+                            dead));
                 }
             }
         }

@@ -11,6 +11,8 @@ import io.ringsim.ring.NodeId;
 import io.ringsim.scenario.Rate;
 import io.ringsim.streaming.SessionId;
 import io.ringsim.streaming.StreamMessage;
+import io.ringsim.verdict.Violation;
+import io.ringsim.verdict.ViolationKind;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -77,7 +79,7 @@ public final class SendingRates implements NetworkObserver {
         }
     }
 
-    List<String> violations(List<SessionRun> sessions) {
+    List<Violation> violations(List<SessionRun> sessions) {
         var violations = new ArrayList<>(tooFast(sessions, this::highestLimit));
         periods.forEach((period, sent) -> {
             if (ring.node(period.node()).tunings(Duration.ZERO, ring.now()).size() > 1) {
@@ -104,28 +106,29 @@ public final class SendingRates implements NetworkObserver {
                 .orElse(limits.outbound()));
     }
 
-    /** Returns one violation message per node that exceeded its limit. */
-    static List<String> tooFast(List<SessionRun> sessions, BiFunction<NodeId, Sent, Rate> limits) {
+    /** Returns one violation per node that exceeded its limit. */
+    static List<Violation> tooFast(List<SessionRun> sessions, BiFunction<NodeId, Sent, Rate> limits) {
         SortedMap<NodeId, Sent> sent = new TreeMap<>();
         for (var session : sessions) {
             sent.merge(session.node(), Sent.of(session, session.bytesSent()), Sent::and);
             sent.merge(session.peer(), Sent.of(session, session.bytesReceived()), Sent::and);
         }
-        var violations = new ArrayList<String>();
+        var violations = new ArrayList<Violation>();
         sent.forEach((node, all) -> excess(node, all, limits.apply(node, all)).ifPresent(violations::add));
         return violations;
     }
 
-    private static Optional<String> excess(NodeId node, Sent sent, Rate limit) {
+    private static Optional<Violation> excess(NodeId node, Sent sent, Rate limit) {
         if (limit.isUnlimited() || sent.bytes() <= limit.bytesPerSecond() * sent.seconds() * ROUNDING + SLACK_BYTES) {
             return Optional.empty();
         }
-        return Optional.of(String.format(
+        var message = String.format(
                 Locale.ROOT,
                 "%s sent %d bytes in %s, but the limit is %d bytes per second",
                 node,
                 sent.bytes(),
                 Amounts.duration(Duration.ofMillis(Math.round(sent.seconds() * 1e3))),
-                limit.bytesPerSecond()));
+                limit.bytesPerSecond());
+        return Optional.of(Violation.of(ViolationKind.STREAM_TOO_FAST, message, node));
     }
 }

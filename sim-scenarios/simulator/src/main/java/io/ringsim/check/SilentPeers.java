@@ -4,6 +4,8 @@ import io.ringsim.data.Amounts;
 import io.ringsim.history.RunResult.FaultRun;
 import io.ringsim.history.SessionLog.Silence;
 import io.ringsim.scenario.Impact;
+import io.ringsim.verdict.Violation;
+import io.ringsim.verdict.ViolationKind;
 import java.time.Duration;
 import java.util.List;
 
@@ -17,19 +19,24 @@ final class SilentPeers {
     private SilentPeers() {}
 
     /**
-     * Returns one violation message per excessive wait, except where the waiting node itself was paused.
+     * Returns one violation per excessive wait, except where the waiting node itself was paused.
      *
      * @param timeout the socket timeout, or zero if it is disabled
      */
-    static List<String> tooLong(List<Silence> silences, List<FaultRun> faults, Duration timeout) {
+    static List<Violation> tooLong(List<Silence> silences, List<FaultRun> faults, Duration timeout) {
         var limit = Duration.ofMillis((long) (DETECTION_FACTOR * timeout.toMillis()))
                 .plus(DELAY);
         return silences.stream()
                 .filter(silence -> !timeout.isZero() && silence.duration().compareTo(limit) > 0)
                 .filter(silence -> faults.stream().noneMatch(fault -> explains(fault, silence)))
-                .map(silence -> silence.node() + " received nothing from " + silence.peer() + " for "
-                        + Amounts.duration(silence.duration()) + " starting at " + Amounts.timestamp(silence.from())
-                        + " and kept waiting; the socket timeout is " + Amounts.duration(timeout))
+                .map(silence -> Violation.of(
+                        ViolationKind.STREAM_HUNG,
+                        silence.node() + " received nothing from " + silence.peer() + " for "
+                                + Amounts.duration(silence.duration()) + " starting at "
+                                + Amounts.timestamp(silence.from())
+                                + " and kept waiting; the socket timeout is " + Amounts.duration(timeout),
+                        silence.node(),
+                        silence.peer()))
                 .toList();
     }
 

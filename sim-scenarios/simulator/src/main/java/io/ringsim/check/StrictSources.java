@@ -14,6 +14,8 @@ import io.ringsim.spi.RangeStreamer;
 import io.ringsim.verdict.Check;
 import io.ringsim.verdict.CheckResult;
 import io.ringsim.verdict.CheckTally;
+import io.ringsim.verdict.Violation;
+import io.ringsim.verdict.ViolationKind;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -128,9 +130,13 @@ public final class StrictSources implements RingObserver {
                 losers.removeAll(now.of(keyspace.replication(), transfer.range().right()));
                 tally.examined(losers.isEmpty() ? 0 : 1);
                 if (!losers.isEmpty() && !losers.contains(transfer.from())) {
-                    tally.violation(
+                    tally.violation(Violation.of(
+                            ViolationKind.WRONG_SOURCE,
                             transfer.to() + " streamed " + transfer.range() + " of " + keyspace.name() + " from "
-                                    + transfer.from() + ", but the replica that loses this range is " + losers.get(0));
+                                    + transfer.from() + ", but the replica that loses this range is " + losers.get(0),
+                            transfer.to(),
+                            transfer.from(),
+                            losers.get(0)));
                 }
             }
         }

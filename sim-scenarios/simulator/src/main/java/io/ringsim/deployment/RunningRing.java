@@ -57,6 +57,8 @@ import io.ringsim.spi.NodeRecord;
 import io.ringsim.spi.StartupLog;
 import io.ringsim.streaming.SessionStep;
 import io.ringsim.streaming.Streamer;
+import io.ringsim.verdict.Violation;
+import io.ringsim.verdict.ViolationKind;
 import io.ringsim.workload.Clients;
 import io.ringsim.workload.CqlTransport;
 import io.ringsim.workload.History;
@@ -1069,8 +1071,8 @@ public final class RunningRing implements AutoCloseable {
      * Returns the resources that running nodes still hold: open stream sessions, SSTable references and partially
      * received files.
      */
-    public List<String> leaks() {
-        var held = new ArrayList<String>();
+    public List<Violation> leaks() {
+        var held = new ArrayList<Violation>();
         var answers = new int[1];
         var queried = new TreeMap<>(probes.holders);
         queried.keySet().removeIf(node -> node(node).isPaused());
@@ -1081,8 +1083,12 @@ public final class RunningRing implements AutoCloseable {
                     open -> {
                         answers[0]++;
                         if (open.references() + open.temporaries() > 0) {
-                            held.add(node + " holds " + open.references() + " references and " + open.temporaries()
-                                    + " partially received files");
+                            held.add(Violation.of(
+                                            ViolationKind.RESOURCE_LEAKED,
+                                            node + " holds " + open.references() + " references and "
+                                                    + open.temporaries() + " partially received files",
+                                            node)
+                                    .withCause("files"));
                         }
                     });
             ask(
@@ -1091,7 +1097,11 @@ public final class RunningRing implements AutoCloseable {
                     sessions -> {
                         answers[0]++;
                         if (sessions.open() > 0) {
-                            held.add(node + " has " + sessions.open() + " open sessions");
+                            held.add(Violation.of(
+                                            ViolationKind.RESOURCE_LEAKED,
+                                            node + " has " + sessions.open() + " open sessions",
+                                            node)
+                                    .withCause("sessions"));
                         }
                     });
         });

@@ -8,6 +8,8 @@ import io.ringsim.spi.RangeStreamer;
 import io.ringsim.spi.RangeStreamer.SessionEnded;
 import io.ringsim.spi.RangeStreamer.SessionResult;
 import io.ringsim.verdict.CheckResult;
+import io.ringsim.verdict.Violation;
+import io.ringsim.verdict.ViolationKind;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -157,8 +159,8 @@ public final class StreamLedger {
         return CheckResult.of(ends.size(), contradictions(ends));
     }
 
-    private static List<String> contradictions(SortedMap<String, List<Entry>> ends) {
-        var violations = new ArrayList<String>();
+    private static List<Violation> contradictions(SortedMap<String, List<Entry>> ends) {
+        var violations = new ArrayList<Violation>();
         ends.forEach((session, both) -> {
             long sent =
                     both.stream().mapToLong(entry -> entry.result().bytesSent()).sum();
@@ -166,7 +168,10 @@ public final class StreamLedger {
                     .mapToLong(entry -> entry.result().bytesReceived())
                     .sum();
             if (sent != received) {
-                violations.add(session + ": " + sent + " bytes sent but " + received + " received");
+                violations.add(Violation.of(
+                        ViolationKind.STREAM_BYTES_DIFFER,
+                        session + ": " + sent + " bytes sent but " + received + " received",
+                        both.stream().map(Entry::node).toList()));
             }
         });
         return violations;

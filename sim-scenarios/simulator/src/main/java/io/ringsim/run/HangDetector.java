@@ -12,6 +12,8 @@ import io.ringsim.scenario.Expectation;
 import io.ringsim.scenario.Scenario;
 import io.ringsim.verdict.Check;
 import io.ringsim.verdict.CheckResult;
+import io.ringsim.verdict.Violation;
+import io.ringsim.verdict.ViolationKind;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
@@ -133,7 +135,9 @@ final class HangDetector {
         var step = operation.step().isEmpty() ? "it has reached no step" : operation.step();
         var message = name(requested) + " hangs (started at " + Amounts.timestamp(operation.started())
                 + ", no progress since " + Amounts.timestamp(since) + "): " + step;
-        invariants.reportAlways(Check.OPERATIONS_END, CheckResult.of(1, isExpected ? List.of() : List.of(message)));
+        var hang = Violation.of(ViolationKind.OPERATION_HUNG, message, operation.node())
+                .withSubject(requested.word());
+        invariants.reportAlways(Check.OPERATIONS_END, CheckResult.of(1, isExpected ? List.of() : List.of(hang)));
     }
 
     /** Reports the operations that have ended, and those that were still running when the run ended. */

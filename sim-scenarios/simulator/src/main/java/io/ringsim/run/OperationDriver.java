@@ -24,6 +24,8 @@ import io.ringsim.scenario.fault.Start;
 import io.ringsim.spi.NodeRecord;
 import io.ringsim.verdict.Check;
 import io.ringsim.verdict.CheckResult;
+import io.ringsim.verdict.Violation;
+import io.ringsim.verdict.ViolationKind;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
@@ -344,11 +346,14 @@ final class OperationDriver implements RingObserver {
                 || checker.isExpected(awaited.getOrDefault(requested.operation(), requested), outcome);
     }
 
-    private List<String> unexpected(RunLog.RequestedOperation requested, Outcome outcome) {
+    private List<Violation> unexpected(RunLog.RequestedOperation requested, Outcome outcome) {
         var ending = Expectation.Outcome.of(outcome);
-        return isExpected(requested, ending)
-                ? List.of()
-                : List.of(requested.word() + " " + requested.operation().node() + " " + ending.word() + ": "
-                        + outcome.reason());
+        if (isExpected(requested, ending)) {
+            return List.of();
+        }
+        var node = requested.operation().node();
+        var message = requested.word() + " " + node + " " + ending.word() + ": " + outcome.reason();
+        return List.of(Violation.of(ViolationKind.OPERATION_OUTCOME, message, node)
+                .withSubject(requested.word() + " " + ending.word()));
     }
 }

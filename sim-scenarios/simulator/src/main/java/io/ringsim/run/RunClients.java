@@ -13,8 +13,7 @@ import io.ringsim.scenario.Step;
 import io.ringsim.scenario.StepOrder;
 import io.ringsim.verdict.Check;
 import io.ringsim.verdict.CheckTally;
-import io.ringsim.verdict.Violation;
-import io.ringsim.workload.Anomaly;
+import io.ringsim.verdict.ViolationKind;
 import io.ringsim.workload.Clients;
 import io.ringsim.workload.ConsistencyLevelCheck;
 import io.ringsim.workload.RunningWorkload;
@@ -104,13 +103,13 @@ final class RunClients {
         }
         for (var anomaly :
                 clients.anomalies().subList(checked, clients.anomalies().size())) {
-            var tally = anomaly.kind() == Anomaly.Kind.NOT_LINEARIZABLE ? serial : reads;
+            var tally = anomaly.kind() == ViolationKind.NOT_LINEARIZABLE ? serial : reads;
             if (anomaly.isTolerated()) {
                 tally.tolerate(anomaly.message(), anomaly.toleranceReason());
             } else if (anomaly.isLoss() && mayLoseWrites) {
                 tally.tolerate(anomaly.message(), "the scenario expects acknowledged_writes_lost");
             } else {
-                tally.violation(new Violation(anomaly.message(), clients.locationOf(anomaly)));
+                tally.violation(anomaly.violation());
             }
         }
         succeeded = 0;

@@ -15,6 +15,8 @@ import io.ringsim.scenario.Expectation;
 import io.ringsim.storage.StoreNotOpened;
 import io.ringsim.verdict.Check;
 import io.ringsim.verdict.CheckResult;
+import io.ringsim.verdict.Violation;
+import io.ringsim.verdict.ViolationKind;
 import io.ringsim.workload.History;
 import io.ringsim.workload.RunningWorkload;
 import java.time.Duration;
@@ -117,19 +119,21 @@ final class RunVerdict {
             return Optional.of(abort(Check.NO_ACTOR_THROWS, rootCause(failure)));
         }
         return failure instanceof UnreadableDisk
-                ? Optional.of(abort(Check.FILES_ARE_READABLE, String.valueOf(failure.getMessage())))
+                ? Optional.of(abort(
+                        Check.FILES_ARE_READABLE,
+                        Violation.of(ViolationKind.FILE_UNREADABLE, String.valueOf(failure.getMessage()))))
                 : Optional.empty();
     }
 
     /** Abandons the simulation, whose nodes cannot be queried any more, and returns a result in which this check failed. */
-    private RunResult abort(Check check, String detail) {
-        invariants.report(check, CheckResult.of(1, List.of(detail)));
+    private RunResult abort(Check check, Violation violation) {
+        invariants.report(check, CheckResult.of(1, List.of(violation)));
         parts.checkClients();
         var earlyEnd = new EarlyEnd(EarlyEnd.Kind.CHECK_FAILED, "the simulation was abandoned");
         var checked = invariants.results(Optional.of(earlyEnd.reason()));
         var result = result(
                 RunResult.Verdict.FAILED,
-                check.title() + ": " + detail,
+                check.title() + ": " + violation.message(),
                 Optional.of(earlyEnd),
                 checked,
                 parts.checker.skipAll(earlyEnd.reason()),
@@ -177,7 +181,7 @@ final class RunVerdict {
      * Describes the exceptions of actors that no parent watches, such as those of client requests. A store that cannot
      * be opened is a modelled fault.
      */
-    private List<String> exceptions() {
+    private List<Violation> exceptions() {
         return ring.simulation().failures().stream()
                 .filter(failure -> !ring.hasHosts() || failure.actor().contains("/user")) // Akka restarts its own
                 .filter(failure -> Stream.iterate(failure.cause(), Objects::nonNull, Throwable::getCause)
@@ -188,11 +192,7 @@ final class RunVerdict {
     }
 
     /** Describes the root cause of an exception and its topmost RingSim stack frame. */
-    private static String rootCause(Throwable failure) {
-        var ofPlugin = PluginException.in(failure).map(Throwable::getMessage);
-        if (ofPlugin.isPresent()) {
-            return ofPlugin.get();
-        }
+    private static Violation rootCause(Throwable failure) {
         var cause = failure;
         for (var deeper = failure.getCause(); deeper != null; deeper = deeper.getCause()) {
             cause = deeper;
@@ -200,9 +200,14 @@ final class RunVerdict {
         var place = Stream.of(cause.getStackTrace())
                 .filter(frame -> frame.getClassName().startsWith("io.ringsim."))
                 .findFirst()
-                .map(frame -> " at " + frame.getFileName() + ":" + frame.getLineNumber())
+                .map(frame -> frame.getFileName() + ":" + frame.getLineNumber())
                 .orElse("");
-        return cause + place;
+        var message = PluginException.in(failure)
+                .map(Throwable::getMessage)
+                .orElse(cause + (place.isEmpty() ? "" : " at " + place));
+        return Violation.of(ViolationKind.EXCEPTION, message)
+                .withSubject(cause.getClass().getSimpleName())
+                .withCause(place);
     }
 
     private Optional<String> failureReason(List<RunResult.ExpectationRun> expectations) {

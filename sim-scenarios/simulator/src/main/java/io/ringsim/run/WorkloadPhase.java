@@ -9,6 +9,8 @@ import io.ringsim.history.EarlyEnd;
 import io.ringsim.ring.Token;
 import io.ringsim.verdict.Check;
 import io.ringsim.verdict.CheckResult;
+import io.ringsim.verdict.Violation;
+import io.ringsim.verdict.ViolationKind;
 import io.ringsim.workload.RunningWorkload;
 import io.ringsim.workload.Workload;
 import java.time.Duration;
@@ -92,7 +94,8 @@ final class WorkloadPhase {
                         workloadClients.history().attempts().size(),
                         workloadClients.isDone()
                                 ? workloadClients.unanswered()
-                                : List.of("the final reads did not finish")));
+                                : List.of(Violation.of(
+                                        ViolationKind.REQUEST_UNANSWERED, "the final reads did not finish"))));
         if (workloadClients.isDone()) {
             parts.availability().orElseThrow().checkFinalReads(workloadClients.history(), finishing);
         } else {

@@ -68,9 +68,9 @@ public record CheckResult(
         }
     }
 
-    /** Returns the result of a check that examined the given number of things, and whose violations are not about data. */
-    public static CheckResult of(long examined, List<String> violations) {
-        return new CheckResult(examined, violations.stream().map(Violation::of).toList(), List.of(), List.of(), "");
+    /** Returns the result of a check that examined the given number of things. */
+    public static CheckResult of(long examined, List<Violation> violations) {
+        return new CheckResult(examined, violations, List.of(), List.of(), "");
     }
 
     /** Returns the result of a check that applies to the run, but cannot judge it. */

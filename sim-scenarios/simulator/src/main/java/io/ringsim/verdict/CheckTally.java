@@ -19,10 +19,6 @@ public final class CheckTally {
         return this;
     }
 
-    public CheckTally violation(String message) {
-        return violation(Violation.of(message));
-    }
-
     public CheckTally violation(Violation violation) {
         violations.add(violation);
         return this;

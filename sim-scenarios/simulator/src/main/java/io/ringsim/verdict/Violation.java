@@ -1,21 +1,101 @@
 package io.ringsim.verdict;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
+import io.ringsim.ring.NodeId;
+import java.util.List;
 import java.util.Optional;
 
 /**
- * A violation of a check.
+ * A failure that a check, an expectation or a test found. Readers decide by the kind and the other fields; the message
+ * is only printed. Start with {@link #of}, and add the fields that apply. Immutable.
  *
- * @param message the text for reports, which includes the location
- * @param location the data that the violation is about; empty if it is not about data
+ * @param subject the name that completes the {@link #headline}, such as an operation or the class of an exception; empty
+ *     if the kind needs none. It must not depend on the seed, because a sweep groups failures by it.
+ * @param cause what else separates failures of one kind, such as the place of an exception; it must not depend on the
+ *     seed either, and may be empty
+ * @param nodes the nodes that the violation is about, the one at fault first
+ * @param requests first the request that went wrong, if there is one, and last the request that is contradicted
+ * @param keys the names of the keys that the violation is about
+ * @param epochs the metadata entries that the violation is about
+ * @param location the place of the data in the ring, if {@code ringsim explain} can show its history
+ * @param message the details for reports, which end with the location
  */
-public record Violation(String message, Optional<DataLocation> location) {
-    /** Returns a violation that is not about data. */
-    public static Violation of(String message) {
-        return new Violation(message, Optional.empty());
+@JsonInclude(JsonInclude.Include.NON_EMPTY)
+public record Violation(
+        ViolationKind kind,
+        @JsonSetter(nulls = Nulls.AS_EMPTY) String subject,
+        @JsonSetter(nulls = Nulls.AS_EMPTY) String cause,
+        @JsonSetter(nulls = Nulls.AS_EMPTY) List<NodeId> nodes,
+        @JsonSetter(nulls = Nulls.AS_EMPTY) List<RequestRef> requests,
+        @JsonSetter(nulls = Nulls.AS_EMPTY) List<String> keys,
+        @JsonSetter(nulls = Nulls.AS_EMPTY) List<Long> epochs,
+        Optional<DataLocation> location,
+        @JsonSetter(nulls = Nulls.AS_EMPTY) String message) {
+
+    public Violation {
+        nodes = List.copyOf(nodes);
+        requests = List.copyOf(requests);
+        keys = List.copyOf(keys);
+        epochs = List.copyOf(epochs);
     }
 
-    /** Returns a violation whose message is the problem followed by the location. */
-    public static Violation at(DataLocation location, String problem) {
-        return new Violation(problem + " " + location, Optional.of(location));
+    public static Violation of(ViolationKind kind, String message, NodeId... nodes) {
+        return of(kind, message, List.of(nodes));
+    }
+
+    public static Violation of(ViolationKind kind, String message, List<NodeId> nodes) {
+        return new Violation(kind, "", "", nodes, List.of(), List.of(), List.of(), Optional.empty(), message);
+    }
+
+    public Violation withKind(ViolationKind other) {
+        return new Violation(other, subject, cause, nodes, requests, keys, epochs, location, message);
+    }
+
+    public Violation withSubject(String name) {
+        return new Violation(kind, name, cause, nodes, requests, keys, epochs, location, message);
+    }
+
+    public Violation withCause(String name) {
+        return new Violation(kind, subject, name, nodes, requests, keys, epochs, location, message);
+    }
+
+    public Violation withRequests(List<RequestRef> named) {
+        return new Violation(kind, subject, cause, nodes, named, keys, epochs, location, message);
+    }
+
+    public Violation withKeys(List<String> names) {
+        return new Violation(kind, subject, cause, nodes, requests, names, epochs, location, message);
+    }
+
+    public Violation withEpochs(Long... entries) {
+        return new Violation(kind, subject, cause, nodes, requests, keys, List.of(entries), location, message);
+    }
+
+    public Violation withMessage(String text) {
+        return new Violation(kind, subject, cause, nodes, requests, keys, epochs, location, text);
+    }
+
+    /** Returns a copy whose message starts with the given text. */
+    public Violation prefixed(String context) {
+        return withMessage(context + message);
+    }
+
+    /** Returns a copy that is about the data at a location, and whose message ends with that location. */
+    public Violation at(DataLocation data) {
+        var key = data.key().stream().toList();
+        return new Violation(
+                kind, subject, cause, nodes, requests, key, epochs, Optional.of(data), message + " " + data);
+    }
+
+    /** Returns what happened, in the user's terms: {@code a deleted value returned}. */
+    public String headline() {
+        return kind.headline(subject);
+    }
+
+    @Override
+    public String toString() {
+        return message;
     }
 }

@@ -1,6 +1,7 @@
 package io.ringsim.workload;
 
 import io.ringsim.ring.NodeId;
+import io.ringsim.verdict.RequestRef;
 import java.time.Duration;
 import java.util.List;
 import org.apiguardian.api.API;
@@ -108,6 +109,12 @@ public record Attempt(
 
     Attempt ended(Duration now, Result newResult) {
         return new Attempt(client, request, coordinator, datacenter, known, began, now, newResult);
+    }
+
+    /** {@return the identity by which a violation names this attempt} */
+    @API(status = API.Status.INTERNAL)
+    public RequestRef ref() {
+        return new RequestRef(coordinator, began);
     }
 
     /** {@return the replicas that responded, or an empty list unless the attempt succeeded} */

@@ -1,11 +1,16 @@
 package io.ringsim.workload;
 
+import io.ringsim.verdict.RequestRef;
+import io.ringsim.verdict.Violation;
+import io.ringsim.verdict.ViolationKind;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,17 +23,17 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A write without a definite outcome may take effect at any later time, or never. Cassandra promises more: once the
  * coordinator has reported the timeout, the next serial request decides the write. [CASSANDRA-12126]
+ *
+ * <p>The message of a violation continues a description of the request that was checked.
  */
 final class CasRegister {
     /** The value of the register before the first write. */
     static final long EMPTY = 0;
 
-    /** A way in which a response contradicts the history so far. The message continues a description of the request. */
-    record Contradiction(Anomaly.Kind kind, String message) {}
-
     /** A serial read or a conditional write, from its start. */
     static final class Request {
         private final String name;
+        private final RequestRef ref;
 
         /** The position in the chain of the newest value that any response had shown at the start. */
         private final int floor;
@@ -48,8 +53,9 @@ final class CasRegister {
         /** The serial request that found the register unchanged after this write had timed out, if any. */
         private @Nullable Request decidedBy;
 
-        private Request(String name, int floor, List<Request> undecided, int ringChanges) {
+        private Request(String name, RequestRef ref, int floor, List<Request> undecided, int ringChanges) {
             this.name = name;
+            this.ref = ref;
             this.floor = floor;
             this.undecided = undecided;
             this.ringChanges = ringChanges;
@@ -59,7 +65,7 @@ final class CasRegister {
     /** The values that have taken effect, in order, with the request that first showed each. */
     private final List<Long> chain = new ArrayList<>(List.of(EMPTY));
 
-    private final List<String> shownBy = new ArrayList<>(List.of(""));
+    private final Map<Long, Request> shownBy = new TreeMap<>();
     private final Map<Long, Integer> positions = new TreeMap<>(Collections.singletonMap(EMPTY, 0));
     private final Map<Long, Request> writes = new TreeMap<>();
     private final List<Request> timedOut = new ArrayList<>();
@@ -70,8 +76,8 @@ final class CasRegister {
     }
 
     /** Records the start of a serial read. */
-    Request read(String name, int ringChanges) {
-        return new Request(name, chain.size() - 1, List.copyOf(timedOut), ringChanges);
+    Request read(String name, RequestRef ref, int ringChanges) {
+        return new Request(name, ref, chain.size() - 1, List.copyOf(timedOut), ringChanges);
     }
 
     /**
@@ -80,8 +86,8 @@ final class CasRegister {
      * @param expected a result of {@link #value}
      * @param value a value that no other write has, and not {@link #EMPTY}
      */
-    Request write(String name, long expected, long value, int ringChanges) {
-        var write = read(name, ringChanges);
+    Request write(String name, RequestRef ref, long expected, long value, int ringChanges) {
+        var write = read(name, ref, ringChanges);
         write.expected = expected;
         write.value = value;
         writes.put(value, write);
@@ -89,17 +95,17 @@ final class CasRegister {
     }
 
     /** Checks a write whose condition was met. */
-    Optional<Contradiction> applied(Request write, int ringChanges) {
-        return show(write, write.value, ringChanges).map(found -> after("was applied", found));
+    Optional<Violation> applied(Request write, int ringChanges) {
+        return show(write, write.value, ringChanges).map(found -> after(write, "was applied", found));
     }
 
     /** Checks a write whose condition was not met by the current value. */
-    Optional<Contradiction> notApplied(Request write, long current, int ringChanges) {
+    Optional<Violation> notApplied(Request write, long current, int ringChanges) {
         return exclude(write, "was not applied").or(() -> found(write, current, ringChanges));
     }
 
     /** Checks a write that failed before its coordinator had made a proposal. */
-    Optional<Contradiction> rejected(Request write) {
+    Optional<Violation> rejected(Request write) {
         return exclude(write, "was rejected");
     }
 
@@ -111,79 +117,90 @@ final class CasRegister {
     }
 
     /** Checks the value that a serial read, or the condition of a write, found. */
-    Optional<Contradiction> found(Request request, long value, int ringChanges) {
-        var contradiction = show(request, value, ringChanges).or(() -> stale(request, value));
+    Optional<Violation> found(Request request, long value, int ringChanges) {
+        var contradiction = show(request, value, ringChanges).or(() -> stale(request.floor, value));
         for (var write : request.undecided) {
             if (write.expected == value && write.decidedBy == null) {
                 write.decidedBy = request;
                 timedOut.remove(write);
             }
         }
-        return contradiction.map(found -> after("found " + text(value), found));
+        return contradiction.map(found -> after(request, "found " + text(value), found));
     }
 
     /** Checks the value on which all replicas agree, which must include every write that a response has shown. */
-    Optional<Contradiction> held(long value) {
-        return positions.containsKey(value)
-                ? stale(read("", 0), value).map(found -> after("found " + text(value), found))
-                : Optional.empty();
+    Optional<Violation> held(long value) {
+        return stale(chain.size() - 1, value).map(found -> found.prefixed("found " + text(value) + ", but "));
     }
 
-    private Optional<Contradiction> stale(Request request, long value) {
-        int position = positions.getOrDefault(value, request.floor);
-        return position >= request.floor
-                ? Optional.empty()
-                : violation("an earlier request (" + shownBy.get(request.floor) + ") had returned the later value "
-                        + chain.get(request.floor));
+    private Optional<Violation> stale(int floor, long value) {
+        if (positions.getOrDefault(value, floor) >= floor) {
+            return Optional.empty();
+        }
+        var earlier = firstToShow(chain.get(floor));
+        return violation(
+                "an earlier request (" + earlier.name + ") had returned the later value " + chain.get(floor), earlier);
     }
 
-    private Optional<Contradiction> exclude(Request write, String outcome) {
+    private Request firstToShow(long value) {
+        return Objects.requireNonNull(shownBy.get(value));
+    }
+
+    private Optional<Violation> exclude(Request write, String outcome) {
         write.excluded = outcome;
-        var position = positions.get(write.value);
-        return position == null
+        var reader = shownBy.get(write.value);
+        return reader == null
                 ? Optional.empty()
-                : violation("another request (" + shownBy.get(position) + ") found its value")
-                        .map(found -> after(outcome, found));
+                : violation("another request (" + reader.name + ") found its value", reader)
+                        .map(found -> after(write, outcome, found));
     }
 
     /**
      * Appends a value to the chain when a response first shows it. As in Cassandra, Paxos state is not streamed to new
      * replicas, so a timed-out write may be completed after a topology change even if a serial request had decided it.
      */
-    private Optional<Contradiction> show(Request request, long value, int ringChanges) {
+    private Optional<Violation> show(Request request, long value, int ringChanges) {
         if (positions.containsKey(value)) {
             return Optional.empty();
         }
         var write = writes.get(value);
         if (write == null) {
-            return Optional.of(new Contradiction(Anomaly.Kind.NOT_WRITTEN, "no client wrote that value"));
+            return Optional.of(Violation.of(ViolationKind.UNWRITTEN_VALUE_READ, "no client wrote that value"));
         }
         if (write.excluded != null) {
-            return violation("the write of that value (" + write.name + ") " + write.excluded);
+            return violation("the write of that value (" + write.name + ") " + write.excluded, write);
         }
         if (write.decidedBy != null && write.ringChanges == ringChanges) {
-            return violation("the write of that value (" + write.name + ") had timed out, and a later request ("
-                    + write.decidedBy.name + ") still found " + text(write.expected));
+            return violation(
+                    "the write of that value (" + write.name + ") had timed out, and a later request ("
+                            + write.decidedBy.name + ") still found " + text(write.expected),
+                    write,
+                    write.decidedBy);
         }
         if (write.expected != value(0)) {
             long other = chain.get(positions.getOrDefault(write.expected, 0) + 1);
-            return violation(value + " and " + other + " cannot both have replaced " + text(write.expected)
-                    + ", and another request (" + shownBy.get(positions.getOrDefault(other, 0)) + ") returned "
-                    + other);
+            return violation(
+                    value + " and " + other + " cannot both have replaced " + text(write.expected)
+                            + ", and another request (" + firstToShow(other).name + ") returned " + other,
+                    firstToShow(other));
         }
         positions.put(value, chain.size());
         chain.add(value);
-        shownBy.add(request.name);
+        shownBy.put(value, request);
         timedOut.clear();
         return Optional.empty();
     }
 
-    private static Optional<Contradiction> violation(String message) {
-        return Optional.of(new Contradiction(Anomaly.Kind.NOT_LINEARIZABLE, message));
+    private static Optional<Violation> violation(String message, Request... contradicted) {
+        var requests = Stream.of(contradicted).map(request -> request.ref).toList();
+        return Optional.of(Violation.of(ViolationKind.NOT_LINEARIZABLE, message).withRequests(requests));
     }
 
-    private static Contradiction after(String outcome, Contradiction reason) {
-        return new Contradiction(reason.kind(), outcome + ", but " + reason.message());
+    /** Adds the request that was checked, and its outcome, to the reason why that outcome is impossible. */
+    private static Violation after(Request checked, String outcome, Violation reason) {
+        var requests = new ArrayList<>(reason.requests());
+        requests.add(0, checked.ref);
+        return reason.prefixed(outcome + ", but ").withRequests(requests);
     }
 
     static String text(long value) {

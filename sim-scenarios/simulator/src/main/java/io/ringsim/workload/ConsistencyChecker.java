@@ -1,5 +1,8 @@
 package io.ringsim.workload;
 
+import io.ringsim.verdict.RequestRef;
+import io.ringsim.verdict.Violation;
+import io.ringsim.verdict.ViolationKind;
 import io.ringsim.workload.Attempt.Found;
 import io.ringsim.workload.Register.Contradiction;
 import io.ringsim.workload.Register.Floor;
@@ -12,6 +15,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * Records all attempts of a workload's clients, and finds reads that contradict earlier acknowledged writes or reads.
@@ -88,26 +92,33 @@ final class ConsistencyChecker {
                 .filter(replica -> disks.value(replica, request.key(), read.began()).stream()
                         .anyMatch(held -> register(read).isBehind(held, found.value())))
                 .findFirst()
-                .map(replica -> new Anomaly(
-                        Anomaly.Kind.NOT_REPAIRED,
-                        read.ended(),
-                        key,
-                        AnomalyMessages.unrepaired(read, found, key, replica),
-                        ""));
+                .map(replica -> Violation.of(
+                                ViolationKind.READ_NOT_REPAIRED,
+                                AnomalyMessages.unrepaired(read, found, key, replica),
+                                replica)
+                        .withRequests(requests(read, register(read).writeOf(found.value()))))
+                .map(violation -> new Anomaly(violation, read.ended(), key, ""));
+    }
+
+    private static List<RequestRef> requests(Attempt read, Optional<Attempt> contradicted) {
+        return Stream.concat(Stream.of(read), contradicted.stream())
+                .map(Attempt::ref)
+                .toList();
     }
 
     private Anomaly anomaly(Attempt read, Found found, Contradiction contradiction) {
         var key = keys.get(read.request().key());
+        var proof = Optional.ofNullable(contradiction.missing()).map(Guaranteed::proof);
+        var message = (readsLast ? "in the final read after the workload, " : "")
+                + AnomalyMessages.of(read, found, key, contradiction);
+        var violation = Violation.of(contradiction.kind(), message, found.replicas())
+                .withRequests(requests(read, proof.or(() -> Optional.ofNullable(contradiction.source()))));
         return new Anomaly(
-                contradiction.kind(),
+                violation,
                 read.ended(),
                 key,
-                (readsLast ? "in the final read after the workload, " : "")
-                        + AnomalyMessages.of(read, found, key, contradiction),
                 contradiction.toleranceReason(),
-                Optional.ofNullable(contradiction.missing())
-                        .map(Guaranteed::proof)
-                        .filter(proof -> proof.request() instanceof Write));
+                proof.filter(attempt -> attempt.request() instanceof Write));
     }
 
     /** Records that the workload has ended, so that all further reads are final reads. */

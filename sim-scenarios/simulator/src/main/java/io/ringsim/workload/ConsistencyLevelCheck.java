@@ -8,6 +8,8 @@ import io.ringsim.ring.NodeId;
 import io.ringsim.ring.ReplicationStrategy;
 import io.ringsim.ring.RingView;
 import io.ringsim.ring.TokenRing;
+import io.ringsim.verdict.Violation;
+import io.ringsim.verdict.ViolationKind;
 import io.ringsim.workload.Attempt.Acknowledged;
 import io.ringsim.workload.Attempt.Found;
 import java.util.HashMap;
@@ -75,7 +77,9 @@ public final class ConsistencyLevelCheck {
             if (attempt.replicas().stream().filter(replicas::contains).count() < required) {
                 var name = Clients.name(key);
                 var sentence = AnomalyMessages.tooFew(attempt, name, replicas, required, afterwards);
-                return Optional.of(new Anomaly(Anomaly.Kind.TOO_FEW, attempt.ended(), name, sentence, ""));
+                var violation = Violation.of(ViolationKind.TOO_FEW_REPLICAS, sentence, attempt.coordinator())
+                        .withRequests(List.of(attempt.ref()));
+                return Optional.of(new Anomaly(violation, attempt.ended(), name, ""));
             }
         }
         return Optional.empty();

@@ -1,6 +1,8 @@
 package io.ringsim.workload;
 
 import io.ringsim.data.Row;
+import io.ringsim.verdict.Violation;
+import io.ringsim.verdict.ViolationKind;
 import java.util.List;
 import java.util.Optional;
 
@@ -34,7 +36,7 @@ final class CounterModel {
     }
 
     /** Continues from the value that the replicas hold, and returns the violation if they lack an increment. */
-    Optional<String> resume(long count) {
+    Optional<Violation> resume(long count) {
         var violation = foundCount(count, counted);
         counted = Math.min(counted, count);
         return violation;
@@ -43,12 +45,16 @@ final class CounterModel {
     /**
      * Checks a counter read against the increments acknowledged before the read and the increments requested so far.
      */
-    Optional<String> foundCount(long number, long acknowledged) {
+    Optional<Violation> foundCount(long number, long acknowledged) {
         if (number < acknowledged) {
-            return Optional.of("found " + number + ", but " + acknowledged + " increments had been acknowledged");
+            return Optional.of(Violation.of(
+                    ViolationKind.INCREMENT_MISSED,
+                    "found " + number + ", but " + acknowledged + " increments had been acknowledged"));
         }
         return number > requested
-                ? Optional.of("found " + number + ", but clients had requested only " + requested + " increments")
+                ? Optional.of(Violation.of(
+                        ViolationKind.INCREMENT_REPEATED,
+                        "found " + number + ", but clients had requested only " + requested + " increments"))
                 : Optional.empty();
     }
 }

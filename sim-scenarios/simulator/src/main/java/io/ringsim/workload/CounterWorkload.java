@@ -14,6 +14,7 @@ import io.ringsim.node.ClientCommand;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Partitioner;
 import io.ringsim.runtime.Randomness;
+import io.ringsim.verdict.RequestRef;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -80,11 +81,12 @@ final class CounterWorkload implements SideWorkload {
         var level = SideWorkload.levelOf(type);
         var name = "counter client " + client + ", at " + level + " through " + coordinator + " at "
                 + Amounts.timestamp(now);
+        var request = new RequestRef(coordinator, now);
         return switch (type) {
-            case CONDITIONAL -> register.write(name);
-            case SERIAL_READ -> register.read(name);
+            case CONDITIONAL -> register.write(name, request);
+            case SERIAL_READ -> register.read(name, request);
             case COUNTER -> count(level);
-            default -> readCounter(name, level);
+            default -> readCounter(name, request, level);
         };
     }
 
@@ -101,7 +103,7 @@ final class CounterWorkload implements SideWorkload {
         });
     }
 
-    private Ask readCounter(String name, ConsistencyLevel level) {
+    private Ask readCounter(String name, RequestRef request, ConsistencyLevel level) {
         int resumesBefore = resumes;
         long acknowledged = counter.counted();
         var query = PartitionQuery.named(workload.table(), key, List.of(COUNTER));
@@ -109,21 +111,20 @@ final class CounterWorkload implements SideWorkload {
                 replyTo -> new ClientCommand.Read(query, level, replyTo),
                 found -> counter.foundCount(sum(((ReadOutcome.Found) found).partition()), acknowledged)
                         .filter(any -> resumes == resumesBefore)
-                        .<Step>map(violation -> new Violation(Anomaly.Kind.LOST, key, name + ", " + violation))
+                        .<Step>map(violation -> new Inconsistent(
+                                key, violation.prefixed(name + ", ").withRequests(List.of(request))))
                         .orElse(Consistent.INSTANCE));
     }
 
     @Override
-    public Optional<Violation> resume(Partition held, Duration now) {
+    public Optional<Inconsistent> resume(Partition held, Duration now) {
         if (!held.key().equals(key)) {
             return Optional.empty();
         }
         resumes++;
         var name = "an inspection of the replicas of " + Clients.name(key) + " at " + Amounts.timestamp(now) + " ";
-        var lostCount = counter.resume(sum(held)).map(lost -> new Violation(Anomaly.Kind.LOST, key, name + lost));
-        return register.resume(held)
-                .map(lost -> new Violation(lost.kind(), key, name + lost.message()))
-                .or(() -> lostCount);
+        var lostCount = counter.resume(sum(held));
+        return register.resume(held).or(() -> lostCount).map(lost -> new Inconsistent(key, lost.prefixed(name)));
     }
 
     /** Returns the sum of the counter's shards. */

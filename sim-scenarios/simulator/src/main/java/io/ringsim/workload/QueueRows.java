@@ -1,9 +1,15 @@
 package io.ringsim.workload;
 
+import io.ringsim.verdict.RequestRef;
+import io.ringsim.verdict.Violation;
+import io.ringsim.verdict.ViolationKind;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * The model of a queue partition, kept by its only client. Rows are numbered from 1, and each is inserted once and
@@ -12,11 +18,15 @@ import java.util.TreeSet;
 final class QueueRows {
     private final NavigableSet<Long> present = new TreeSet<>();
     private final NavigableSet<Long> taken = new TreeSet<>();
+    /** The last insertion or deletion of each row. */
+    private final Map<Long, RequestRef> writes = new TreeMap<>();
+
     private long last;
 
     /** Returns the number of the next row to insert. Until {@link #wasPut}, a read may or may not return the row. */
-    long put() {
-        return ++last;
+    long put(RequestRef write) {
+        writes.put(++last, write);
+        return last;
     }
 
     void wasPut(long row) {
@@ -27,9 +37,10 @@ final class QueueRows {
      * Returns the oldest acknowledged row, which is about to be deleted. Until {@link #wasTaken}, a read may or may not
      * return the row.
      */
-    long take() {
+    long take(RequestRef write) {
         long row = present.first();
         present.remove(row);
+        writes.put(row, write);
         return row;
     }
 
@@ -41,13 +52,6 @@ final class QueueRows {
     int size() {
         return present.size();
     }
-
-    /**
-     * A read result that contradicts the model.
-     *
-     * @param message a description of the result and of the contradicted write
-     */
-    record Violation(Anomaly.Kind kind, String message) {}
 
     /** Continues from the rows that the replicas hold, and returns the violation if they lack a write. */
     Optional<Violation> resume(List<Long> rows) {
@@ -63,19 +67,27 @@ final class QueueRows {
         for (long row : rows) {
             if (row < 1 || row > last || !seen.add(row)) {
                 return violation(
-                        Anomaly.Kind.NOT_WRITTEN, rows, "row " + row + " was returned more often than it was inserted");
+                        ViolationKind.UNWRITTEN_VALUE_READ,
+                        rows,
+                        row,
+                        "row " + row + " was returned more often than it was inserted");
             } else if (taken.contains(row)) {
-                return violation(Anomaly.Kind.CAME_BACK, rows, "the deletion of row " + row + " had been acknowledged");
+                return violation(
+                        ViolationKind.DELETED_VALUE_RETURNED,
+                        rows,
+                        row,
+                        "the deletion of row " + row + " had been acknowledged");
             }
         }
         return present.stream()
                 .filter(row -> !seen.contains(row))
                 .findFirst()
-                .flatMap(row ->
-                        violation(Anomaly.Kind.LOST, rows, "the write of row " + row + " had been acknowledged"));
+                .flatMap(row -> violation(
+                        ViolationKind.STALE_READ, rows, row, "the write of row " + row + " had been acknowledged"));
     }
 
-    private static Optional<Violation> violation(Anomaly.Kind kind, List<Long> rows, String reason) {
-        return Optional.of(new Violation(kind, "found rows " + rows + ", but " + reason));
+    private Optional<Violation> violation(ViolationKind kind, List<Long> rows, long row, String reason) {
+        return Optional.of(Violation.of(kind, "found rows " + rows + ", but " + reason)
+                .withRequests(Stream.ofNullable(writes.get(row)).toList()));
     }
 }

@@ -20,6 +20,7 @@ import io.ringsim.ring.Partitioner;
 import io.ringsim.ring.TokenRange;
 import io.ringsim.runtime.Clock;
 import io.ringsim.runtime.Randomness;
+import io.ringsim.verdict.RequestRef;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -102,29 +103,28 @@ final class QueueWorkload implements SideWorkload {
     @Override
     public Ask next(RequestType type, Key partition, int client, NodeId through, Duration now) {
         var queue = queueOf(partition).orElseThrow();
-        return type.isRead() ? read(queue, through, now) : write(queue);
+        return type.isRead() ? read(queue, through, now) : write(queue, new RequestRef(through, now));
     }
 
     @Override
-    public Optional<Violation> resume(Partition held, Duration now) {
+    public Optional<Inconsistent> resume(Partition held, Duration now) {
         return queueOf(held.key())
                 .flatMap(queue -> queue.rows().resume(numbers(held)))
-                .map(violation -> new Violation(
-                        violation.kind(),
+                .map(violation -> new Inconsistent(
                         held.key(),
-                        "an inspection of the replicas of " + Clients.name(held.key()) + " at " + Amounts.timestamp(now)
-                                + " " + violation.message()));
+                        violation.prefixed("an inspection of the replicas of " + Clients.name(held.key()) + " at "
+                                + Amounts.timestamp(now) + " ")));
     }
 
     private Optional<Queue> queueOf(Key key) {
         return queues.stream().filter(queue -> queue.key().equals(key)).findFirst();
     }
 
-    private Ask write(Queue queue) {
+    private Ask write(Queue queue, RequestRef request) {
         timestamp = Math.max(timestamp + 1, ChronoUnit.MICROS.between(Instant.EPOCH, clock.instant()));
         var rows = queue.rows();
         boolean isPut = random.nextInt(2 * LENGTH) >= rows.size();
-        long number = isPut ? rows.put() : rows.take();
+        long number = isPut ? rows.put(request) : rows.take(request);
         var row = isPut
                 ? Row.of(name(number), Cell.live(COLUMN, timestamp, Bytes.ofLong(number)))
                 : Row.deleted(name(number), new Deletion(timestamp, nowSeconds()));
@@ -181,21 +181,15 @@ final class QueueWorkload implements SideWorkload {
 
     private static Step check(Reading reading) {
         var key = reading.queue().key();
-        return reading.queue()
-                .rows()
-                .read(reading.rows())
-                .<Step>map(violation -> new Violation(
-                        violation.kind(),
-                        key,
-                        String.format(
-                                Locale.ROOT,
-                                "a client read %s %s, at QUORUM through %s at %s, and %s",
-                                Clients.name(key),
-                                reading.description(),
-                                reading.through(),
-                                Amounts.timestamp(reading.began()),
-                                violation.message())))
-                .orElse(Consistent.INSTANCE);
+        var violation = reading.queue().rows().read(reading.rows());
+        if (violation.isEmpty()) {
+            return Consistent.INSTANCE;
+        }
+        var requests = new ArrayList<>(violation.get().requests());
+        requests.add(0, new RequestRef(reading.through(), reading.began()));
+        var context = "a client read " + Clients.name(key) + " " + reading.description() + ", at QUORUM through "
+                + reading.through() + " at " + Amounts.timestamp(reading.began()) + ", and ";
+        return new Inconsistent(key, violation.get().prefixed(context).withRequests(requests));
     }
 
     private List<Long> numbers(Partition partition) {

@@ -1,5 +1,6 @@
 package io.ringsim.workload;
 
+import io.ringsim.verdict.ViolationKind;
 import io.ringsim.workload.Attempt.Acknowledged;
 import io.ringsim.workload.Attempt.ClientTimeout;
 import io.ringsim.workload.Attempt.Found;
@@ -81,7 +82,7 @@ final class Register {
      * @param missing the version that the read should have seen
      */
     record Contradiction(
-            Anomaly.Kind kind,
+            ViolationKind kind,
             @Nullable Attempt source,
             @Nullable Guaranteed missing,
             String toleranceReason) {}
@@ -206,10 +207,10 @@ final class Register {
     Optional<Contradiction> read(Attempt read, Found found, Floor floor, List<Loss> losses) {
         var source = written.get(found.value());
         if (source == null && found.value() != Found.NOTHING) {
-            return Optional.of(new Contradiction(Anomaly.Kind.NOT_WRITTEN, null, null, ""));
+            return Optional.of(new Contradiction(ViolationKind.UNWRITTEN_VALUE_READ, null, null, ""));
         }
         if (source != null && !source.mayBeRead()) {
-            return Optional.of(new Contradiction(Anomaly.Kind.NOT_SENT, source.attempt, null, ""));
+            return Optional.of(new Contradiction(ViolationKind.REJECTED_WRITE_READ, source.attempt, null, ""));
         }
         var seen = source == null ? null : source.version;
         if (seen != null) {
@@ -221,10 +222,15 @@ final class Register {
             return Optional.empty();
         }
         return Optional.of(new Contradiction(
-                missing.version().isDeletion() ? Anomaly.Kind.CAME_BACK : Anomaly.Kind.LOST,
+                missing.version().isDeletion() ? ViolationKind.DELETED_VALUE_RETURNED : ViolationKind.STALE_READ,
                 source == null ? null : source.attempt,
                 missing,
                 isFirm ? "" : missing.toleranceReason()));
+    }
+
+    /** Returns the write of a value, if there is one. */
+    Optional<Attempt> writeOf(long value) {
+        return Optional.ofNullable(written.get(value)).map(source -> source.attempt);
     }
 
     /** Returns whether the value that a replica holds is older than the value that a read found. */

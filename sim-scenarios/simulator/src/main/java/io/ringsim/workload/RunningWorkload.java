@@ -11,15 +11,13 @@ import io.ringsim.host.HostSettings.Tuning;
 import io.ringsim.node.Node;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.TokenRing;
-import io.ringsim.verdict.DataLocation;
 import io.ringsim.verdict.Violation;
+import io.ringsim.verdict.ViolationKind;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -44,7 +42,6 @@ public final class RunningWorkload {
     private final NodeTimelines timelines;
     private RequestObserver observer = RequestObserver.NONE;
     private final List<Anomaly> anomalies = new ArrayList<>();
-    private final Map<Anomaly, DataLocation> locations = new HashMap<>();
     private Consumer<Clients.Event> listener = event -> {};
     private final SortedMap<NodeId, List<Gap>> gaps = new TreeMap<>();
     private final List<PowerLoss> powerLosses = new ArrayList<>();
@@ -158,28 +155,17 @@ public final class RunningWorkload {
         return anomalies.stream().filter(Anomaly::isLoss).count();
     }
 
-    /** {@return the location of the key of one of the {@link #anomalies}} */
-    @API(status = API.Status.INTERNAL)
-    public Optional<DataLocation> locationOf(Anomaly anomaly) {
-        return Optional.ofNullable(locations.get(anomaly));
-    }
-
-    /** Records the location of an anomaly, and returns the anomaly with the location in its message. */
-    Anomaly locate(Anomaly anomaly, DataLocation location) {
-        var message = Violation.at(location, anomaly.message()).message();
-        var located = new Anomaly(
-                anomaly.kind(), anomaly.at(), anomaly.key(), message, anomaly.toleranceReason(), anomaly.missed());
-        locations.put(located, location);
-        return located;
-    }
-
-    /** {@return one message for each request that got no response although its coordinator was running throughout} */
-    public List<String> unanswered() {
+    /** {@return one violation for each request that got no response although its coordinator was running throughout} */
+    public List<Violation> unanswered() {
         return history().attempts().stream()
                 .filter(attempt -> attempt.result() == Attempt.ClientTimeout.INSTANCE && !overlapsGap(attempt))
                 .filter(attempt -> attempt.ended().minus(attempt.began()).compareTo(longestTimeout(attempt)) > 0)
-                .map(attempt -> attempt.coordinator() + " never responded to the request that client "
-                        + attempt.client() + " sent at " + Amounts.timestamp(attempt.began()))
+                .map(attempt -> Violation.of(
+                                ViolationKind.REQUEST_UNANSWERED,
+                                attempt.coordinator() + " never responded to the request that client "
+                                        + attempt.client() + " sent at " + Amounts.timestamp(attempt.began()),
+                                attempt.coordinator())
+                        .withRequests(List.of(attempt.ref())))
                 .toList();
     }
 

@@ -12,10 +12,12 @@ import io.ringsim.data.PartitionQuery;
 import io.ringsim.data.TableId;
 import io.ringsim.node.ClientCommand;
 import io.ringsim.runtime.Randomness;
+import io.ringsim.verdict.RequestRef;
+import io.ringsim.verdict.Violation;
 import io.ringsim.workload.SideWorkload.Ask;
 import io.ringsim.workload.SideWorkload.Consistent;
+import io.ringsim.workload.SideWorkload.Inconsistent;
 import io.ringsim.workload.SideWorkload.Step;
-import io.ringsim.workload.SideWorkload.Violation;
 import java.util.IntSummaryStatistics;
 import java.util.List;
 import java.util.Optional;
@@ -47,10 +49,10 @@ final class SerialWorkload {
     }
 
     /** Returns a serial read. The name describes the client, the coordinator and the time. */
-    Ask read(String name) {
+    Ask read(String name, RequestRef request) {
         int ownRow = row;
         var query = query();
-        var read = register.read(name, ringChanges().getMin());
+        var read = register.read(name, request, ringChanges().getMin());
         return new Ask(
                 replyTo -> new ClientCommand.Read(query, ConsistencyLevel.SERIAL, replyTo),
                 outcome -> check(
@@ -63,14 +65,15 @@ final class SerialWorkload {
     }
 
     /** Returns a conditional write. The name describes the client, the coordinator and the time. */
-    Ask write(String name) {
+    Ask write(String name, RequestRef request) {
         int ownRow = row;
         var query = query();
 
         long expected = register.value(random.withProbability(OUTDATED) ? 1 : 0);
         long next = ++writes;
         var described = name + ", writing " + next + " in place of " + CasRegister.text(expected);
-        var write = register.write(described, expected, next, ringChanges().getMin());
+        var write =
+                register.write(described, request, expected, next, ringChanges().getMin());
         var update = new CompareAndSet(table, key, clustering(), expected, next);
         return new Ask(
                 replyTo -> new ClientCommand.WriteIf(
@@ -80,7 +83,7 @@ final class SerialWorkload {
     }
 
     /** A coordinator reports every failure except a write timeout before it has proposed. */
-    private Optional<CasRegister.Contradiction> onOutcome(CasRegister.Request write, RequestListener.Outcome outcome) {
+    private Optional<Violation> onOutcome(CasRegister.Request write, RequestListener.Outcome outcome) {
         if (outcome instanceof Decided decided) {
             int changes = ringChanges().getMax();
             return decided.applied()
@@ -96,20 +99,17 @@ final class SerialWorkload {
                 : register.rejected(write);
     }
 
-    private Step check(int ownRow, String name, Supplier<Optional<CasRegister.Contradiction>> check) {
-        var contradiction = ownRow == row ? check.get() : Optional.<CasRegister.Contradiction>empty();
+    private Step check(int ownRow, String name, Supplier<Optional<Violation>> check) {
+        var contradiction = ownRow == row ? check.get() : Optional.<Violation>empty();
         if (contradiction.isEmpty()) {
             return Consistent.INSTANCE;
         }
         startNewRow();
-        return new Violation(
-                contradiction.get().kind(),
-                key,
-                name + ", " + contradiction.get().message());
+        return new Inconsistent(key, contradiction.get().prefixed(name + ", "));
     }
 
     /** Starts a new history after the replicas may have lost writes, and returns what their data lacks. */
-    Optional<CasRegister.Contradiction> resume(Partition held) {
+    Optional<Violation> resume(Partition held) {
         var contradiction = register.held(value(held));
         startNewRow();
         return contradiction;

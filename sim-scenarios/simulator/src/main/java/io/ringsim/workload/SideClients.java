@@ -12,6 +12,7 @@ import io.ringsim.data.Key;
 import io.ringsim.ring.NodeId;
 import io.ringsim.runtime.Clock;
 import io.ringsim.runtime.Randomness;
+import io.ringsim.verdict.ViolationKind;
 import io.ringsim.workload.ClientSession.Route;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -162,14 +163,15 @@ final class SideClients extends AbstractBehavior<SideClients.Command> {
         for (var key : tolerated.exemptKeys()) {
             setup.agreed().apply(key).ifPresent(held -> {
                 var exemption = tolerated.end(key, now());
-                work.resume(held, now()).ifPresent(violation -> report(violation, exemption.reason(violation.kind())));
+                work.resume(held, now())
+                        .ifPresent(found ->
+                                report(found, exemption.reason(found.violation().kind())));
             });
         }
     }
 
-    private void report(SideWorkload.Violation violation, String toleranceReason) {
-        var anomaly = new Anomaly(
-                violation.kind(), now(), Clients.name(violation.key()), violation.sentence(), toleranceReason);
+    private void report(SideWorkload.Inconsistent found, String toleranceReason) {
+        var anomaly = new Anomaly(found.violation(), now(), Clients.name(found.key()), toleranceReason);
         setup.watcher().tell(new Clients.AnomalyDetected(anomaly));
     }
 
@@ -196,18 +198,15 @@ final class SideClients extends AbstractBehavior<SideClients.Command> {
         }
         boolean isSuccess = answered.outcome().result() == RequestListener.Result.OK;
         var step = (isSuccess ? request.ask().then() : request.ask().onFailure()).apply(answered.outcome());
-        if (step instanceof SideWorkload.Violation violation) {
+        if (step instanceof SideWorkload.Inconsistent found) {
             var began = request.active().began();
-            boolean isInvented = violation.kind() == Anomaly.Kind.NOT_WRITTEN;
+            var kind = found.violation().kind();
+            boolean isInvented = kind == ViolationKind.UNWRITTEN_VALUE_READ;
             report(
-                    violation,
+                    found,
                     isInvented
                             ? ""
-                            : tolerated.of(
-                                    violation.key(),
-                                    violation.kind(),
-                                    request.route().coordinator(),
-                                    began));
+                            : tolerated.of(found.key(), kind, request.route().coordinator(), began));
         }
         close(request, Optional.of(answered.outcome()));
         return step instanceof SideWorkload.Ask nextPage

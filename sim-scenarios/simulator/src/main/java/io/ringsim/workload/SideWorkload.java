@@ -7,6 +7,7 @@ import io.ringsim.data.Key;
 import io.ringsim.data.Partition;
 import io.ringsim.node.Node;
 import io.ringsim.ring.NodeId;
+import io.ringsim.verdict.Violation;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Function;
@@ -46,7 +47,7 @@ interface SideWorkload {
      *
      * @return the violation, if the data contradicts an acknowledged write
      */
-    Optional<Violation> resume(Partition held, Duration now);
+    Optional<Inconsistent> resume(Partition held, Duration now);
 
     /** Sends a request, and returns the callback of its observer. */
     @FunctionalInterface
@@ -94,7 +95,7 @@ interface SideWorkload {
     }
 
     /** The responses contradict an earlier acknowledged request. */
-    record Violation(Anomaly.Kind kind, Key key, String sentence) implements Step {}
+    record Inconsistent(Key key, Violation violation) implements Step {}
 
     /** The responses are consistent. */
     enum Consistent implements Step {

@@ -18,7 +18,7 @@ import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Partitioner;
 import io.ringsim.runtime.Randomness;
 import io.ringsim.scenario.Step;
-import io.ringsim.verdict.Violation;
+import io.ringsim.verdict.RequestRef;
 import io.ringsim.workload.TableModel.ResultRow;
 import io.ringsim.workload.TableModel.Write;
 import java.time.Duration;
@@ -134,26 +134,26 @@ final class StatementWorkload implements SideWorkload {
 
     @Override
     public Ask next(RequestType type, Key key, int client, NodeId coordinator, Duration now) {
-        var context = ", at QUORUM through " + coordinator + " at " + Amounts.timestamp(now);
+        var origin = new RequestRef(coordinator, now);
         return switch (type) {
             case SCHEMA -> changeSchema();
             case COUNTER -> count();
             case WRITE -> write(statements.write(key, now));
             case BATCH -> batch(List.of(statements.write(key, now), statements.write(nextKey(), now)));
-            case SCAN -> new Reading(statements.scan(keys), SCAN, context).page(Optional.empty());
+            case SCAN -> new Reading(statements.scan(keys), SCAN, origin).page(Optional.empty());
             default ->
                 random.withProbability(COUNTER_READS)
-                        ? readCounter(context)
-                        : new Reading(statements.read(key), READ, context).page(Optional.empty());
+                        ? readCounter(origin)
+                        : new Reading(statements.read(key), READ, origin).page(Optional.empty());
         };
     }
 
     @Override
-    public Optional<Violation> resume(Partition held, Duration now) {
+    public Optional<Inconsistent> resume(Partition held, Duration now) {
         if (held.key().equals(counterKey)) {
             var name = "an inspection of the replicas at " + Amounts.timestamp(now) + " ";
             return counter.resume(CounterModel.sum(held.rows()))
-                    .map(lost -> new Violation(Anomaly.Kind.LOST, counterKey, name + lost));
+                    .map(lost -> new Inconsistent(counterKey, lost.prefixed(name)));
         }
         model.resume(held);
         return Optional.empty();
@@ -204,13 +204,19 @@ final class StatementWorkload implements SideWorkload {
         return ask(request(cql, COUNTER, counters, List.of(counterKey)), counter::hasCounted);
     }
 
-    private Ask readCounter(String context) {
+    private static String describe(RequestRef read) {
+        return ", at QUORUM through " + read.coordinator() + " at " + Amounts.timestamp(read.sent());
+    }
+
+    private Ask readCounter(RequestRef origin) {
         var cql = "SELECT total FROM " + quoted(counters) + " WHERE key = " + literal(counterKey);
         return query(request(cql, READ, counters, List.of(counterKey)), page -> {
             long total = page.rows().isEmpty() ? 0 : page.rows().get(0).get(0).longAt(0);
             return counter.foundCount(total, counter.counted())
-                    .<Step>map(found ->
-                            new Violation(Anomaly.Kind.LOST, counterKey, "a counter read" + context + ", " + found))
+                    .<Step>map(found -> new Inconsistent(
+                            counterKey,
+                            found.prefixed("a counter read" + describe(origin) + ", ")
+                                    .withRequests(List.of(origin))))
                     .orElse(Consistent.INSTANCE);
         });
     }
@@ -219,15 +225,15 @@ final class StatementWorkload implements SideWorkload {
     private final class Reading {
         private final RandomStatements.Select select;
         private final RequestType type;
-        private final String context;
+        private final RequestRef origin;
         private final int pageSize = random.nextBoolean() ? 2 : statements.limit();
         private final Duration began = clock.get();
         private final List<ResultRow> found = new ArrayList<>();
 
-        Reading(RandomStatements.Select select, RequestType type, String context) {
+        Reading(RandomStatements.Select select, RequestType type, RequestRef origin) {
             this.select = select;
             this.type = type;
-            this.context = context;
+            this.origin = origin;
         }
 
         Ask page(Optional<Bytes> state) {
@@ -241,12 +247,14 @@ final class StatementWorkload implements SideWorkload {
 
         private Step check() {
             return model.check(select.query(), found, began, clock.get())
-                    .<Step>map(problem -> new Violation(
-                            problem.kind(),
+                    .<Step>map(problem -> new Inconsistent(
                             problem.key(),
-                            "a query" + context + " returned a wrong result (" + select.cql()
-                                    + (pageSize == Integer.MAX_VALUE ? "" : ", in pages of " + pageSize) + ": rows "
-                                    + found + "): " + problem.sentence()))
+                            problem.violation()
+                                    .prefixed("a query" + describe(origin) + " returned a wrong result (" + select.cql()
+                                            + (pageSize == Integer.MAX_VALUE ? "" : ", in pages of " + pageSize)
+                                            + ": rows "
+                                            + found + "): ")
+                                    .withRequests(List.of(origin))))
                     .orElse(Consistent.INSTANCE);
         }
     }

@@ -3,7 +3,9 @@ package io.ringsim.workload;
 import io.ringsim.data.Amounts;
 import io.ringsim.data.Key;
 import io.ringsim.data.Partition;
-import io.ringsim.workload.SideWorkload.Violation;
+import io.ringsim.verdict.Violation;
+import io.ringsim.verdict.ViolationKind;
+import io.ringsim.workload.SideWorkload.Inconsistent;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Comparator;
@@ -135,7 +137,7 @@ final class TableModel {
     }
 
     /** Returns the first contradiction in all pages of a query that ran between the given times. */
-    Optional<Violation> check(Query query, List<ResultRow> rows, Duration began, Duration ended) {
+    Optional<Inconsistent> check(Query query, List<ResultRow> rows, Duration began, Duration ended) {
         var read = new Read(query, began, ended);
         var unchecked = new ArrayDeque<>(rows);
         for (var key : query.keys()) {
@@ -157,9 +159,8 @@ final class TableModel {
         }
         return unchecked.stream()
                 .findFirst()
-                .map(row -> new Violation(
-                        Anomaly.Kind.NOT_WRITTEN,
-                        row.key(),
+                .map(row -> unwritten(
+                        row,
                         "row " + row + " is repeated, out of order, or outside the query's restrictions and limits"));
     }
 
@@ -175,34 +176,33 @@ final class TableModel {
             this.ended = ended;
         }
 
-        Optional<Violation> checkRow(ResultRow row) {
+        Optional<Inconsistent> checkRow(ResultRow row) {
             for (var column : row.id() == STATIC_ROW ? List.of(Column.OWNER) : Column.SELECTED) {
                 var cell = new Cell(row.key(), row.id(), column);
                 int value = row.get(column);
                 if (!possible(cell).contains(value)) {
-                    var kind = value == NULL ? Anomaly.Kind.LOST : Anomaly.Kind.CAME_BACK;
+                    var kind = isCertain(cell, NULL) ? ViolationKind.DELETED_VALUE_RETURNED : ViolationKind.STALE_READ;
                     return violation(kind, "row " + row + " has " + column + " = " + text(value), cell);
                 }
             }
             if (query.filter()
                     .filter(filter -> row.get(filter.column()) != filter.value())
                     .isPresent()) {
-                return Optional.of(
-                        new Violation(Anomaly.Kind.NOT_WRITTEN, row.key(), "row " + row + " does not match"));
+                return Optional.of(unwritten(row, "row " + row + " does not match"));
             }
             var cells = cells(row.key(), row.id());
             return cells.stream().allMatch(cell -> isCertain(cell, NULL))
-                    ? violation(Anomaly.Kind.CAME_BACK, "row " + row + " exists", cells.get(0))
+                    ? violation(ViolationKind.DELETED_VALUE_RETURNED, "row " + row + " exists", cells.get(0))
                     : Optional.empty();
         }
 
-        Optional<Violation> checkAbsent(Key key, int id) {
+        Optional<Inconsistent> checkAbsent(Key key, int id) {
             var live = cells(key, id).stream()
                     .filter(cell -> !possible(cell).contains(NULL))
                     .findFirst();
             var proof = live.flatMap(any -> query.filter().isEmpty() ? live : matching(key, id));
-            return proof.flatMap(cell ->
-                    violation(Anomaly.Kind.LOST, "row " + new ResultRow(key, id, List.of()) + " is missing", cell));
+            return proof.flatMap(cell -> violation(
+                    ViolationKind.STALE_READ, "row " + new ResultRow(key, id, List.of()) + " is missing", cell));
         }
 
         /** Returns the filtered cell of a row if it is certain to match. */
@@ -242,16 +242,22 @@ final class TableModel {
             return values;
         }
 
-        private Optional<Violation> violation(Anomaly.Kind kind, String actual, Cell cell) {
+        private Optional<Inconsistent> violation(ViolationKind kind, String actual, Cell cell) {
             var expected = possible(cell).stream().map(TableModel::text).collect(Collectors.joining(" or "));
             var cause = writesTo(cell).values().stream()
                     .filter(write -> acknowledged.containsKey(write.timestamp()))
                     .findFirst()
                     .map(write -> write.cql() + ", sent at " + Amounts.timestamp(write.sent()) + ", was acknowledged")
                     .orElse("no write to it was acknowledged");
-            return Optional.of(new Violation(
-                    kind, cell.key(), actual + ", but " + cell.column() + " must be " + expected + " (" + cause + ")"));
+            return Optional.of(new Inconsistent(
+                    cell.key(),
+                    Violation.of(
+                            kind, actual + ", but " + cell.column() + " must be " + expected + " (" + cause + ")")));
         }
+    }
+
+    private static Inconsistent unwritten(ResultRow row, String message) {
+        return new Inconsistent(row.key(), Violation.of(ViolationKind.UNWRITTEN_VALUE_READ, message));
     }
 
     private static String text(int value) {

@@ -4,6 +4,7 @@ import io.ringsim.data.Key;
 import io.ringsim.ring.NaiveReplicas;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.ReplicationStrategy;
+import io.ringsim.verdict.ViolationKind;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -25,8 +26,8 @@ final class ToleratedAnomalies {
      */
     record Exemption(String dataReason, String paxosReason, Optional<Duration> ended) {
         /** Returns why an anomaly is tolerated, or an empty string if it is not. */
-        String reason(Anomaly.Kind kind) {
-            return kind == Anomaly.Kind.NOT_LINEARIZABLE ? paxosReason : dataReason;
+        String reason(ViolationKind kind) {
+            return kind == ViolationKind.NOT_LINEARIZABLE ? paxosReason : dataReason;
         }
     }
 
@@ -82,7 +83,7 @@ final class ToleratedAnomalies {
      *
      * @param began the time of the first request of the read or update
      */
-    String of(Key key, Anomaly.Kind kind, Contact coordinator, Duration began) {
+    String of(Key key, ViolationKind kind, Contact coordinator, Duration began) {
         var exemption = exemptions.getOrDefault(key, NONE);
         if (!exemption.reason(kind).isEmpty()
                 && exemption.ended().filter(end -> end.compareTo(began) <= 0).isEmpty()) {

@@ -183,7 +183,12 @@ public final class Workloads {
                         ring.streams().sources(table.table().keyspace(), key.token(), replica), replica);
             }
         }
-        return new Clients.AnomalyDetected(clients.locate(anomaly, location));
+        return new Clients.AnomalyDetected(new Anomaly(
+                anomaly.violation().at(location),
+                anomaly.at(),
+                anomaly.key(),
+                anomaly.toleranceReason(),
+                anomaly.missed()));
     }
 
     /**

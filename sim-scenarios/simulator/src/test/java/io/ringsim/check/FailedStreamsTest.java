@@ -11,6 +11,7 @@ import io.ringsim.scenario.Impact;
 import io.ringsim.scenario.fault.ClockSkew;
 import io.ringsim.scenario.fault.Pause;
 import io.ringsim.spi.RangeStreamer.FailureCause;
+import io.ringsim.verdict.Violation;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -53,9 +54,12 @@ class FailedStreamsTest {
     private static List<String> withoutCause(FailureCause cause, FaultRun fault, SessionRun... earlier) {
         var failed = session("n1", "n2", "FAILED", "n2 violated the stream protocol", 0);
         return FailedStreams.withoutCause(
-                List.of(new FailedStreams.Failure(failed, Set.of(cause), false, true)),
-                List.of(earlier),
-                List.of(fault));
+                        List.of(new FailedStreams.Failure(failed, Set.of(cause), false, true)),
+                        List.of(earlier),
+                        List.of(fault))
+                .stream()
+                .map(Violation::message)
+                .toList();
     }
 
     @Test

@@ -6,6 +6,7 @@ import io.ringsim.ring.Keyspace;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.ReplicationStrategy;
 import io.ringsim.schema.Schema;
+import io.ringsim.verdict.Violation;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -21,6 +22,7 @@ class SchemaAgreementTest {
                 new TreeMap<>(Map.of(new NodeId("n1"), changed, new NodeId("n2"), changed, new NodeId("n3"), old));
 
         assertThat(MetadataChecks.differentSchemas(schemas))
+                .map(Violation::message)
                 .singleElement()
                 .asString()
                 .startsWith("n3 and n1 have different schemas");

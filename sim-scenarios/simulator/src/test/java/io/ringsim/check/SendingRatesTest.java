@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ringsim.history.RunResult.SessionRun;
 import io.ringsim.ring.NodeId;
 import io.ringsim.scenario.Rate;
+import io.ringsim.verdict.Violation;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -28,7 +29,9 @@ class SendingRatesTest {
     }
 
     private static List<String> tooFast(SessionRun... sessions) {
-        return SendingRates.tooFast(List.of(sessions), (node, sent) -> new Rate(10_000_000));
+        return SendingRates.tooFast(List.of(sessions), (node, sent) -> new Rate(10_000_000)).stream()
+                .map(Violation::message)
+                .toList();
     }
 
     @Test

@@ -8,6 +8,7 @@ import io.ringsim.ring.NodeId;
 import io.ringsim.scenario.Fault;
 import io.ringsim.scenario.FaultTarget;
 import io.ringsim.scenario.Impact;
+import io.ringsim.verdict.Violation;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -31,7 +32,9 @@ class SilentPeersTest {
     }
 
     private static List<String> tooLong(Silence silence, FaultRun... faults) {
-        return SilentPeers.tooLong(List.of(silence), List.of(faults), TIMEOUT);
+        return SilentPeers.tooLong(List.of(silence), List.of(faults), TIMEOUT).stream()
+                .map(Violation::message)
+                .toList();
     }
 
     @Test

@@ -21,6 +21,8 @@ import io.ringsim.scenario.Fault.Injection;
 import io.ringsim.scenario.FaultTarget;
 import io.ringsim.scenario.Impact;
 import io.ringsim.verdict.CheckResult;
+import io.ringsim.verdict.Violation;
+import io.ringsim.verdict.ViolationKind;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -350,7 +352,12 @@ final class Samples {
     }
 
     static InvariantRun invariant(String name, long checks, List<String> violations) {
-        var status = CheckResult.of(checks, violations).status();
+        var status = CheckResult.of(
+                        checks,
+                        violations.stream()
+                                .map(text -> Violation.of(ViolationKind.RANGE_MISSING, text))
+                                .toList())
+                .status();
         return new InvariantRun(
                 name, status, checks, checks, "view", "", false, false, violations, List.of(), new TreeMap<>());
     }

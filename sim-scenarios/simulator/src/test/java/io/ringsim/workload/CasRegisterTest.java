@@ -3,23 +3,29 @@ package io.ringsim.workload;
 import static io.ringsim.workload.CasRegister.EMPTY;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ringsim.ring.NodeId;
+import io.ringsim.verdict.RequestRef;
+import io.ringsim.verdict.Violation;
+import java.time.Duration;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class CasRegisterTest {
+    private static final RequestRef REQUEST = new RequestRef(new NodeId("n1"), Duration.ZERO);
+
     private final CasRegister register = new CasRegister();
 
     private CasRegister.Request write(long expected, long value) {
-        return register.write("write " + value, expected, value, 0);
+        return register.write("write " + value, REQUEST, expected, value, 0);
     }
 
     private Optional<String> read(long value) {
-        return register.found(register.read("read", 0), value, 0).map(CasRegister.Contradiction::message);
+        return register.found(register.read("read", REQUEST, 0), value, 0).map(Violation::message);
     }
 
     @Test
     void aReadThatOverlapsAWriteMaySeeEitherValue() {
-        var slow = register.read("slow", 0);
+        var slow = register.read("slow", REQUEST, 0);
         var write = write(EMPTY, 1);
 
         assertThat(read(1)).isEmpty();
@@ -65,7 +71,7 @@ class CasRegisterTest {
 
     @Test
     void aWriteThatTimedOutMayTakeEffectUntilALaterRequestHasMissedIt() {
-        var overlapping = register.read("overlapping", 0);
+        var overlapping = register.read("overlapping", REQUEST, 0);
         register.timedOut(write(EMPTY, 1));
         register.found(overlapping, EMPTY, 0);
         assertThat(read(1)).isEmpty();
@@ -80,7 +86,7 @@ class CasRegisterTest {
         register.timedOut(write(EMPTY, 1));
         read(EMPTY);
 
-        assertThat(register.found(register.read("read", 1), 1, 1)).isEmpty();
+        assertThat(register.found(register.read("read", REQUEST, 1), 1, 1)).isEmpty();
     }
 
     @Test

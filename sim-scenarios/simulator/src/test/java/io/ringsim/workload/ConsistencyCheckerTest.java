@@ -10,7 +10,7 @@ import io.ringsim.ring.Partitioner;
 import io.ringsim.ring.ReplicationStrategy;
 import io.ringsim.ring.Token;
 import io.ringsim.ring.TokenRing;
-import io.ringsim.workload.Anomaly.Kind;
+import io.ringsim.verdict.ViolationKind;
 import io.ringsim.workload.Attempt.Acknowledged;
 import io.ringsim.workload.Attempt.Found;
 import io.ringsim.workload.Attempt.Indeterminate;
@@ -75,7 +75,7 @@ class ConsistencyCheckerTest {
         return end(begin(2, new WorkloadRequest.Read(1_000 + second, 0, level)), new Found(found, TWO));
     }
 
-    private Optional<Kind> quorumFinds(long found) {
+    private Optional<ViolationKind> quorumFinds(long found) {
         return read(ConsistencyLevel.QUORUM, found).map(Anomaly::kind);
     }
 
@@ -114,7 +114,7 @@ class ConsistencyCheckerTest {
 
         assertThat(quorumFinds(1)).isEmpty();
         assertThat(quorumFinds(2)).isEmpty();
-        assertThat(quorumFinds(1)).as("after a read has found it").contains(Kind.LOST);
+        assertThat(quorumFinds(1)).as("after a read has found it").contains(ViolationKind.STALE_READ);
     }
 
     @Test
@@ -132,7 +132,7 @@ class ConsistencyCheckerTest {
         end(begin(1, deletion(2, 2)), DONE);
 
         assertThat(quorumFinds(Found.NOTHING)).isEmpty();
-        assertThat(quorumFinds(1)).contains(Kind.CAME_BACK);
+        assertThat(quorumFinds(1)).contains(ViolationKind.DELETED_VALUE_RETURNED);
     }
 
     @Test
@@ -143,16 +143,16 @@ class ConsistencyCheckerTest {
         end(deletion, UNSURE);
         write(3, DONE);
 
-        assertThat(quorumFinds(Found.NOTHING)).contains(Kind.LOST);
+        assertThat(quorumFinds(Found.NOTHING)).contains(ViolationKind.STALE_READ);
     }
 
     @Test
     void noReadReturnsAnUnwrittenOrUnsentValue() {
         write(1, new Refused("too few are alive"));
 
-        assertThat(quorumFinds(1)).contains(Kind.NOT_SENT);
-        assertThat(quorumFinds(5)).contains(Kind.NOT_WRITTEN);
-        assertThat(quorumFinds(Found.UNKNOWN)).contains(Kind.NOT_WRITTEN);
+        assertThat(quorumFinds(1)).contains(ViolationKind.REJECTED_WRITE_READ);
+        assertThat(quorumFinds(5)).contains(ViolationKind.UNWRITTEN_VALUE_READ);
+        assertThat(quorumFinds(Found.UNKNOWN)).contains(ViolationKind.UNWRITTEN_VALUE_READ);
     }
 
     @Test
@@ -172,7 +172,7 @@ class ConsistencyCheckerTest {
         end(begin(1, value(4, 5, ConsistencyLevel.QUORUM)), DONE);
 
         assertThat(quorumFinds(Found.NOTHING)).isEmpty();
-        assertThat(quorumFinds(4)).contains(Kind.CAME_BACK);
+        assertThat(quorumFinds(4)).contains(ViolationKind.DELETED_VALUE_RETURNED);
     }
 
     @Test
@@ -180,19 +180,19 @@ class ConsistencyCheckerTest {
         end(begin(1, value(1, 1, ConsistencyLevel.ONE)), DONE);
 
         assertThat(quorumFinds(Found.NOTHING)).isEmpty();
-        assertThat(read(ConsistencyLevel.ALL, Found.NOTHING)).map(Anomaly::kind).contains(Kind.LOST);
+        assertThat(read(ConsistencyLevel.ALL, Found.NOTHING)).map(Anomaly::kind).contains(ViolationKind.STALE_READ);
     }
 
     @Test
     void aPermittedLossIsToleratedUntilTheValueIsReadAgain() {
         write(1, DONE);
         checker.tolerateLoss(0, lossOn("n1", false));
-        assertThat(quorumFinds(Found.NOTHING)).contains(Kind.LOST);
+        assertThat(quorumFinds(Found.NOTHING)).contains(ViolationKind.STALE_READ);
         assertThat(history().anomalies()).singleElement().matches(Anomaly::isTolerated);
 
         write(2, DONE);
         checker.tolerateLoss(0, lossOn("n3", false));
-        assertThat(quorumFinds(1)).contains(Kind.LOST);
+        assertThat(quorumFinds(1)).contains(ViolationKind.STALE_READ);
         assertThat(history().anomalies()).last().matches(anomaly -> !anomaly.isTolerated());
     }
 
@@ -201,13 +201,13 @@ class ConsistencyCheckerTest {
         var first = begin(1, value(1, 1, ConsistencyLevel.QUORUM));
         checker.tolerateLoss(0, lossOn("n1", false));
         end(first, DONE);
-        assertThat(quorumFinds(Found.NOTHING)).contains(Kind.LOST);
+        assertThat(quorumFinds(Found.NOTHING)).contains(ViolationKind.STALE_READ);
         assertThat(history().anomalies()).singleElement().matches(Anomaly::isTolerated);
 
         var second = begin(1, value(2, 2, ConsistencyLevel.QUORUM));
         checker.tolerateLoss(0, lossOn("n3", false));
         end(second, DONE);
-        assertThat(quorumFinds(1)).contains(Kind.LOST);
+        assertThat(quorumFinds(1)).contains(ViolationKind.STALE_READ);
         assertThat(history().anomalies()).hasSize(2).last().matches(anomaly -> !anomaly.isTolerated());
     }
 
@@ -215,13 +215,13 @@ class ConsistencyCheckerTest {
     void aLossThatSparesTheQuorumsIsToleratedOnlyAfterASecondLoss() {
         write(1, DONE);
         checker.tolerateLoss(0, lossOn("n1", true));
-        assertThat(quorumFinds(Found.NOTHING)).contains(Kind.LOST);
+        assertThat(quorumFinds(Found.NOTHING)).contains(ViolationKind.STALE_READ);
         assertThat(history().anomalies()).noneMatch(Anomaly::isTolerated);
 
         write(2, DONE);
         checker.tolerateLoss(0, lossOn("n1", true));
         checker.tolerateLoss(0, lossOn("n3", false));
-        assertThat(quorumFinds(1)).contains(Kind.LOST);
+        assertThat(quorumFinds(1)).contains(ViolationKind.STALE_READ);
         assertThat(history().anomalies()).last().matches(Anomaly::isTolerated);
     }
 

@@ -12,6 +12,7 @@ import io.ringsim.ring.ReplicationStrategy;
 import io.ringsim.ring.RingView;
 import io.ringsim.ring.Token;
 import io.ringsim.ring.TokenRing;
+import io.ringsim.verdict.ViolationKind;
 import io.ringsim.workload.Attempt.Acknowledged;
 import java.time.Duration;
 import java.util.List;
@@ -63,13 +64,13 @@ class ConsistencyLevelCheckTest {
     @Test
     void aQuorumIsMoreThanHalfOfTheReplicas() {
         assertThat(written(ConsistencyLevel.QUORUM, "n1", "n3")).isEmpty();
-        assertThat(written(ConsistencyLevel.QUORUM, "n1").map(Anomaly::kind)).contains(Anomaly.Kind.TOO_FEW);
+        assertThat(written(ConsistencyLevel.QUORUM, "n1").map(Anomaly::kind)).contains(ViolationKind.TOO_FEW_REPLICAS);
     }
 
     @Test
     void nonReplicasDoNotCount() {
         assertThat(written(ConsistencyLevel.QUORUM, "n1", "n9").map(Anomaly::kind))
-                .contains(Anomaly.Kind.TOO_FEW);
+                .contains(ViolationKind.TOO_FEW_REPLICAS);
     }
 
     @Test

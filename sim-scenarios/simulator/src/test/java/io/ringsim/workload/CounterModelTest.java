@@ -2,6 +2,7 @@ package io.ringsim.workload;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ringsim.verdict.Violation;
 import org.junit.jupiter.api.Test;
 
 class CounterModelTest {
@@ -15,8 +16,11 @@ class CounterModelTest {
 
         assertThat(number.foundCount(1, number.counted())).isEmpty();
         assertThat(number.foundCount(2, number.counted())).isEmpty();
-        assertThat(number.foundCount(0, number.counted())).contains("found 0, but 1 increments had been acknowledged");
+        assertThat(number.foundCount(0, number.counted()))
+                .map(Violation::message)
+                .contains("found 0, but 1 increments had been acknowledged");
         assertThat(number.foundCount(3, number.counted()))
+                .map(Violation::message)
                 .contains("found 3, but clients had requested only 2 increments");
     }
 }

@@ -2,21 +2,28 @@ package io.ringsim.workload;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ringsim.ring.NodeId;
+import io.ringsim.verdict.RequestRef;
+import io.ringsim.verdict.Violation;
+import io.ringsim.verdict.ViolationKind;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class QueueRowsTest {
+    private static final RequestRef REQUEST = new RequestRef(new NodeId("n1"), Duration.ZERO);
+
     /** Row 1 is deleted, row 2 may be deleted, row 3 exists, and row 4 may exist. */
-    private static Optional<Anomaly.Kind> read(Long... rows) {
+    private static Optional<ViolationKind> read(Long... rows) {
         var queue = new QueueRows();
         for (int i = 0; i < 3; i++) {
-            queue.wasPut(queue.put());
+            queue.wasPut(queue.put(REQUEST));
         }
-        queue.put();
-        queue.wasTaken(queue.take());
-        queue.take();
-        return queue.read(List.of(rows)).map(QueueRows.Violation::kind);
+        queue.put(REQUEST);
+        queue.wasTaken(queue.take(REQUEST));
+        queue.take(REQUEST);
+        return queue.read(List.of(rows)).map(Violation::kind);
     }
 
     @Test
@@ -27,13 +34,13 @@ class QueueRowsTest {
 
     @Test
     void acknowledgedWritesAndDeletionsAreVisible() {
-        assertThat(read(2L, 4L)).contains(Anomaly.Kind.LOST);
-        assertThat(read(1L, 3L)).contains(Anomaly.Kind.CAME_BACK);
+        assertThat(read(2L, 4L)).contains(ViolationKind.STALE_READ);
+        assertThat(read(1L, 3L)).contains(ViolationKind.DELETED_VALUE_RETURNED);
     }
 
     @Test
     void noRowIsReadTwiceOrBeforeItIsPut() {
-        assertThat(read(3L, 3L)).contains(Anomaly.Kind.NOT_WRITTEN);
-        assertThat(read(3L, 5L)).contains(Anomaly.Kind.NOT_WRITTEN);
+        assertThat(read(3L, 3L)).contains(ViolationKind.UNWRITTEN_VALUE_READ);
+        assertThat(read(3L, 5L)).contains(ViolationKind.UNWRITTEN_VALUE_READ);
     }
 }

@@ -17,6 +17,9 @@ import io.ringsim.storage.engine.SyncMode;
 import io.ringsim.verdict.Check;
 import io.ringsim.verdict.CheckResult;
 import io.ringsim.verdict.CheckTally;
+import io.ringsim.verdict.RequestRef;
+import io.ringsim.verdict.Violation;
+import io.ringsim.verdict.ViolationKind;
 import io.ringsim.workload.Clients;
 import io.ringsim.workload.CqlRequest;
 import io.ringsim.workload.History;
@@ -76,7 +79,7 @@ public final class AvailabilityChecker implements RequestObserver, RingObserver 
     /** The verdict on a request, and the health of the replicas on which it rests. */
     private record Judgement(Verdict verdict, Optional<Assessment> replicas) {}
 
-    private record Failure(Duration began, Verdict verdict, String description) {}
+    private record Failure(Duration began, Verdict verdict, Violation violation) {}
 
     /** A saturated ring fails most requests. The client metrics count them all, but a result cannot describe each. */
     private static final int LISTED_MAX = 1_000;
@@ -181,8 +184,12 @@ public final class AvailabilityChecker implements RequestObserver, RingObserver 
                 && assessor.areHealthy(coordinator, replica, earlier.getKey())
                 && !isSlow(earlier.getValue(), coordinator, replica, waited)
                 && !isSlow(earlier.getValue(), coordinator, coordinator, waited)) {
-            var violation = replica + " did not respond to a read of " + coordinator + " (sent at "
-                    + Amounts.timestamp(began) + "), although both were healthy";
+            var violation = Violation.of(
+                    ViolationKind.REPLICA_SILENT,
+                    replica + " did not respond to a read of " + coordinator + " (sent at " + Amounts.timestamp(began)
+                            + "), although both were healthy",
+                    replica,
+                    coordinator);
             invariants.reportAlways(Check.REQUESTS_SUCCEED, CheckResult.of(1, List.of(violation)));
         }
     }
@@ -243,15 +250,17 @@ public final class AvailabilityChecker implements RequestObserver, RingObserver 
         counts.merge(kind, one, RequestCounts::plus);
     }
 
-    private void onFailure(Sent sent, Verdict verdict, String description) {
+    private void onFailure(Sent sent, Verdict verdict, Violation failure) {
         var call = sent.call();
         var result = switch (verdict) {
-            case REQUIRED -> CheckResult.of(1, List.of(description));
+            case REQUIRED -> CheckResult.of(1, List.of(failure));
             case FALSE_CONVICTION, FAULTY_REPLICA, OVERLOAD, CONTENTION ->
                 tolerated.merge(verdict, 1, Integer::sum) > LISTED_MAX
                         ? CheckResult.skipped("only the first " + Amounts.count(LISTED_MAX)
                                 + " failures are listed for the reason: " + verdict.reason)
-                        : new CheckTally().tolerate(description, verdict.reason).result();
+                        : new CheckTally()
+                                .tolerate(failure.message(), verdict.reason)
+                                .result();
             case FAULTY_COORDINATOR, TOO_FEW, UNKNOWN_TABLE ->
                 CheckResult.skipped("requests failed while " + verdict.reason);
         };
@@ -261,10 +270,10 @@ public final class AvailabilityChecker implements RequestObserver, RingObserver 
                 && call.kind() == RequestType.CONDITIONAL
                 && !health.isAnyRequestDisturbed(sent.began().minus(writeTimeout(sent)))) {
             invariants.reportAlways(
-                    Check.CONDITIONAL_WRITES_PROGRESS, contention(call).timedOut(sent.began(), description));
+                    Check.CONDITIONAL_WRITES_PROGRESS, contention(call).timedOut(sent.began(), failure));
         }
         if (call.kind() == RequestType.READ) {
-            lastFailedReads.put(Clients.name(call.keys().get(0)), new Failure(sent.began(), verdict, description));
+            lastFailedReads.put(Clients.name(call.keys().get(0)), new Failure(sent.began(), verdict, failure));
         }
     }
 
@@ -324,13 +333,19 @@ public final class AvailabilityChecker implements RequestObserver, RingObserver 
         return hops * (link + syncDelayNanos / 2.0) + 2.0 * disk >= time.toNanos();
     }
 
-    /** Describes a failed request. The details are in parentheses, which a sweep ignores when it groups failures. */
-    private String describe(Sent sent, Judgement judgement, Optional<Outcome> outcome) {
+    /** Describes a failed request. */
+    private Violation describe(Sent sent, Judgement judgement, Optional<Outcome> outcome) {
         var replicas = judgement.replicas().map(some -> "; " + some).orElse("");
-        return sent.call() + " through " + sent.coordinator() + " failed (sent at " + Amounts.timestamp(sent.began())
-                + " for " + sent.call().subject() + replicas + ") after "
-                + Amounts.duration(ring.now().minus(sent.began())) + ": "
-                + outcome.map(Outcome::toString).orElse("no response");
+        var message =
+                sent.call() + " through " + sent.coordinator() + " failed (sent at " + Amounts.timestamp(sent.began())
+                        + " for " + sent.call().subject() + replicas + ") after "
+                        + Amounts.duration(ring.now().minus(sent.began())) + ": "
+                        + outcome.map(Outcome::toString).orElse("no response");
+        return Violation.of(ViolationKind.REQUEST_FAILED, message, sent.coordinator())
+                .withCause(
+                        sent.call().kind() + " " + outcome.map(Outcome::result).orElse(Result.TIMEOUT))
+                .withRequests(List.of(new RequestRef(sent.coordinator(), sent.began())))
+                .withKeys(sent.call().keys().stream().map(Clients::name).toList());
     }
 
     /**
@@ -346,9 +361,9 @@ public final class AvailabilityChecker implements RequestObserver, RingObserver 
             if (last == null || last.began().compareTo(since) < 0) {
                 tally.tolerate("key " + key + " was not read", "no member was running");
             } else if (last.verdict() == Verdict.REQUIRED) {
-                tally.examined(1).violation(last.description());
+                tally.examined(1).violation(last.violation());
             } else {
-                tally.tolerate(last.description(), last.verdict().reason);
+                tally.tolerate(last.violation().message(), last.verdict().reason);
             }
         }
         invariants.report(Check.FINAL_READS_SUCCEED, tally.result());

@@ -3,6 +3,8 @@ package io.ringsim.check.availability;
 import io.ringsim.data.Amounts;
 import io.ringsim.verdict.CheckResult;
 import io.ringsim.verdict.CheckTally;
+import io.ringsim.verdict.Violation;
+import io.ringsim.verdict.ViolationKind;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -62,16 +64,17 @@ final class Contention {
      * Records a contended conditional write that timed out on healthy nodes, and returns the result of the progress
      * check.
      *
-     * @param description the request and its response
+     * @param failure the failure of that write
      */
-    CheckResult timedOut(Duration began, String description) {
+    CheckResult timedOut(Duration began, Violation failure) {
         if (timeouts++ == 0) {
             firstTimeout = began;
         }
         var tally = new CheckTally().examined(1);
         if (timeouts == TIMEOUTS_MAX) {
-            tally.violation(TIMEOUTS_MAX + " contended conditional writes in a row have timed out since "
-                    + Amounts.timestamp(firstTimeout) + ", most recently " + description);
+            tally.violation(failure.withKind(ViolationKind.CONDITIONAL_WRITES_STARVED)
+                    .prefixed(TIMEOUTS_MAX + " contended conditional writes in a row have timed out since "
+                            + Amounts.timestamp(firstTimeout) + ", most recently "));
         }
         return tally.result();
     }

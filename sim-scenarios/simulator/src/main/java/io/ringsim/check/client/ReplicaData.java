@@ -19,6 +19,7 @@ import io.ringsim.verdict.CheckResult;
 import io.ringsim.verdict.CheckTally;
 import io.ringsim.verdict.DataLocation;
 import io.ringsim.verdict.Violation;
+import io.ringsim.verdict.ViolationKind;
 import io.ringsim.workload.Attempt;
 import io.ringsim.workload.Attempt.Acknowledged;
 import io.ringsim.workload.Attempt.Found;
@@ -100,6 +101,7 @@ public final class ReplicaData {
         String expiry = hintExpiry();
         var exemptions = new WriteExemptions(ring, clients, members, this::contains);
         return lacking(
+                ViolationKind.WRITE_NOT_DELIVERED,
                 members,
                 (write, replica) -> Optional.of(new Requirement(
                         write.replicas() + " acknowledged it" + expiry,
@@ -124,6 +126,7 @@ public final class ReplicaData {
     public CheckResult dropped(TokenRing members) {
         var exemptions = new WriteExemptions(ring, clients, members, this::contains);
         return lacking(
+                ViolationKind.WRITE_NOT_DURABLE,
                 members,
                 (write, replica) -> clients.isAcknowledgedBy(write, replica)
                         ? Optional.of(new Requirement(
@@ -137,6 +140,7 @@ public final class ReplicaData {
         var repairs =
                 ring.operations().stream().filter(RingOperation::hasRepaired).toList();
         return lacking(
+                ViolationKind.WRITE_NOT_REPAIRED,
                 members,
                 (write, replica) -> repairs.stream()
                         .filter(repair ->
@@ -175,7 +179,8 @@ public final class ReplicaData {
             if (mayBeGone) {
                 tally.skip("a snapshot was cleared, has expired, or was on a lost disk");
             } else {
-                tally.violation(node + " has lost its snapshot " + name);
+                tally.violation(
+                        Violation.of(ViolationKind.SNAPSHOT_LOST, node + " has lost its snapshot " + name, node.id()));
             }
             return;
         }
@@ -196,7 +201,12 @@ public final class ReplicaData {
                 var held = stored(
                         disk.read(snapshot.get(), table.table(), table.keys().get(write.key())));
                 if (exemption.isEmpty() && lacks(held, write)) {
-                    tally.violation("in its snapshot " + name + ", " + lack(node.id(), held, attempt));
+                    tally.violation(Violation.of(
+                                    ViolationKind.SNAPSHOT_INCOMPLETE,
+                                    "in its snapshot " + name + ", " + lack(node.id(), held, attempt),
+                                    node.id())
+                            .withRequests(List.of(attempt.ref()))
+                            .withKeys(List.of(history.keys().get(write.key()))));
                 }
             }
         }
@@ -223,15 +233,18 @@ public final class ReplicaData {
                 var exemption = exemptions.fromAtomicity(attempt, parts);
                 exemption.ifPresentOrElse(tally::skip, () -> tally.examined(1));
                 if (presentParts > 0 && presentParts < parts.size()) {
-                    var violation = Violation.at(
-                            locateMissing(members, attempt, parts),
-                            "the batch that client " + attempt.client() + " wrote through "
-                                    + attempt.coordinator()
-                                    + " at " + Amounts.timestamp(attempt.began()) + " is incomplete: only "
-                                    + presentParts
-                                    + " of "
-                                    + parts.size()
-                                    + " writes were applied");
+                    var violation = Violation.of(
+                                    ViolationKind.BATCH_TORN,
+                                    "the batch that client " + attempt.client() + " wrote through "
+                                            + attempt.coordinator()
+                                            + " at " + Amounts.timestamp(attempt.began()) + " is incomplete: only "
+                                            + presentParts
+                                            + " of "
+                                            + parts.size()
+                                            + " writes were applied",
+                                    attempt.coordinator())
+                            .withRequests(List.of(attempt.ref()))
+                            .at(locateMissing(members, attempt, parts));
                     exemption.ifPresentOrElse(
                             reason -> tally.tolerate(violation.message(), reason), () -> tally.violation(violation));
                 }
@@ -251,7 +264,8 @@ public final class ReplicaData {
      *
      * @param requirement returns empty if the check is not about the write on that replica
      */
-    private CheckResult lacking(TokenRing members, BiFunction<Attempt, NodeId, Optional<Requirement>> requirement) {
+    private CheckResult lacking(
+            ViolationKind kind, TokenRing members, BiFunction<Attempt, NodeId, Optional<Requirement>> requirement) {
         var tally = new CheckTally();
         var violations = new TreeMap<String, Violation>();
         var tolerated = new TreeMap<String, CheckResult.Tolerated>();
@@ -267,9 +281,12 @@ public final class ReplicaData {
                                     required.exemption().ifPresentOrElse(tally::skip, () -> tally.examined(1));
                                     if (lacks(held, write)) {
                                         var place = replica + " " + write.key();
-                                        var violation = Violation.at(
-                                                locate(members, attempt, replica),
-                                                lack(replica, held, attempt) + "; " + required.reason());
+                                        var violation = Violation.of(
+                                                        kind,
+                                                        lack(replica, held, attempt) + "; " + required.reason(),
+                                                        replica)
+                                                .withRequests(List.of(attempt.ref()))
+                                                .at(locate(members, attempt, replica));
                                         required.exemption()
                                                 .ifPresentOrElse(
                                                         reason -> tolerated.put(
@@ -381,13 +398,16 @@ public final class ReplicaData {
                     tally.examined(held(replica, key).isPresent() ? 1 : 0);
                     held(replica, key)
                             .filter(held -> isBehind(key, held.value(), found.value()))
-                            .ifPresent(held -> tally.violation(Violation.at(
-                                    locateRead(members, read, replica),
-                                    replica + " has " + describe(held.value()) + " for key "
-                                            + history.keys().get(key) + ", although "
-                                            + describe(found.value()) + " was read from " + replicas + " at "
-                                            + Amounts.timestamp(read.ended())
-                                            + "; read repair should have updated it")));
+                            .ifPresent(held -> tally.violation(Violation.of(
+                                            ViolationKind.READ_NOT_REPAIRED,
+                                            replica + " has " + describe(held.value()) + " for key "
+                                                    + history.keys().get(key) + ", although "
+                                                    + describe(found.value()) + " was read from " + replicas + " at "
+                                                    + Amounts.timestamp(read.ended())
+                                                    + "; read repair should have updated it",
+                                            replica)
+                                    .withRequests(List.of(read.ref()))
+                                    .at(locateRead(members, read, replica))));
                 }
             }
         }

@@ -59,8 +59,7 @@ public record WritesLost(Bounds bounds) implements Expectation {
                         found.isOpen() && !clients.stream().allMatch(RunningWorkload::isDone),
                         detail)
                 .about(lost.stream()
-                        .limit(1)
-                        .flatMap(first -> clients.stream().flatMap(some -> some.locationOf(first).stream()))
-                        .findFirst());
+                        .findFirst()
+                        .flatMap(first -> first.violation().location()));
     }
 }

@@ -20,6 +20,8 @@ import io.ringsim.spi.Membership;
 import io.ringsim.spi.NodeRecord;
 import io.ringsim.verdict.Check;
 import io.ringsim.verdict.CheckResult;
+import io.ringsim.verdict.Violation;
+import io.ringsim.verdict.ViolationKind;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -201,6 +203,8 @@ public final class MembershipChecks implements RingObserver {
                     CheckResult.of(
                             1,
                             wrongEviction(node, view, removed.node(), now).stream()
+                                    .map(problem -> Violation.of(
+                                            ViolationKind.HEALTHY_NODE_EVICTED, problem, node, removed.node()))
                                     .toList()));
             judge(node, view, removed.node());
             view.evict(removed.node());
@@ -212,8 +216,12 @@ public final class MembershipChecks implements RingObserver {
         states++;
         view.endpoint(node)
                 .ifPresent(last -> StateRegressions.regression(last, next, view.wasEvicted(node))
-                        .map(problem -> observer + " saw " + node + " go from " + text(last) + " to " + text(next)
-                                + " at " + Amounts.timestamp(now) + ", but " + problem)
+                        .map(problem -> Violation.of(
+                                ViolationKind.STATE_WENT_BACK,
+                                observer + " saw " + node + " go from " + text(last) + " to " + text(next) + " at "
+                                        + Amounts.timestamp(now) + ", but " + problem,
+                                observer,
+                                node))
                         .ifPresent(violation -> invariants.reportAlways(
                                 Check.STATE_NEVER_GOES_BACK, CheckResult.of(0, List.of(violation)))));
         judge(observer, view, node);
@@ -284,26 +292,35 @@ public final class MembershipChecks implements RingObserver {
             rules.mustBeDown(observer, peer, view.knownSince(peer), now)
                     .ifPresent(deadline -> report(
                             Check.UNREACHABLE_PEERS_ARE_DOWN,
-                            observer + " " + peer,
-                            observer + " still marked " + peer + " UP at " + Amounts.timestamp(now) + ", but " + peer
-                                    + " had been "
-                                    + (links.activity(peer) == Activity.STOPPED ? "stopped" : "unreachable")
-                                    + " since "
-                                    + Amounts.timestamp(links.unreachableSince(observer, peer)
-                                            .orElseThrow())
-                                    + ", and detection takes at most " + Amounts.duration(deadline)));
+                            Violation.of(
+                                    ViolationKind.DEAD_NODE_MARKED_UP,
+                                    observer + " still marked " + peer + " UP at " + Amounts.timestamp(now) + ", but "
+                                            + peer
+                                            + " had been "
+                                            + (links.activity(peer) == Activity.STOPPED ? "stopped" : "unreachable")
+                                            + " since "
+                                            + Amounts.timestamp(links.unreachableSince(observer, peer)
+                                                    .orElseThrow())
+                                            + ", and detection takes at most " + Amounts.duration(deadline),
+                                    observer,
+                                    peer)));
         } else if (!view.status(peer).isDead() && rules.mustBeUp(observer, peer, view.knownSince(peer), now)) {
             report(
                     Check.REACHABLE_PEERS_ARE_UP,
-                    observer + " " + peer,
-                    observer + " marked " + peer + " DOWN from " + Amounts.timestamp(downSince) + " until at least "
-                            + Amounts.timestamp(now) + ", but " + peer + " had by then been running and reachable for "
-                            + Amounts.duration(rules.spreadingTime()) + " or more");
+                    Violation.of(
+                            ViolationKind.LIVE_NODE_MARKED_DOWN,
+                            observer + " marked " + peer + " DOWN from " + Amounts.timestamp(downSince)
+                                    + " until at least "
+                                    + Amounts.timestamp(now) + ", but " + peer
+                                    + " had by then been running and reachable for "
+                                    + Amounts.duration(rules.spreadingTime()) + " or more",
+                            observer,
+                            peer));
         }
     }
 
-    private void report(Check check, String pair, String violation) {
-        if (reported.add(check + " " + pair)) {
+    private void report(Check check, Violation violation) {
+        if (reported.add(check + " " + violation.nodes())) {
             invariants.reportAlways(check, CheckResult.of(0, List.of(violation)));
         }
     }

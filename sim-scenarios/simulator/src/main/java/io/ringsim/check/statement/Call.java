@@ -4,6 +4,7 @@ import io.ringsim.data.Amounts;
 import io.ringsim.data.TableId;
 import io.ringsim.ring.NodeId;
 import io.ringsim.scenario.Statement.Kind;
+import io.ringsim.verdict.RequestRef;
 import io.ringsim.workload.CqlReply;
 import java.time.Duration;
 import java.util.Optional;
@@ -44,6 +45,10 @@ record Call(int number, Kind kind, Table table, int key, NodeId via, Duration st
 
     Call ended(Duration now, CqlReply answer) {
         return new Call(number, kind, table, key, via, start, now, answer);
+    }
+
+    RequestRef ref() {
+        return new RequestRef(via, start);
     }
 
     boolean isAcknowledged() {

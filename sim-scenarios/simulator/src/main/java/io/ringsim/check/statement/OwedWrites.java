@@ -9,6 +9,8 @@ import io.ringsim.deployment.RunningRing;
 import io.ringsim.ring.NodeId;
 import io.ringsim.verdict.CheckResult;
 import io.ringsim.verdict.CheckTally;
+import io.ringsim.verdict.Violation;
+import io.ringsim.verdict.ViolationKind;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -145,9 +147,15 @@ final class OwedWrites {
         missing.forEach((copy, owed) -> byReplica
                 .computeIfAbsent(copy.replica(), any -> new ArrayList<>())
                 .add(owed));
-        byReplica.forEach((replica, owed) ->
-                result.violation(replica + " never receives writes that it missed (" + Amounts.count(owed.size(), "row")
-                        + "; the first: " + owed.get(0).call() + ")"));
+        byReplica.forEach((replica, owed) -> result.violation(Violation.of(
+                        ViolationKind.WRITE_NOT_DELIVERED,
+                        replica + " never receives writes that it missed (" + Amounts.count(owed.size(), "row")
+                                + "; the first: " + owed.get(0).call() + ")",
+                        replica)
+                .withRequests(List.of(owed.get(0).call().ref()))
+                .withKeys(owed.stream()
+                        .map(write -> String.valueOf(write.call().key()))
+                        .toList())));
         return result.result();
     }
 }

@@ -21,6 +21,8 @@ import io.ringsim.scenario.Scenario;
 import io.ringsim.scenario.Statement;
 import io.ringsim.verdict.Check;
 import io.ringsim.verdict.CheckResult;
+import io.ringsim.verdict.Violation;
+import io.ringsim.verdict.ViolationKind;
 import io.ringsim.workload.CqlReply;
 import io.ringsim.workload.CqlRequest;
 import io.ringsim.workload.MeasuredRequest;
@@ -298,8 +300,9 @@ public final class Statements {
             return;
         }
         if (!health.isSteadySince(ring.now())) {
-            var violation =
-                    "nodes still change their modes or marks " + Amounts.duration(HINTS_MAX) + " after the last fault";
+            var violation = Violation.of(
+                    ViolationKind.RING_UNSTEADY,
+                    "nodes still change their modes or marks " + Amounts.duration(HINTS_MAX) + " after the last fault");
             invariants.report(Check.REQUESTS_SUCCEED, CheckResult.of(1, List.of(violation)));
         }
         settled = Optional.of(ring.now());

@@ -5,6 +5,8 @@ import io.ringsim.data.TableId;
 import io.ringsim.scenario.Statement.Kind;
 import io.ringsim.verdict.CheckResult;
 import io.ringsim.verdict.CheckTally;
+import io.ringsim.verdict.Violation;
+import io.ringsim.verdict.ViolationKind;
 import io.ringsim.workload.CqlReply.Status;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -104,8 +106,8 @@ final class TableHistory {
 
     /** Checks that each read returns the acknowledged writes, and no row that was deleted, dropped or truncated. */
     Reads checkReads() {
-        var writes = new Findings("misses acknowledged writes");
-        var deletes = new Findings("returns deleted rows");
+        var writes = new Findings(ViolationKind.STALE_READ, "misses acknowledged writes");
+        var deletes = new Findings(ViolationKind.DELETED_VALUE_RETURNED, "returns deleted rows");
         for (var read : calls) {
             if (read.kind() != Kind.READ || !read.isAcknowledged()) {
                 continue;
@@ -131,8 +133,12 @@ final class TableHistory {
                 .filter(call -> call.kind() == Kind.WRITE && value.equals(Optional.of(call.number())))
                 .findFirst();
         if (value.isPresent() && source.isEmpty()) {
-            writes.tally.violation("a read of " + name + " returns a value that no accepted write stored (" + read
-                    + " returned v = " + value.get() + " for id " + key + ")");
+            writes.tally.violation(violation(
+                            ViolationKind.UNWRITTEN_VALUE_READ,
+                            "a read of " + name + " returns a value that no accepted write stored (" + read
+                                    + " returned v = " + value.get() + " for id " + key + ")",
+                            read)
+                    .withKeys(List.of(String.valueOf(key))));
             return;
         }
         var wasCleared = earlier.stream().anyMatch(call -> clearedBy(call, read).isPresent());
@@ -212,24 +218,37 @@ final class TableHistory {
         private final CheckTally tally = new CheckTally();
         private final SortedSet<Integer> reported = new TreeSet<>();
         private final List<String> anomalies = new ArrayList<>();
+        private final List<Call> contradicted = new ArrayList<>();
+        private final ViolationKind kind;
         private final String symptom;
 
-        private Findings(String symptom) {
+        private Findings(ViolationKind kind, String symptom) {
+            this.kind = kind;
             this.symptom = symptom;
         }
 
         void add(Call mutation, String anomaly) {
             if (reported.add(mutation.number())) {
                 anomalies.add(anomaly);
+                contradicted.add(mutation);
             }
         }
 
         void endRead(Call read) {
             if (!anomalies.isEmpty()) {
-                tally.violation("a read of " + name + " through " + read.via() + " at "
-                        + Amounts.timestamp(read.start()) + " " + symptom + " ("
-                        + Amounts.count(anomalies.size(), "row") + "; the first: " + anomalies.get(0) + ")");
+                tally.violation(violation(
+                                kind,
+                                "a read of " + name + " through " + read.via() + " at "
+                                        + Amounts.timestamp(read.start()) + " " + symptom + " ("
+                                        + Amounts.count(anomalies.size(), "row") + "; the first: " + anomalies.get(0)
+                                        + ")",
+                                read,
+                                contradicted.get(0))
+                        .withKeys(contradicted.stream()
+                                .map(call -> String.valueOf(call.key()))
+                                .toList()));
                 anomalies.clear();
+                contradicted.clear();
             }
         }
     }
@@ -249,32 +268,46 @@ final class TableHistory {
         return CheckResult.of(examined, violations);
     }
 
-    private Stream<String> lostCreates() {
+    private Stream<Violation> lostCreates() {
         return acknowledged(Kind.CREATE)
                 .filter(create -> !mayHappen(Kind.DROP, create.start(), settled))
-                .map(create -> name + " is missing (" + create + " was acknowledged)");
+                .map(create -> violation(
+                        ViolationKind.SCHEMA_CHANGE_LOST,
+                        name + " is missing (" + create + " was acknowledged)",
+                        create));
     }
 
-    private Stream<String> schemaViolations(Call read) {
+    private Stream<Violation> schemaViolations(Call read) {
         var columns = read.response().columns();
         var found = creatorOf(read).filter(Call::isPossible);
         if (found.isEmpty()) {
-            return Stream.of(name + " exists, but no accepted CREATE made it (its columns are " + columns + ")");
+            return Stream.of(violation(
+                    ViolationKind.SCHEMA_CHANGE_INVENTED,
+                    name + " exists, but no accepted CREATE made it (its columns are " + columns + ")"));
         }
         var create = found.get();
         var created = createdBy(create);
         var undropped = acknowledged(Kind.DROP)
                 .filter(drop -> isBefore(created, drop.start()))
-                .map(drop -> name + " is back after it was dropped (" + drop + " was acknowledged)");
+                .map(drop -> violation(
+                        ViolationKind.SCHEMA_CHANGE_LOST,
+                        name + " is back after it was dropped (" + drop + " was acknowledged)",
+                        drop));
         var missing = Stream.concat(acknowledged(Kind.CREATE), acknowledged(Kind.ALTER))
                 .filter(change -> !columns.contains(change.column()))
                 .filter(change -> isBefore(created, change.start()) || !mayHappen(Kind.DROP, change.start(), created))
-                .map(change -> name + " lacks the column " + change.column() + " (" + change + " was acknowledged)");
+                .map(change -> violation(
+                        ViolationKind.SCHEMA_CHANGE_LOST,
+                        name + " lacks the column " + change.column() + " (" + change + " was acknowledged)",
+                        change));
         var foreign = changes.stream()
                 .filter(change -> change.kind() == Kind.ALTER && columns.contains(change.column()))
                 .filter(alter -> !alter.isPossible() || isBefore(deadline(alter), create.start()))
-                .map(alter -> name + " has the column " + alter.column() + " (" + alter
-                        + (alter.isPossible() ? " changed an earlier table)" : " was rejected)"));
+                .map(alter -> violation(
+                        ViolationKind.SCHEMA_CHANGE_INVENTED,
+                        name + " has the column " + alter.column() + " (" + alter
+                                + (alter.isPossible() ? " changed an earlier table)" : " was rejected)"),
+                        alter));
         return Stream.of(undropped, missing, foreign).flatMap(violations -> violations);
     }
 
@@ -313,11 +346,18 @@ final class TableHistory {
         }
         var failed = required.stream().filter(call -> !call.isAcknowledged()).toList();
         if (!failed.isEmpty()) {
-            tally.violation(
+            tally.violation(violation(
+                    ViolationKind.REQUEST_FAILED,
                     "requests to " + name + " fail (" + Amounts.count(failed.size(), "request") + "; the first: "
-                            + failed.get(0) + ": " + failed.get(0).response().error() + ")");
+                            + failed.get(0) + ": " + failed.get(0).response().error() + ")",
+                    failed.get(0)));
         }
         return new Availability(required, tally.examined(required.size()).result());
+    }
+
+    private static Violation violation(ViolationKind kind, String message, Call... requests) {
+        return Violation.of(kind, message)
+                .withRequests(Stream.of(requests).map(Call::ref).toList());
     }
 
     private boolean certainlyExists(Call during) {
