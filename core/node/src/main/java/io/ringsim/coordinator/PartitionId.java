@@ -5,7 +5,7 @@ import io.ringsim.data.TableId;
 import java.util.Comparator;
 
 /** A table and a partition key, which together identify a partition. */
-record PartitionId(TableId table, Key key) implements Comparable<PartitionId> {
+public record PartitionId(TableId table, Key key) implements Comparable<PartitionId> {
     private static final Comparator<PartitionId> ORDER =
             Comparator.comparing(PartitionId::key).thenComparing(PartitionId::table);
 

@@ -108,11 +108,16 @@ record PeerTable<T>(TableMetadata table, Class<T> kind, ActorRef<LocalStore.Comm
     /** Deserializes a value. Reports an unreadable value as discarded and returns empty; the caller must delete its row. */
     Optional<T> decode(Bytes value, DiscardLog discards) {
         try {
-            return Optional.of(CODEC.read(kind, value.toArray()));
+            return Optional.of(decode(kind, value));
         } catch (UnreadableException e) {
             discards.add(RequestListener.Discard.UNREADABLE, 1, "a row of " + table.id() + ": " + e.getMessage());
             return Optional.empty();
         }
+    }
+
+    /** Deserializes a value of a table whose values have the given type. */
+    static <T> T decode(Class<T> kind, Bytes value) throws UnreadableException {
+        return CODEC.read(kind, value.toArray());
     }
 
     /** Returns the serialized values of the live rows. */

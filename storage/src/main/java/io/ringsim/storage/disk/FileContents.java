@@ -52,6 +52,11 @@ final class FileContents {
         return new FileContents(durable.copy(), durableSize, recordsChanges);
     }
 
+    /** Returns an independent file with the current content of this one, fsynced or not. */
+    FileContents snapshot() {
+        return new FileContents(current.copy(), size, recordsChanges);
+    }
+
     /** Returns the disk space allocated to the file, in bytes. */
     long allocated() {
         return (long) current.count() * Pages.PAGE;

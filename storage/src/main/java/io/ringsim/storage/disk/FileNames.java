@@ -172,4 +172,10 @@ final class FileNames {
         return new FileNames(
                 left.replacing(file -> file.afterCrash(random)), new LinkedHashSet<>(directories), losesAllUnsynced);
     }
+
+    /** Returns an independent file system with the current names and contents, fsynced or not. */
+    FileNames snapshot() {
+        return new FileNames(
+                current.replacing(FileContents::snapshot), new LinkedHashSet<>(directories), losesAllUnsynced);
+    }
 }

@@ -148,6 +148,11 @@ public final class SimulatedDisk implements Disk {
         return new SimulatedDisk(settings, new SimulatedFaults(), names.afterCrash(random));
     }
 
+    /** Returns an independent disk without faults, with all data that has reached this disk, fsynced or not. */
+    public SimulatedDisk snapshot() {
+        return new SimulatedDisk(settings, new SimulatedFaults(), hung.orElse(names).snapshot());
+    }
+
     /**
      * Simulates a process crash, and returns a disk with all written data, whether fsynced or not. All further
      * operations on this instance fail.
