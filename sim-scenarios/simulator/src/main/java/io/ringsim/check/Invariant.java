@@ -19,7 +19,7 @@ import io.ringsim.verdict.CheckResult;
 import io.ringsim.verdict.CheckTally;
 import io.ringsim.verdict.Violation;
 import io.ringsim.verdict.ViolationKind;
-import io.ringsim.workload.Anomaly;
+import io.ringsim.check.client.Anomaly;
 import io.ringsim.workload.Attempt;
 import io.ringsim.workload.RunningWorkload;
 import io.ringsim.workload.WorkloadRequest;

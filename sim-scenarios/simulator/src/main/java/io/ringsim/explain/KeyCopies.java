@@ -26,7 +26,7 @@ import io.ringsim.storage.ReceiveId;
 import io.ringsim.storage.disk.SimulatedDisk;
 import io.ringsim.storage.engine.StorageEngine;
 import io.ringsim.storage.sized.SizedStore;
-import io.ringsim.workload.StoredValues;
+import io.ringsim.check.client.StoredValues;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

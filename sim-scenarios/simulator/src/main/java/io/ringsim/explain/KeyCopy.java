@@ -18,7 +18,7 @@ import io.ringsim.storage.sstable.SSTableId;
 import io.ringsim.storage.sstable.SSTableReader;
 import io.ringsim.storage.table.TableObserver;
 import io.ringsim.storage.table.TableStore;
-import io.ringsim.workload.StoredValues;
+import io.ringsim.check.client.StoredValues;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;

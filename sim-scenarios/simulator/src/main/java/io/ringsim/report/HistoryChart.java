@@ -9,7 +9,7 @@ import io.ringsim.explain.KeyHistory.Kind;
 import io.ringsim.explain.KeyHistory.Mark;
 import io.ringsim.report.Markup.Element;
 import io.ringsim.ring.NodeId;
-import io.ringsim.workload.StoredValues;
+import io.ringsim.check.client.StoredValues;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;

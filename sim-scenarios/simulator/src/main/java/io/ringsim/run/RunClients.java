@@ -15,7 +15,7 @@ import io.ringsim.verdict.Check;
 import io.ringsim.verdict.CheckTally;
 import io.ringsim.verdict.ViolationKind;
 import io.ringsim.workload.Clients;
-import io.ringsim.workload.ConsistencyLevelCheck;
+import io.ringsim.check.client.ConsistencyLevelCheck;
 import io.ringsim.workload.RunningWorkload;
 import io.ringsim.workload.Workload;
 import java.time.Duration;

@@ -107,7 +107,7 @@ public record Attempt(
         }
     }
 
-    Attempt ended(Duration now, Result newResult) {
+    public Attempt ended(Duration now, Result newResult) {
         return new Attempt(client, request, coordinator, datacenter, known, began, now, newResult);
     }
 

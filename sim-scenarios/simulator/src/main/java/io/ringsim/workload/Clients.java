@@ -1,5 +1,13 @@
 package io.ringsim.workload;
 
+import io.ringsim.check.client.StatementWorkload;
+import io.ringsim.check.client.ReplicaOverlap;
+import io.ringsim.check.client.CounterWorkload;
+import io.ringsim.check.client.Register;
+import io.ringsim.check.client.QueueWorkload;
+import io.ringsim.check.client.ConsistencyLevelCheck;
+import io.ringsim.check.client.ConsistencyChecker;
+import io.ringsim.check.client.Anomaly;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.ChildFailed;

@@ -10,8 +10,8 @@ import java.util.List;
  * @param nodes the replicas; for a write, including the pending replicas
  * @param unknownMembers the members that are missing from the view, even as joining nodes
  */
-record KnownReplicas(int changes, List<NodeId> nodes, List<NodeId> unknownMembers) {
-    KnownReplicas {
+public record KnownReplicas(int changes, List<NodeId> nodes, List<NodeId> unknownMembers) {
+    public KnownReplicas {
         nodes = List.copyOf(nodes);
         unknownMembers = List.copyOf(unknownMembers);
     }
@@ -20,7 +20,7 @@ record KnownReplicas(int changes, List<NodeId> nodes, List<NodeId> unknownMember
      * Returns whether this view is older than the other and includes a node that is no longer a replica. A read may
      * then miss the other request's write, as in Cassandra while gossip spreads a join or departure.
      */
-    boolean areOlderThan(KnownReplicas others) {
+    public boolean areOlderThan(KnownReplicas others) {
         return changes < others.changes && !others.nodes.containsAll(nodes);
     }
 
@@ -28,7 +28,7 @@ record KnownReplicas(int changes, List<NodeId> nodes, List<NodeId> unknownMember
      * Returns whether one of the other view's replicas is unknown in this view. In Cassandra, a partitioned node
      * removes a joining node from gossip and quarantines it for a minute.
      */
-    boolean lackOneOf(KnownReplicas others) {
+    public boolean lackOneOf(KnownReplicas others) {
         return others.nodes.stream().anyMatch(unknownMembers::contains);
     }
 }

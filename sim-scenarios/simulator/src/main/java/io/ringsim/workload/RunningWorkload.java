@@ -1,5 +1,6 @@
 package io.ringsim.workload;
 
+import io.ringsim.check.client.Anomaly;
 import akka.actor.typed.ActorRef;
 import io.ringsim.client.RequestListener;
 import io.ringsim.data.Amounts;

@@ -1,5 +1,6 @@
 package io.ringsim.workload;
 
+import io.ringsim.check.client.Anomaly;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.AbstractBehavior;

@@ -16,7 +16,7 @@ import java.util.function.Function;
  * An additional workload on partitions that no other client uses, together with the checks of its responses.
  * {@link SideClients} sends its requests.
  */
-interface SideWorkload {
+public interface SideWorkload {
     /** Returns the number of concurrent clients. */
     int clients();
 
@@ -71,7 +71,7 @@ interface SideWorkload {
             Function<RequestListener.Outcome, Step> onFailure)
             implements Step {
         /** Creates a request that is a command to the coordinator. */
-        Ask(
+        public Ask(
                 Function<ActorRef<RequestListener.Outcome>, Node.Command> request,
                 Function<RequestListener.Outcome, Step> then,
                 Function<RequestListener.Outcome, Step> onFailure) {
@@ -87,7 +87,7 @@ interface SideWorkload {
         }
 
         /** Creates a command whose failure contradicts nothing. */
-        Ask(
+        public Ask(
                 Function<ActorRef<RequestListener.Outcome>, Node.Command> request,
                 Function<RequestListener.Outcome, Step> then) {
             this(request, then, failure -> Consistent.INSTANCE);

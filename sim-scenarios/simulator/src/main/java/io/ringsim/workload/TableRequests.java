@@ -52,12 +52,12 @@ import java.util.stream.Stream;
  * therefore cannot hide that a replica missed a write.
  */
 public record TableRequests(TableId table, ReplicationStrategy replication, List<Key> keys, int valueBytes) {
-    static final List<Bytes> NAMES = List.of(Bytes.utf8("a"), Bytes.utf8("b"), Bytes.utf8("c"));
+    public static final List<Bytes> NAMES = List.of(Bytes.utf8("a"), Bytes.utf8("b"), Bytes.utf8("c"));
     private static final Slice ALL_NAMES =
             new Slice(Position.before(NAMES.get(0)), Position.after(NAMES.get(NAMES.size() - 1)));
 
-    static final Bytes COLUMN = Bytes.utf8("value");
-    static final String MARK = "write ";
+    public static final Bytes COLUMN = Bytes.utf8("value");
+    public static final String MARK = "write ";
     private static final int WAYS_TO_DELETE = 4;
     private static final int WAYS_TO_READ = 5;
 
@@ -348,7 +348,7 @@ public record TableRequests(TableId table, ReplicationStrategy replication, List
                 .toList();
     }
 
-    static String quoted(TableId table) {
+    public static String quoted(TableId table) {
         return '"' + table.keyspace() + "\".\"" + table.table() + '"';
     }
 

@@ -1,5 +1,6 @@
 package io.ringsim.workload;
 
+import io.ringsim.check.client.Register;
 import io.ringsim.data.Key;
 import io.ringsim.ring.NaiveReplicas;
 import io.ringsim.ring.NodeId;

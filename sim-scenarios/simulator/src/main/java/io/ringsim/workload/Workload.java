@@ -1,5 +1,7 @@
 package io.ringsim.workload;
 
+import io.ringsim.check.client.StatementWorkload;
+import io.ringsim.check.client.CounterWorkload;
 import io.ringsim.client.ConsistencyLevel;
 import io.ringsim.data.TableId;
 import io.ringsim.runtime.copy.CopyStyle;
@@ -335,7 +337,7 @@ public record Workload(
     }
 
     /** Returns the start of the names of this workload's keys. */
-    String keyPrefix() {
+    public String keyPrefix() {
         return name.equals(DEFAULT_NAME) ? "" : name + "-";
     }
 

@@ -1,5 +1,6 @@
 package io.ringsim.workload;
 
+import io.ringsim.check.client.Anomaly;
 import io.ringsim.check.DataLocator;
 import io.ringsim.check.ReplicaComparison;
 import io.ringsim.check.exemption.PossibleLosses;

@@ -6,7 +6,7 @@ import io.ringsim.data.Amounts;
 import io.ringsim.scenario.Expectation;
 import io.ringsim.scenario.Observations;
 import io.ringsim.scenario.syntax.KeyType;
-import io.ringsim.workload.Anomaly;
+import io.ringsim.check.client.Anomaly;
 import io.ringsim.workload.RunningWorkload;
 import io.ringsim.yaml.MappingSchema;
 import java.util.stream.Collectors;

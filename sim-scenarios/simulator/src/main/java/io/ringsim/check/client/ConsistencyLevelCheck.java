@@ -1,5 +1,7 @@
-package io.ringsim.workload;
+package io.ringsim.check.client;
 
+import io.ringsim.workload.Attempt;
+import io.ringsim.workload.Clients;
 import io.ringsim.client.ConsistencyLevel;
 import io.ringsim.data.Key;
 import io.ringsim.ring.NaiveReplicas;
@@ -43,13 +45,13 @@ public final class ConsistencyLevelCheck {
      *
      * @param isTopologyLogged whether changes finish one at a time, so that a write needs its level after each of them
      */
-    ConsistencyLevelCheck(ReplicationStrategy replication, boolean isTopologyLogged) {
+    public ConsistencyLevelCheck(ReplicationStrategy replication, boolean isTopologyLogged) {
         this.isTopologyLogged = isTopologyLogged;
         this.replication = replication;
     }
 
     /** Checks a successful attempt against its coordinator's ring view, and returns the anomaly, if any. */
-    Optional<Anomaly> check(Attempt attempt, Key key, RingView view) {
+    public Optional<Anomaly> check(Attempt attempt, Key key, RingView view) {
         if (view.ring().size() > TOKENS_MAX) {
             return Optional.empty();
         }

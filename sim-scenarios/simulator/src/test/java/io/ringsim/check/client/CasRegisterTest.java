@@ -1,6 +1,6 @@
-package io.ringsim.workload;
+package io.ringsim.check.client;
 
-import static io.ringsim.workload.CasRegister.EMPTY;
+import static io.ringsim.check.client.CasRegister.EMPTY;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringsim.ring.NodeId;

@@ -1,7 +1,11 @@
-package io.ringsim.workload;
+package io.ringsim.check.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ringsim.workload.KnownReplicas;
+import io.ringsim.workload.WorkloadRequest;
+import io.ringsim.workload.Attempt;
+import io.ringsim.workload.Version;
 import io.ringsim.client.ConsistencyLevel;
 import io.ringsim.data.Bytes;
 import io.ringsim.data.Key;

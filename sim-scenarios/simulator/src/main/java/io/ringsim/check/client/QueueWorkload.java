@@ -1,5 +1,9 @@
-package io.ringsim.workload;
+package io.ringsim.check.client;
 
+import io.ringsim.workload.Workload;
+import io.ringsim.workload.SideWorkload;
+import io.ringsim.workload.RequestType;
+import io.ringsim.workload.Clients;
 import io.ringsim.client.ConsistencyLevel;
 import io.ringsim.client.ReadOutcome;
 import io.ringsim.data.Amounts;
@@ -36,7 +40,7 @@ import java.util.stream.IntStream;
  * Occasionally it reads a queue in small pages and checks the result. By then the replicas have missed different writes
  * and tombstones, so their pages end at different rows.
  */
-final class QueueWorkload implements SideWorkload {
+public final class QueueWorkload implements SideWorkload {
     private static final int QUEUES = 4;
     private static final double READS = 0.03;
     /** A queue of this length is as likely to grow as to shrink. */
@@ -64,7 +68,7 @@ final class QueueWorkload implements SideWorkload {
     private final List<Queue> queues;
     private long timestamp;
 
-    QueueWorkload(Workload workload, Partitioner partitioner, Randomness random, Clock clock) {
+    public QueueWorkload(Workload workload, Partitioner partitioner, Randomness random, Clock clock) {
         this.workload = workload;
         this.partitioner = partitioner;
         this.random = random;
@@ -74,7 +78,7 @@ final class QueueWorkload implements SideWorkload {
                 .toList();
     }
 
-    static List<Key> keys(Workload workload, Partitioner partitioner) {
+    public static List<Key> keys(Workload workload, Partitioner partitioner) {
         return IntStream.rangeClosed(1, QUEUES)
                 .mapToObj(number -> Key.of(partitioner, Bytes.utf8(workload.keyPrefix() + "queue" + number)))
                 .toList();

@@ -1,4 +1,4 @@
-package io.ringsim.workload;
+package io.ringsim.check.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,5 +1,7 @@
-package io.ringsim.workload;
+package io.ringsim.check.client;
 
+import io.ringsim.workload.History;
+import io.ringsim.workload.Attempt;
 import io.ringsim.verdict.Violation;
 import io.ringsim.verdict.ViolationKind;
 import java.time.Duration;
@@ -16,7 +18,7 @@ import java.util.Optional;
  */
 public record Anomaly(Violation violation, Duration at, String key, String toleranceReason, Optional<Attempt> missed) {
     /** Creates an anomaly that is not about one missed write. */
-    Anomaly(Violation violation, Duration at, String key, String toleranceReason) {
+    public Anomaly(Violation violation, Duration at, String key, String toleranceReason) {
         this(violation, at, key, toleranceReason, Optional.empty());
     }
 

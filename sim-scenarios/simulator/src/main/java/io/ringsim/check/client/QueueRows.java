@@ -1,4 +1,4 @@
-package io.ringsim.workload;
+package io.ringsim.check.client;
 
 import io.ringsim.verdict.RequestRef;
 import io.ringsim.verdict.Violation;

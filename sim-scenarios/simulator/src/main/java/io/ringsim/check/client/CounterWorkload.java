@@ -1,5 +1,10 @@
-package io.ringsim.workload;
+package io.ringsim.check.client;
 
+import io.ringsim.workload.Workload;
+import io.ringsim.workload.SideWorkload;
+import io.ringsim.workload.RequestType;
+import io.ringsim.workload.Clients;
+import io.ringsim.workload.Contact;
 import io.ringsim.client.ConsistencyLevel;
 import io.ringsim.client.ReadOutcome;
 import io.ringsim.data.Amounts;
@@ -24,7 +29,7 @@ import java.util.function.Supplier;
  * A workload that increments a counter, and updates a register by compare-and-set. Each response is checked
  * immediately. The values have their own partition, so that no other client deletes them.
  */
-final class CounterWorkload implements SideWorkload {
+public final class CounterWorkload implements SideWorkload {
     private static final int CLIENTS = 3;
     private static final Bytes COUNTER = Bytes.utf8("counter");
     private static final Bytes COLUMN = Bytes.utf8("value");
@@ -38,7 +43,7 @@ final class CounterWorkload implements SideWorkload {
     /** The number of times that the model was restarted. The response to an earlier request no longer counts. */
     private int resumes;
 
-    CounterWorkload(Workload workload, Partitioner partitioner, Randomness random, Supplier<List<Contact>> contacts) {
+    public CounterWorkload(Workload workload, Partitioner partitioner, Randomness random, Supplier<List<Contact>> contacts) {
         this.workload = workload;
         this.key = key(workload, partitioner);
         this.random = random;
@@ -46,13 +51,13 @@ final class CounterWorkload implements SideWorkload {
     }
 
     /** Returns the types of the requests. CQL sees no counter column in the workload's table. */
-    static List<RequestType> types(Workload workload) {
+    public static List<RequestType> types(Workload workload) {
         return workload.transport() == Workload.Transport.CQL
                 ? List.of(RequestType.CONDITIONAL, RequestType.SERIAL_READ)
                 : List.of(RequestType.CONDITIONAL, RequestType.COUNTER, RequestType.SERIAL_READ, RequestType.READ);
     }
 
-    static Key key(Workload workload, Partitioner partitioner) {
+    public static Key key(Workload workload, Partitioner partitioner) {
         return Key.of(partitioner, Bytes.utf8(workload.keyPrefix() + "number"));
     }
 

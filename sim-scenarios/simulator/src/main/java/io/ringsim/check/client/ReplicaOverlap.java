@@ -1,4 +1,4 @@
-package io.ringsim.workload;
+package io.ringsim.check.client;
 
 import io.ringsim.client.ConsistencyLevel;
 import io.ringsim.ring.DatacenterShardStrategy;
@@ -12,7 +12,7 @@ import java.util.TreeMap;
  * Computes how many replicas two requests for the same key are guaranteed to have in common, given their consistency
  * levels.
  */
-final class ReplicaOverlap {
+public final class ReplicaOverlap {
     /** The consistency level of a request, and the datacenter of its coordinator. */
     record Reach(ConsistencyLevel level, String datacenter) {}
 
@@ -21,7 +21,7 @@ final class ReplicaOverlap {
     private final int factor;
     private final SortedMap<String, Integer> factors = new TreeMap<>();
 
-    ReplicaOverlap(ReplicationStrategy replication, TokenRing ring) {
+    public ReplicaOverlap(ReplicationStrategy replication, TokenRing ring) {
         this.replication = replication;
         this.ring = ring;
         this.factor = replication.replicationFactor(ring);

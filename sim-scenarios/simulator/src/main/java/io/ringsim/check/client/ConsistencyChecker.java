@@ -1,12 +1,17 @@
-package io.ringsim.workload;
+package io.ringsim.check.client;
 
+import io.ringsim.workload.History;
+import io.ringsim.workload.Workload;
+import io.ringsim.workload.MeasuredRequest;
+import io.ringsim.workload.ReplicaDisks;
+import io.ringsim.workload.Attempt;
 import io.ringsim.verdict.RequestRef;
 import io.ringsim.verdict.Violation;
 import io.ringsim.verdict.ViolationKind;
 import io.ringsim.workload.Attempt.Found;
-import io.ringsim.workload.Register.Contradiction;
-import io.ringsim.workload.Register.Floor;
-import io.ringsim.workload.Register.Guaranteed;
+import io.ringsim.check.client.Register.Contradiction;
+import io.ringsim.check.client.Register.Floor;
+import io.ringsim.check.client.Register.Guaranteed;
 import io.ringsim.workload.WorkloadRequest.Read;
 import io.ringsim.workload.WorkloadRequest.Write;
 import java.util.ArrayList;
@@ -20,7 +25,7 @@ import java.util.stream.Stream;
 /**
  * Records all attempts of a workload's clients, and finds reads that contradict earlier acknowledged writes or reads.
  */
-final class ConsistencyChecker {
+public final class ConsistencyChecker {
     private static final Floor NO_FLOOR = new Floor(null, null);
 
     private final List<String> keys;
@@ -37,7 +42,7 @@ final class ConsistencyChecker {
     private final List<String> unread = new ArrayList<>();
     private boolean readsLast;
 
-    ConsistencyChecker(List<String> keys, ReplicaOverlap overlap) {
+    public ConsistencyChecker(List<String> keys, ReplicaOverlap overlap) {
         this.keys = List.copyOf(keys);
         this.overlap = overlap;
         keys.forEach(key -> registers.add(new Register()));
@@ -48,7 +53,7 @@ final class ConsistencyChecker {
     }
 
     /** Records the start of an attempt. Each request has at most one open attempt. */
-    void began(Attempt attempt) {
+    public void began(Attempt attempt) {
         open.put(attempt.request().number(), attempt);
         if (attempt.request() instanceof Write write) {
             register(attempt).write(write.version(), attempt, List.of());
@@ -58,7 +63,7 @@ final class ConsistencyChecker {
     }
 
     /** Records the end of an attempt, and returns the anomaly in its response, if any. */
-    Optional<Anomaly> ended(Attempt attempt) {
+    public Optional<Anomaly> ended(Attempt attempt) {
         open.remove(attempt.request().number());
         attempts.add(attempt);
         var lost = Objects.requireNonNullElse(losses.remove(attempt.request().number()), List.<Register.Loss>of());
@@ -81,7 +86,7 @@ final class ConsistencyChecker {
      * Checks blocking read repair: after a single-key read, every contacted replica must have the value that was read.
      * Otherwise a later read could return an older value, although that is rarely observed.
      */
-    Optional<Anomaly> unrepaired(Attempt read, ReplicaDisks disks) {
+    public Optional<Anomaly> unrepaired(Attempt read, ReplicaDisks disks) {
         if (!(read.request() instanceof Read request && read.result() instanceof Found found)
                 || request.from().isPresent()
                 || found.replicas().size() < 2) {
@@ -122,17 +127,17 @@ final class ConsistencyChecker {
     }
 
     /** Records that the workload has ended, so that all further reads are final reads. */
-    void finalReadsBegan() {
+    public void finalReadsBegan() {
         readsLast = true;
     }
 
     /** Records that the final read of a key failed. */
-    void unread(int key) {
+    public void unread(int key) {
         unread.add(keys.get(key));
     }
 
     /** Tolerates the loss of a key's writes. */
-    void tolerateLoss(int key, Register.Loss loss) {
+    public void tolerateLoss(int key, Register.Loss loss) {
         registers.get(key).tolerate(loss);
         open.forEach((number, attempt) -> {
             if (attempt.request().key() == key) {
@@ -143,7 +148,7 @@ final class ConsistencyChecker {
     }
 
     /** Returns a snapshot of the history so far. */
-    History history(Workload workload, List<MeasuredRequest> requests) {
+    public History history(Workload workload, List<MeasuredRequest> requests) {
         var all = new ArrayList<>(attempts);
         all.addAll(open.values());
         return new History(workload, requests, keys, all, anomalies, unread);

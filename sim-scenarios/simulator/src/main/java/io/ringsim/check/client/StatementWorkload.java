@@ -1,7 +1,7 @@
-package io.ringsim.workload;
+package io.ringsim.check.client;
 
 import static io.ringsim.client.ConsistencyLevel.QUORUM;
-import static io.ringsim.workload.RandomStatements.literal;
+import static io.ringsim.check.client.RandomStatements.literal;
 import static io.ringsim.workload.RequestType.BATCH;
 import static io.ringsim.workload.RequestType.COUNTER;
 import static io.ringsim.workload.RequestType.READ;
@@ -9,6 +9,12 @@ import static io.ringsim.workload.RequestType.SCAN;
 import static io.ringsim.workload.RequestType.WRITE;
 import static io.ringsim.workload.TableRequests.quoted;
 
+import io.ringsim.workload.TransportFailure;
+import io.ringsim.workload.Workload;
+import io.ringsim.workload.SideWorkload;
+import io.ringsim.workload.CqlRequest;
+import io.ringsim.workload.RequestType;
+import io.ringsim.workload.Clients;
 import io.ringsim.data.Amounts;
 import io.ringsim.data.Bytes;
 import io.ringsim.data.Key;
@@ -19,8 +25,8 @@ import io.ringsim.ring.Partitioner;
 import io.ringsim.runtime.Randomness;
 import io.ringsim.scenario.Step;
 import io.ringsim.verdict.RequestRef;
-import io.ringsim.workload.TableModel.ResultRow;
-import io.ringsim.workload.TableModel.Write;
+import io.ringsim.check.client.TableModel.ResultRow;
+import io.ringsim.check.client.TableModel.Write;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -38,10 +44,10 @@ import java.util.stream.IntStream;
  * A workload that sends CQL statements at QUORUM to two tables that it creates. {@link TableModel} checks the table
  * {@code indexed}, whose indexes are occasionally dropped and created again. The table {@code counted} has one counter.
  */
-final class StatementWorkload implements SideWorkload {
+public final class StatementWorkload implements SideWorkload {
 
     /** The types of the requests to rows. A type is repeated to make it more frequent. */
-    static final List<RequestType> TYPES = List.of(WRITE, WRITE, WRITE, BATCH, COUNTER, READ, READ, SCAN, SCAN);
+    public static final List<RequestType> TYPES = List.of(WRITE, WRITE, WRITE, BATCH, COUNTER, READ, READ, SCAN, SCAN);
 
     private static final int PARTITIONS = 3;
     private static final int INDEXES = 2;
@@ -69,7 +75,7 @@ final class StatementWorkload implements SideWorkload {
     private final Deque<String> indexChanges = new ArrayDeque<>();
     private final List<String> indexed = new ArrayList<>(RandomStatements.INDEX_TARGETS);
 
-    StatementWorkload(Clients.Setup setup, Randomness random, Supplier<Duration> clock) {
+    public StatementWorkload(Clients.Setup setup, Randomness random, Supplier<Duration> clock) {
         var workload = setup.workload();
         var partitioner = setup.ring().partitioner();
         this.setup = setup;
@@ -88,7 +94,7 @@ final class StatementWorkload implements SideWorkload {
     }
 
     /** Returns the keys of the workload, each with its table. */
-    static SortedMap<Key, TableId> tablesByKey(Workload workload, Partitioner partitioner) {
+    public static SortedMap<Key, TableId> tablesByKey(Workload workload, Partitioner partitioner) {
         var tables = new TreeMap<Key, TableId>();
         rowKeys(workload, partitioner).forEach(key -> tables.put(key, table(workload, "indexed")));
         tables.put(counterKey(workload, partitioner), table(workload, "counted"));

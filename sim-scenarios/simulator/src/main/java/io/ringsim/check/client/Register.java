@@ -1,12 +1,14 @@
-package io.ringsim.workload;
+package io.ringsim.check.client;
 
+import io.ringsim.workload.Attempt;
+import io.ringsim.workload.Version;
 import io.ringsim.verdict.ViolationKind;
 import io.ringsim.workload.Attempt.Acknowledged;
 import io.ringsim.workload.Attempt.ClientTimeout;
 import io.ringsim.workload.Attempt.Found;
 import io.ringsim.workload.Attempt.Indeterminate;
 import io.ringsim.workload.Attempt.Refused;
-import io.ringsim.workload.ReplicaOverlap.Reach;
+import io.ringsim.check.client.ReplicaOverlap.Reach;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -23,8 +25,8 @@ import org.jspecify.annotations.Nullable;
  * write, or from an earlier read that returned the version, because read repair updates the replicas that the read
  * contacted.
  */
-final class Register {
-    static final String STALE_VIEW = "%s had not yet learned that the replicas changed";
+public final class Register {
+    public static final String STALE_VIEW = "%s had not yet learned that the replicas changed";
 
     /**
      * A version that the replicas of a successful attempt are known to have.
@@ -51,7 +53,7 @@ final class Register {
      * @param isAffected tests the successful attempt that guarantees a version
      * @param sparesQuorums whether a version that a quorum had is still on a quorum
      */
-    record Loss(Predicate<Attempt> isAffected, boolean sparesQuorums, String reason) {
+    public record Loss(Predicate<Attempt> isAffected, boolean sparesQuorums, String reason) {
         /** After a loss that spared the quorums, the guarantee also rests on replicas that are not in its proof. */
         private boolean affects(Guaranteed known) {
             return isAffected.test(known.proof()) || known.possibleLosses() > known.quorumLosses();

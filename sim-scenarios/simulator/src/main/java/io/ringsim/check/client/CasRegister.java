@@ -1,4 +1,4 @@
-package io.ringsim.workload;
+package io.ringsim.check.client;
 
 import io.ringsim.verdict.RequestRef;
 import io.ringsim.verdict.Violation;
@@ -26,9 +26,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The message of a violation continues a description of the request that was checked.
  */
-final class CasRegister {
+public final class CasRegister {
     /** The value of the register before the first write. */
-    static final long EMPTY = 0;
+    public static final long EMPTY = 0;
 
     /** A serial read or a conditional write, from its start. */
     static final class Request {

@@ -1,5 +1,8 @@
-package io.ringsim.workload;
+package io.ringsim.check.client;
 
+import io.ringsim.workload.TransportFailure;
+import io.ringsim.workload.CompareAndSet;
+import io.ringsim.workload.Contact;
 import io.ringsim.client.ConditionalOutcome.Decided;
 import io.ringsim.client.ConsistencyLevel;
 import io.ringsim.client.ReadOutcome;
@@ -27,7 +30,7 @@ import java.util.function.Supplier;
  * The conditional writes and serial reads of one row, which {@link CasRegister} checks. After a contradiction or a loss
  * of data the history has no defined continuation, so the requests move to a new row of the same partition.
  */
-final class SerialWorkload {
+public final class SerialWorkload {
     private static final Bytes COLUMN = Bytes.utf8("value");
 
     /** The fraction of writes that expect an outdated value, so that conditions also fail without contention. */
@@ -137,7 +140,7 @@ final class SerialWorkload {
         return value(partition, clustering());
     }
 
-    static long value(Partition partition, Bytes clustering) {
+    public static long value(Partition partition, Bytes clustering) {
         return partition.rows().stream()
                 .filter(any -> any.clustering().equals(clustering))
                 .flatMap(found -> found.cell(COLUMN).stream())

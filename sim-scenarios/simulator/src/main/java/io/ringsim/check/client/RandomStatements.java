@@ -1,16 +1,17 @@
-package io.ringsim.workload;
+package io.ringsim.check.client;
 
-import static io.ringsim.workload.TableModel.NULL;
-import static io.ringsim.workload.TableModel.STATIC_ROW;
+import static io.ringsim.check.client.TableModel.NULL;
+import static io.ringsim.check.client.TableModel.STATIC_ROW;
 
+import io.ringsim.workload.TableRequests;
 import io.ringsim.data.Key;
 import io.ringsim.data.TableId;
 import io.ringsim.runtime.Randomness;
-import io.ringsim.workload.TableModel.Cell;
-import io.ringsim.workload.TableModel.Column;
-import io.ringsim.workload.TableModel.Filter;
-import io.ringsim.workload.TableModel.Query;
-import io.ringsim.workload.TableModel.Write;
+import io.ringsim.check.client.TableModel.Cell;
+import io.ringsim.check.client.TableModel.Column;
+import io.ringsim.check.client.TableModel.Filter;
+import io.ringsim.check.client.TableModel.Query;
+import io.ringsim.check.client.TableModel.Write;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
