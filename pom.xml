@@ -44,7 +44,7 @@
     <!-- The number of test JVMs. A simulation runs on one thread, so two keep two cores busy. Each spends seconds on class
          loading and JIT compilation, so a module that is built beside others sets this to 1. -->
     <ringsim.forks>2</ringsim.forks>
-    <!-- Further options for test JVMs, which .ci/run sets. -->
+    <!-- Further options for test JVMs, which the scripts in .ci set. -->
     <ringsim.machine.jvm/>
     <!-- Set by the profiles jdk-24 and coverage. -->
     <ringsim.jdk.jvm/>
@@ -61,9 +61,9 @@
     <ringsim.is-application>false</ringsim.is-application>
     <ringsim.test.phase>test</ringsim.test.phase>
     <ringsim.jar-test.phase>package</ringsim.jar-test.phase>
-    <!-- The default tier: no real processes, no tests with the tag "full", and few seeds. -->
+    <!-- The default tier: no real processes, no tests with the tag "full" or "nightly", and few seeds. -->
     <ringsim.processes.phase>none</ringsim.processes.phase>
-    <ringsim.excluded.tag>full</ringsim.excluded.tag>
+    <ringsim.excluded.tag>full | nightly</ringsim.excluded.tag>
     <ringsim.all-seeds>false</ringsim.all-seeds>
     <!-- The default tier also omits bytecode verification and the optimizing compiler, which dominate a short test run. -->
     <ringsim.tier.jvm>-XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -XX:TieredStopAtLevel=1</ringsim.tier.jvm>
@@ -839,12 +839,10 @@
 
   <profiles>
     <profile>
-      <!-- Everything: the static checks, Javadoc, all tests and seeds, real processes, the examples and the release archives. -->
+      <!-- Adds the static checks, Javadoc, the tests with the tag "full", real processes, the examples and the release archives. -->
       <id>full</id>
       <properties>
-        <ringsim.all-seeds>true</ringsim.all-seeds>
-        <!-- No test has this tag. A tag expression cannot be empty. -->
-        <ringsim.excluded.tag>nothing</ringsim.excluded.tag>
+        <ringsim.excluded.tag>nightly</ringsim.excluded.tag>
         <ringsim.tier.jvm/>
         <ringsim.processes.phase>integration-test</ringsim.processes.phase>
         <ringsim.api.phase>package</ringsim.api.phase>
@@ -1007,6 +1005,16 @@
       </build>
     </profile>
     <profile>
+      <!-- All seeds, and the tests of both tags. -Pfull,nightly runs everything, because a later profile overrides an earlier one. -->
+      <id>nightly</id>
+      <properties>
+        <ringsim.all-seeds>true</ringsim.all-seeds>
+        <!-- No test has this tag. A tag expression cannot be empty. -->
+        <ringsim.excluded.tag>nothing</ringsim.excluded.tag>
+        <ringsim.tier.jvm/>
+      </properties>
+    </profile>
+    <profile>
       <!-- With -Dquick: main code only, without tests. The launcher builds this way. -->
       <id>quick</id>
       <activation>
@@ -1064,7 +1072,7 @@
       </build>
     </profile>
     <profile>
-      <!-- Tests that are selected with -Dtest run even if they belong to the full tier, and print to the console. -->
+      <!-- Tests that are selected with -Dtest run even if they belong to a slower tier, and print to the console. -->
       <id>selected-tests</id>
       <activation>
         <property>

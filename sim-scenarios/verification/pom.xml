@@ -20,6 +20,9 @@
     <maven.compiler.useIncrementalCompilation>false</maven.compiler.useIncrementalCompilation>
     <maven.install.skip>true</maven.install.skip>
     <maven.deploy.skip>true</maven.deploy.skip>
+    <!-- Only the nightly tier builds the ten projects of class-paths, and repeats embedding on Akka 2.8.5 and Pekko. -->
+    <ringsim.excluded.example>class-paths</ringsim.excluded.example>
+    <ringsim.repeats.phase>none</ringsim.repeats.phase>
   </properties>
 
   <dependencies>
@@ -151,6 +154,9 @@
             <configuration>
               <scope>test</scope>
               <projectsDirectory>${ringsim.root}/examples</projectsDirectory>
+              <pomExcludes>
+                <pomExclude>${ringsim.excluded.example}/pom.xml</pomExclude>
+              </pomExcludes>
               <cloneProjectsTo>${project.build.directory}/examples</cloneProjectsTo>
               <localRepositoryPath>${project.build.directory}/repository</localRepositoryPath>
               <settingsFile>src/test/resources/examples-settings.xml</settingsFile>
@@ -178,7 +184,7 @@
               </execution>
               <execution>
                 <id>embedding-on-akka-2.8</id>
-                <phase>integration-test</phase>
+                <phase>${ringsim.repeats.phase}</phase>
                 <goals>
                   <goal>run</goal>
                 </goals>
@@ -194,7 +200,7 @@
               </execution>
               <execution>
                 <id>embedding-on-pekko</id>
-                <phase>integration-test</phase>
+                <phase>${ringsim.repeats.phase}</phase>
                 <goals>
                   <goal>run</goal>
                 </goals>
@@ -211,6 +217,13 @@
           </plugin>
         </plugins>
       </build>
+    </profile>
+    <profile>
+      <id>nightly</id>
+      <properties>
+        <ringsim.excluded.example>nothing</ringsim.excluded.example>
+        <ringsim.repeats.phase>integration-test</ringsim.repeats.phase>
+      </properties>
     </profile>
     <profile>
       <id>coverage</id>

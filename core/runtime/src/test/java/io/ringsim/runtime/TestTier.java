@@ -4,7 +4,7 @@ import io.ringsim.runtime.junit.Seeds;
 import java.util.stream.LongStream;
 
 /**
- * The size of a randomized test: all seeds and rounds with {@code -Pfull} or {@code -Dringsim.all-seeds}, and fewer
+ * The size of a randomized test: all seeds and rounds with {@code -Pnightly} or {@code -Dringsim.all-seeds}, and fewer
  * otherwise.
  */
 public final class TestTier {
@@ -20,7 +20,7 @@ public final class TestTier {
         return LongStream.of(seeds(full));
     }
 
-    /** Returns the number of rounds or cases to run: in the default tier a tenth, but at least 1. */
+    /** Returns the number of rounds or cases to run: all in the nightly tier, otherwise a tenth, but at least 1. */
     public static int count(int full) {
         return choose(Math.max(1, full / 10), full);
     }

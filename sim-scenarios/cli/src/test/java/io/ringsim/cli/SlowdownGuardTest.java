@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Compares the events and the allocated bytes of the {@link GuardedCases} with the recorded ones. It measures no time. */
-@Tag("full")
+@Tag("nightly")
 class SlowdownGuardTest {
     private static final String UPDATE =
             "mvn test -pl sim-scenarios/cli -am -Dtest=SlowdownGuardTest -Dringsim.golden=write";

@@ -107,7 +107,7 @@ class BackgroundTrafficTest {
         return (double) run.clients().orElseThrow().total().p99().toNanos();
     }
 
-    @Tag("full")
+    @Tag("nightly")
     @Test
     void backgroundWritesReachTheirReplicasTogetherAsRealWritesDo() {
         assertThat(p99OfWrites(5)).isCloseTo(p99OfWrites(100), withinPercentage(15));

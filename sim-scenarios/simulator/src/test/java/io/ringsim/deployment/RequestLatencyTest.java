@@ -36,7 +36,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Compares the latencies of requests through whole nodes with theory, and background traffic with real requests. */
 @Tag("seeds")
-@Tag("full")
+@Tag("nightly")
 class RequestLatencyTest {
     private static final int REQUESTS = 200_000;
     private static final TableId PROBE = new TableId("shop", "probe");

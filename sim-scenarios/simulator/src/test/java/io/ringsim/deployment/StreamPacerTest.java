@@ -120,7 +120,7 @@ class StreamPacerTest {
                                 .isCloseTo(seconds(ordinary.ended().minus(ordinary.started())), withinPercentage(2)));
     }
 
-    @Tag("full")
+    @Tag("nightly")
     @ParameterizedTest
     @ValueSource(
             strings = {

@@ -12,6 +12,7 @@ import io.ringsim.host.SettingTable;
 import io.ringsim.input.Problems;
 import io.ringsim.input.Source;
 import io.ringsim.runtime.TestTier;
+import io.ringsim.runtime.junit.Seeds;
 import io.ringsim.scenario.Fault;
 import io.ringsim.scenario.OperatorAction;
 import io.ringsim.scenario.Scenario;
@@ -69,7 +70,7 @@ class ChaosTest {
     @Test
     void passes() {
         var failed = new ArrayList<String>();
-        for (long seed : TestTier.seeds(SEEDS)) {
+        for (long seed : Seeds.upTo(TestTier.choose(PROFILES.size(), SEEDS))) {
             var profile = PROFILES.get(Math.floorMod(seed, PROFILES.size()));
             var run = run(
                     profile.equals("0.6") ? chaos("profile=0.6", NO_RANGE_MOVEMENTS) : chaos("profile=" + profile),

@@ -20,7 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests that the explanation of a planted bug is short, and marks the event at which the bug took effect. */
-@Tag("full")
+@Tag("nightly")
 class ExplainedBugsTest {
     private static final String RING = """
             ringsim: 1

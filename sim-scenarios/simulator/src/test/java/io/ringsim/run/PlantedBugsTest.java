@@ -30,7 +30,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * failed checks and the shrunk scenarios.
  */
 @Tag("seeds")
-@Tag("full")
+@Tag("nightly")
 class PlantedBugsTest {
     private static final int SEEDS = 200;
     private static final Path SUITES =

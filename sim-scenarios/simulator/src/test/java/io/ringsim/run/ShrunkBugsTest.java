@@ -19,7 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests that the shrunk scenario of a planted bug fails with the bug, and passes without it. */
-@Tag("full")
+@Tag("nightly")
 class ShrunkBugsTest {
     /** Fewer replicas or nodes, or a missing heal or restart, make this scenario fail without a bug. */
     private static final String SCENARIO = """

@@ -1,0 +1,43 @@
+name: Nightly
+
+on:
+  schedule:
+    - cron: "17 2 * * *"
+  workflow_dispatch:
+
+permissions:
+  contents: read
+
+jobs:
+  test:
+    name: ${{ matrix.part }}, JDK ${{ matrix.java }}
+    runs-on: ubuntu-24.04
+    timeout-minutes: 180
+    strategy:
+      fail-fast: false
+      matrix:
+        part: [tests, akka, examples, chaos, hosts, recipes]
+        java: [17, 25]
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          java-version: ${{ matrix.java }}
+          cache: maven
+      # The script installs a package, and the tests of deployed rings create network namespaces. Both need root.
+      - name: Run .ci/nightly
+        run: sudo env "PATH=$PATH" "JAVA_HOME=$JAVA_HOME" "MAVEN_OPTS=-Dmaven.repo.local=$HOME/.m2/repository" .ci/nightly ${{ matrix.part }}
+      - name: Return the files to the runner's user
+        if: always()
+        run: sudo chown -R "$USER" . "$HOME/.m2"
+      - uses: actions/upload-artifact@v6
+        if: failure()
+        with:
+          name: ${{ matrix.part }}-jdk-${{ matrix.java }}
+          path: |
+            **/target/surefire-reports/
+            **/target/ringsim/
+            out/
