@@ -3,6 +3,7 @@ package io.ringsim.coordinator;
 import akka.actor.ActorPath;
 import akka.actor.typed.ActorRef;
 import io.ringsim.client.ConditionalOutcome;
+import io.ringsim.client.ConsistencyLevel;
 import io.ringsim.client.ReadOutcome;
 import io.ringsim.client.RequestListener;
 import io.ringsim.data.Bytes;
@@ -23,6 +24,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -40,20 +42,31 @@ public final class KeyRequests {
 
     private static final WireCodec CODEC = new WireCodec(256 << 20);
 
-    /** Receives the steps of the requests. A request or a purpose is a phrase such as {@code write at QUORUM}. */
+    /** The types of client requests. */
+    public enum Type { WRITE, BATCH, INCREMENT, CONDITIONAL_WRITE, READ, RANGE_READ }
+
+    /** A client's request, whose text is a phrase such as {@code write at QUORUM}. */
+    public record Request(Type type, ConsistencyLevel level) {
+        @Override
+        public String toString() {
+            return type.name().toLowerCase(Locale.ROOT).replace('_', ' ') + " at " + level;
+        }
+    }
+
+    /** Receives the steps of the requests. A purpose is a phrase such as {@code Paxos commit}. */
     public interface Listener {
         /** Returns whether a range query would return the partition, if the page were large enough. */
         boolean isSelectedBy(RangeQuery query);
 
         /** Called when a coordinator receives a client's request, other than a range read. */
-        void requested(NodeId coordinator, String request, Optional<Partition> update, Coordinator.RingSnapshot ring);
+        void requested(NodeId coordinator, Request request, Optional<Partition> update, Coordinator.RingSnapshot ring);
 
         /**
          * Called when a coordinator responds to a client.
          *
          * @param data the data that was read, or else the update of the request
          */
-        void answered(NodeId coordinator, String request, RequestListener.Outcome outcome, Optional<Partition> data);
+        void answered(NodeId coordinator, Request request, RequestListener.Outcome outcome, Optional<Partition> data);
 
         /** Called when a node sends an update to a peer. */
         void sent(NodeId from, NodeId to, WireMessage message, String purpose, Partition update);
@@ -74,7 +87,7 @@ public final class KeyRequests {
         void accepted(NodeId replica, boolean isGranted, long ballot, NodeId proposer, Optional<Partition> update);
     }
 
-    private record Open(NodeId coordinator, String request, Optional<Partition> update, Optional<RangeQuery> range) {}
+    private record Open(NodeId coordinator, Request request, Optional<Partition> update, Optional<RangeQuery> range) {}
 
     private record Origin(NodeId node, String purpose) {}
 
@@ -201,31 +214,31 @@ public final class KeyRequests {
                 && isClient.test(write.replyTo().path())) {
             update(write.mutation())
                     .ifPresent(update -> open(
-                            node, "write at " + write.level(), Optional.of(update), write.ring(), write.replyTo()));
+                            node, new Request(Type.WRITE, write.level()), Optional.of(update), write.ring(), write.replyTo()));
         } else if (command instanceof Coordinator.WriteBatch batch) {
             update(batch.writes())
                     .ifPresent(update -> open(
-                            node, "batch at " + batch.level(), Optional.of(update), batch.ring(), batch.replyTo()));
+                            node, new Request(Type.BATCH, batch.level()), Optional.of(update), batch.ring(), batch.replyTo()));
         } else if (command instanceof Coordinator.UpdateCounter count
                 && isClient.test(count.replyTo().path())) {
             update(count.increments())
-                    .ifPresent(any -> open(node, "increment at " + count.level(), none, count.ring(), count.replyTo()));
+                    .ifPresent(any -> open(node, new Request(Type.INCREMENT, count.level()), none, count.ring(), count.replyTo()));
         } else if (command instanceof Coordinator.WriteIf write && isFor(write.read())) {
-            open(node, "conditional write at " + write.serial(), none, write.ring(), write.replyTo());
+            open(node, new Request(Type.CONDITIONAL_WRITE, write.serial()), none, write.ring(), write.replyTo());
         } else if (command instanceof Coordinator.Read read
                 && isFor(read.query())
                 && isClient.test(read.replyTo().path())) {
-            open(node, "read at " + read.level(), none, read.ring(), read.replyTo());
+            open(node, new Request(Type.READ, read.level()), none, read.ring(), read.replyTo());
         } else if (command instanceof Coordinator.ReadRange read && listener.isSelectedBy(read.query())) {
             open.put(
                     read.replyTo().path(),
-                    new Open(node, "range read at " + read.level(), none, Optional.of(read.query())));
+                    new Open(node, new Request(Type.RANGE_READ, read.level()), none, Optional.of(read.query())));
         }
     }
 
     private void open(
             NodeId node,
-            String request,
+            Request request,
             Optional<Partition> update,
             Coordinator.RingSnapshot ring,
             ActorRef<?> client) {

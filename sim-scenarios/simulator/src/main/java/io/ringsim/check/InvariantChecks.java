@@ -27,7 +27,7 @@ public final class InvariantChecks {
     private final Map<Check, Long> evaluations = new EnumMap<>(Check.class);
     private final Map<CustomInvariant, Invariant> custom = new LinkedHashMap<>();
     private final Map<String, CheckTally> customTallies = new LinkedHashMap<>();
-    private Optional<String> firstViolation = Optional.empty();
+    private Optional<Violation> firstViolation = Optional.empty();
     private Optional<String> failedFirst = Optional.empty();
     private boolean hasFatalViolation;
     private boolean hasClients;
@@ -93,10 +93,10 @@ public final class InvariantChecks {
     }
 
     private void logViolations(Duration at, String title, CheckResult result) {
-        for (var violation : result.messages()) {
-            log.violated(at, title, violation);
+        for (var violation : result.violations()) {
+ log.violated(at, title, violation);
             if (firstViolation.isEmpty() && !isExpectedToFail(title)) {
-                firstViolation = Optional.of(title + ": " + violation);
+                firstViolation = Optional.of(violation);
                 failedFirst = Optional.of(title);
             }
         }
@@ -145,9 +145,19 @@ public final class InvariantChecks {
         return hasFatalViolation;
     }
 
-    /** Returns the earliest unexpected violation, prefixed with the title of its check. */
-    public Optional<String> firstViolation() {
+    /** Returns the earliest unexpected violation. */
+    public Optional<Violation> firstViolation() {
         return firstViolation;
+    }
+
+    /** Returns the title of the check that found the {@link #firstViolation}. */
+    public Optional<String> failedFirst() {
+        return failedFirst;
+    }
+
+    /** Returns the {@link #firstViolation}, if a violation has ended the run. */
+    public Optional<Violation> fatalViolation() {
+        return hasFatalViolation ? firstViolation : Optional.empty();
     }
 
     /**

@@ -24,6 +24,8 @@ import io.ringsim.setup.TableTraffic;
 import io.ringsim.storage.Coverage;
 import io.ringsim.storage.disk.DiskQueue;
 import io.ringsim.storage.engine.SyncMode;
+import io.ringsim.verdict.Violation;
+import io.ringsim.verdict.ViolationKind;
 import io.ringsim.workload.NodeTimelines.Role;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -111,7 +113,7 @@ public final class BackgroundTraffic implements NetworkObserver {
     private final Map<TableId, TrafficShares> shares = new HashMap<>();
     private final Map<TableId, Map<NodeId, Replica>> replicas = new HashMap<>();
     private Optional<Topology> routed = Optional.empty();
-    private Optional<String> failure = Optional.empty();
+    private Optional<Violation> failure = Optional.empty();
     private double commonRate;
     private double requestRate;
     private double pendingHints;
@@ -139,7 +141,7 @@ public final class BackgroundTraffic implements NetworkObserver {
         return !isStopped;
     }
 
-    Optional<String> failure() {
+    Optional<Violation> failure() {
         return failure;
     }
 
@@ -385,8 +387,8 @@ public final class BackgroundTraffic implements NetworkObserver {
             disk.grow(newRowsOf(table), ranges, bytes);
         }
         if (bytes < (long) replica.unflushed && !disk.faults().isFull() && failure.isEmpty()) {
-            failure = Optional.of(node + " had no space left for the writes to " + table + " at "
-                    + Amounts.timestamp(ring.now()) + "; raise model.disk.capacity or lower writes");
+            failure = Optional.of(Violation.of(ViolationKind.DISK_FILLED, node + " had no space left for the writes to " + table + " at "
+                    + Amounts.timestamp(ring.now()) + "; raise model.disk.capacity or lower writes", node.id()));
         }
         replica.unflushed %= 1;
         long before = replica.rewritten;

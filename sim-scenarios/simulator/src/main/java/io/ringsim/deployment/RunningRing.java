@@ -569,7 +569,7 @@ public final class RunningRing implements AutoCloseable {
 
     /** {@return a description of the first disk that background writes filled, or empty if all of them fitted} */
     @API(status = API.Status.INTERNAL)
-    public Optional<String> backgroundFailure() {
+    public Optional<Violation> backgroundFailure() {
         return traffic.failure();
     }
 

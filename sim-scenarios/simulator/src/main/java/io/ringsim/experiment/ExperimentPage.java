@@ -199,7 +199,7 @@ public final class ExperimentPage {
                 runs.add(new PlottedRun(
                         Long.toString(run.seed()),
                         run.outcome(),
-                        run.reason(),
+                        run.summary(),
                         link,
                         byIndex(perRun, variant.metricsOf(run), (metric, value) -> value.floatValue())));
             }

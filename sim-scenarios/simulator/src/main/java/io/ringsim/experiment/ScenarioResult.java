@@ -49,8 +49,8 @@ public record ScenarioResult(
         PASSED
     }
 
-    /** The seeds that ended in the same way without passing, with the reason and the replay command of the first. */
-    public record Failure(Status outcome, String reason, List<Long> seeds, String replay) {}
+    /** The seeds that ended in the same way without passing, with the {@link RunResult#summary}, the reason and the replay command of the first. */
+    public record Failure(Status outcome, String summary, String reason, List<Long> seeds, String replay) {}
 
     public static ScenarioResult of(VariantResult result, Path out) {
         var folder = result.folder();
@@ -100,7 +100,7 @@ public record ScenarioResult(
         var status = run.endedBy(EarlyEnd.Kind.ERROR)
                 ? Status.ERROR
                 : Status.valueOf(run.outcome().name());
-        return new Failure(status, run.reason(), group.seeds(), folder.replay(run));
+        return new Failure(status, run.summary(), run.reason(), group.seeds(), folder.replay(run));
     }
 
     List<Long> failedSeeds() {

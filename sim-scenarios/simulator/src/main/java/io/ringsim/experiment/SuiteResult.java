@@ -84,7 +84,7 @@ public record SuiteResult(
                 int others = failure.seeds().size() - 1;
                 String heading = place + RunJson.word(failure.outcome()) + " with seed "
                         + failure.seeds().get(0) + (others > 0 ? " and " + others + " more" : "");
-                findings.add(new Finding(scenario, heading, failure.reason(), Optional.of(failure)));
+                findings.add(new Finding(scenario, heading, failure.summary(), Optional.of(failure)));
             }
             if (!regressions(scenario).isEmpty()) {
                 findings.add(new Finding(

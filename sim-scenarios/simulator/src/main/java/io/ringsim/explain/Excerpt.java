@@ -1,13 +1,15 @@
 package io.ringsim.explain;
 
+import io.ringsim.client.ConsistencyLevel;
+import io.ringsim.coordinator.KeyRequests;
+import io.ringsim.coordinator.KeyRequests.Type;
 import io.ringsim.explain.KeyHistory.Entry;
 import io.ringsim.explain.KeyHistory.Focus;
 import io.ringsim.explain.KeyHistory.Kind;
 import io.ringsim.explain.KeyHistory.Mark;
-import io.ringsim.input.Units;
-import io.ringsim.ring.NodeId;
-import io.ringsim.check.client.StoredValues;
-import java.time.Duration;
+import io.ringsim.verdict.RequestRef;
+import io.ringsim.verdict.Violation;
+import io.ringsim.verdict.ViolationKind;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumSet;
@@ -17,14 +19,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
-import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Chooses the events that explain the first failure of a history. The messages of checks name a request as {@code through
- * n1 at 3m1.013s}, first the request that went wrong and last the request that it contradicts. They name data and metadata
- * entries as the history does: {@code row 3}, {@code epoch 3}.
+ * Chooses the events that explain the first failure of a history. It reads the fields of the {@link Violation} and of
+ * the events, and never their text.
  */
 final class Excerpt {
     /** With the heading and the legend, this fills one screen. */
@@ -36,42 +36,43 @@ final class Excerpt {
     /** The limit for the faults and operations that are in progress at the start. */
     private static final int EARLIER_MAX = 2;
 
-    private static final Pattern REQUEST = Pattern.compile("through (\\S+) at (\\d[\\d.hm]*[hms])");
-    private static final Set<Kind> CAUSES = EnumSet.of(Kind.FAULT, Kind.OPERATION, Kind.RESTARTED, Kind.STREAMED);
+    private static final Set<ViolationKind> OF_COUNTERS = EnumSet.of(ViolationKind.INCREMENT_MISSED, ViolationKind.INCREMENT_REPEATED);
+ private static final Set<ConsistencyLevel> QUORUMS = EnumSet.of(ConsistencyLevel.QUORUM, ConsistencyLevel.LOCAL_QUORUM, ConsistencyLevel.EACH_QUORUM);
+ private static final Set<Kind> CAUSES = EnumSet.of(Kind.FAULT, Kind.OPERATION, Kind.RESTARTED, Kind.STREAMED);
     private static final Set<Kind> ROUTINE =
             EnumSet.of(Kind.SENT, Kind.SYNCED, Kind.FLUSHED, Kind.COMPACTED, Kind.PROMISED);
 
     /** The indexes of a request's first and last event. */
     private record Span(int from, int to) {}
 
-    private final List<Entry> events;
+    private final List<DraftEvent> events;
 
     /** The index of the failure. */
     private final int last;
 
     private final Map<Integer, Focus> chosen = new TreeMap<>();
 
-    private Excerpt(List<Entry> events, int last) {
+    private Excerpt(List<DraftEvent> events, int last) {
         this.events = events;
         this.last = last;
     }
 
     /** Returns the events, of which the chosen ones have a {@link Focus}. Without a failure these are the last ones. */
-    static List<Entry> mark(List<Entry> events) {
-        int failure = events.stream().map(Entry::event).toList().indexOf(Kind.FAILED);
+    static List<Entry> mark(List<DraftEvent> events) {
+        int failure = events.stream().map(event -> event.kind).toList().indexOf(Kind.FAILED);
         var excerpt = new Excerpt(events, failure);
         if (failure < 0) {
             excerpt.show(excerpt.where(0, events.size(), any -> true), events.size(), EVENTS_MAX);
         } else {
-            excerpt.explain();
+            excerpt.explain(events.get(failure).violation.orElseThrow());
         }
         return IntStream.range(0, events.size())
-                .mapToObj(i -> events.get(i).with(Optional.ofNullable(excerpt.chosen.get(i))))
+                .mapToObj(i -> events.get(i).toEntry(Optional.ofNullable(excerpt.chosen.get(i))))
                 .toList();
     }
 
-    private void explain() {
-        var named = named();
+    private void explain(Violation violation) {
+ var named = named(violation);
         chosen.put(last, Focus.CONTEXT);
         named.forEach(span -> chosen.put(span.from(), Focus.CONTEXT));
         named.forEach(span -> chosen.put(span.to(), Focus.NAMED));
@@ -85,112 +86,88 @@ final class Excerpt {
                 .orElse(last);
         int start = contradicted.map(Span::from).orElseGet(() -> lastReadBefore(end));
         // The counter shares its key with the register of the conditional writes.
-        String noun = events.get(end).value().startsWith("counter") ? "counter" : "";
+        boolean isOfCounter = OF_COUNTERS.contains(violation.kind());
         var decisive = where(
                         start,
                         end,
-                        event -> isLoss(event, timestamp) && event.value().contains(noun))
+                        event -> isLoss(event, timestamp) && (event.hasCounter || !isOfCounter))
                 .filter(loss -> !isRestored(loss, end))
                 .max(Integer::compare)
                 .or(() -> suspect.map(Span::to));
         decisive.ifPresent(index -> chosen.put(index, Focus.DECISIVE));
 
         int center = decisive.orElse(last);
-        var since = events.get(start).at();
-        Predicate<Entry> isNotable = event -> !ROUTINE.contains(event.event());
-        Predicate<Entry> hasTheData =
-                event -> timestamp.isPresent() && event.timestamp().equals(timestamp);
-        show(where(0, start, event -> event.until().orElse(since).compareTo(since) > 0), start, EARLIER_MAX);
-        show(where(start, last, event -> CAUSES.contains(event.event()) || isLoss(event, timestamp)), center, SHARE);
+        var since = events.get(start).at;
+        Predicate<DraftEvent> isNotable = event -> !ROUTINE.contains(event.kind);
+        Predicate<DraftEvent> hasTheData =
+                event -> timestamp.isPresent() && event.timestamp.equals(timestamp);
+        show(where(0, start, event -> event.until.orElse(since).compareTo(since) > 0), start, EARLIER_MAX);
+        show(where(start, last, event -> CAUSES.contains(event.kind) || isLoss(event, timestamp)), center, SHARE);
         show(where(start, last, isNotable.and(hasTheData)), start, SHARE);
         show(named.stream().flatMap(span -> where(span.from(), span.to(), isNotable)), center, EVENTS_MAX);
         show(where(start, last, isNotable), center, contradicted.isPresent() ? 0 : EVENTS_MAX);
     }
 
     /** Returns what the failure names: first what went wrong, and last what that contradicts. */
-    private List<Span> named() {
+    private List<Span> named(Violation violation) {
         var named = new ArrayList<Span>();
-        REQUEST.matcher(events.get(last).detail())
-                .results()
-                .forEach(match -> request(new NodeId(match.group(1)), Units.time(match.group(2)))
-                        .ifPresent(named::add));
-        if (named.size() == 1 && isRead(named.get(0))) {
-            where(0, named.get(0).to(), event -> event.detail().startsWith("write at") && isNamed(event))
-                    .max(Integer::compare)
-                    .ifPresent(write -> named.add(span(write)));
-        }
-        where(0, last, event -> event.event() == Kind.CHOSEN && isNamed(event))
+        violation.requests().forEach(request -> find(request).ifPresent(named::add));
+        where(0, last, event -> event.epoch.filter(violation.epochs()::contains).isPresent())
                 .forEach(entry -> named.add(0, new Span(entry, entry)));
         return named;
     }
 
-    private boolean isNamed(Entry event) {
-        var words = Pattern.compile("\\b" + Pattern.quote(event.value().replace("deleted ", "")) + "\\b");
-        return words.matcher(events.get(last).detail()).find();
-    }
-
-    /** Finds the request that a node received or answered at a time, which messages round down to milliseconds. */
-    private Optional<Span> request(NodeId node, Duration at) {
-        Predicate<Entry> isPresent =
-                event -> event.node().equals(Optional.of(node)) && event.at().compareTo(at) >= 0;
-        return where(0, last, isPresent.and(event -> event.event() == Kind.REQUESTED || event.event() == Kind.ANSWERED))
+    /** Finds the first request that the coordinator received after it was sent. A range read has only a response. */
+    private Optional<Span> find(RequestRef request) {
+        Predicate<DraftEvent> isAtCoordinator = event -> event.request.isPresent() && event.node.equals(Optional.of(request.coordinator()));
+        Predicate<DraftEvent> isFirstEvent = event -> event.kind == Kind.REQUESTED || event.is(Type.RANGE_READ);
+        return where(0, last, isAtCoordinator.and(isFirstEvent).and(event -> event.at.compareTo(request.sent()) >= 0))
                 .findFirst()
                 .map(this::span);
     }
 
-    /** Pairs a request with its response, or the reverse: the nearest one of the same type and coordinator. */
+    /** Pairs a request with its response: the next one of the same type and coordinator. */
     private Span span(int index) {
         var known = events.get(index);
-        String type = known.detail().split(" at ", 2)[0];
-        Predicate<Entry> isAlike =
-                event -> event.node().equals(known.node()) && event.detail().startsWith(type);
-        var requests = where(0, index + 1, isAlike.and(event -> event.event() == Kind.REQUESTED));
-        var responses = where(index, last, isAlike.and(event -> event.event() == Kind.ANSWERED));
-        return new Span(
-                requests.max(Integer::compare).orElse(index),
-                responses.findFirst().orElse(index));
+        var type = known.request.map(KeyRequests.Request::type).orElseThrow();
+        var responses = where(index, last, event -> event.kind == Kind.ANSWERED && event.node.equals(known.node) && event.is(type));
+        return new Span(index, responses.findFirst().orElse(index));
     }
 
     private boolean has(Span span, Kind end) {
-        return events.get(span.to()).event() == end;
+        return events.get(span.to()).kind == end;
     }
 
     /** Returns the timestamp of a request's data. The response to a conditional write has only the previous value. */
     private Optional<Long> timestamp(Span request) {
         var response = events.get(request.to());
-        String proposal = "Paxos proposal of " + response.node().orElseThrow();
-        return where(request.from(), request.to(), event -> event.detail().equals(proposal))
-                .max(Integer::compare)
-                .filter(any -> response.detail().startsWith("conditional"))
-                .map(events::get)
-                .orElse(response)
-                .timestamp();
+        if (!response.is(Type.CONDITIONAL_WRITE)) {
+ return response.timestamp;
+ }
+ return where(request.from(), request.to(), event -> event.proposer.equals(response.node)).max(Integer::compare).map(events::get).orElse(response).timestamp;
     }
 
     private boolean isRead(Span request) {
-        return events.get(request.to()).detail().matches("(range )?read .*");
+        var event = events.get(request.to());
+ return event.is(Type.READ) || event.is(Type.RANGE_READ);
     }
 
     /** Returns the last successful quorum read before an event, or else the first event. */
     private int lastReadBefore(int suspect) {
-        return where(
-                        0,
-                        suspect,
-                        event -> event.event() == Kind.ANSWERED
-                                && event.detail().matches("read at \\w*QUORUM succeeded.*"))
-                .max(Integer::compare)
+        Predicate<DraftEvent> isAtQuorum = event -> QUORUMS.contains(event.request.orElseThrow().level());
+ return where(0, suspect, event -> event.isSuccess && event.is(Type.READ) && isAtQuorum.test(event)).max(Integer::compare)
                 .orElse(0);
     }
 
     /** Returns whether a replica loses or misses the data that has the timestamp, or any data if that is unknown. */
-    private static boolean isLoss(Entry event, Optional<Long> timestamp) {
+    private static boolean isLoss(DraftEvent event, Optional<Long> timestamp) {
         int order = timestamp
-                .flatMap(own -> event.timestamp().map(other -> other.compareTo(own)))
+                .flatMap(own -> event.timestamp.map(other -> other.compareTo(own)))
                 .orElse(0);
-        return switch (event.event()) {
-            case LOST, CLEANED -> order == 0 || (order > 0 && event.holds().isPresent());
+        return switch (event.kind) {
+            case LOST, CLEANED -> order == 0 || (order > 0 && event.holds.isPresent());
             case UNHINTED -> order == 0 && timestamp.isPresent();
-            case STREAMED -> event.value().equals(StoredValues.NOTHING);
+            case STREAMED -> event.isEmpty;
             default -> order == 0 && (event.has(Mark.TOMBSTONE_PURGED) || event.has(Mark.TOMBSTONE_OMITTED));
         };
     }
@@ -198,14 +175,14 @@ final class Excerpt {
     /** Returns whether the node of a loss stores the same data again before the end. */
     private boolean isRestored(int loss, int end) {
         var lost = events.get(loss);
-        return lost.event() == Kind.LOST
+        return lost.kind == Kind.LOST
                 && where(
                                 loss + 1,
                                 end,
-                                event -> event.event() != Kind.LOST
-                                        && event.holds().isPresent()
-                                        && event.node().equals(lost.node())
-                                        && event.value().equals(lost.value()))
+                                event -> event.kind != Kind.LOST
+                                        && event.holds.isPresent()
+                                        && event.node.equals(lost.node)
+                                        && event.value.equals(lost.value))
                         .findAny()
                         .isPresent();
     }
@@ -219,7 +196,7 @@ final class Excerpt {
                 .forEachOrdered(index -> chosen.put(index, Focus.CONTEXT));
     }
 
-    private Stream<Integer> where(int from, int to, Predicate<Entry> condition) {
+    private Stream<Integer> where(int from, int to, Predicate<DraftEvent> condition) {
         return IntStream.range(from, to)
                 .filter(index -> condition.test(events.get(index)))
                 .boxed();

@@ -5,7 +5,6 @@ import io.ringsim.coordinator.KeyRequests;
 import io.ringsim.data.Amounts;
 import io.ringsim.deployment.RingNode;
 import io.ringsim.deployment.RunningRing;
-import io.ringsim.explain.KeyHistory.Entry;
 import io.ringsim.explain.KeyHistory.Kind;
 import io.ringsim.explain.KeyHistory.Mark;
 import io.ringsim.history.RunEvent;
@@ -19,13 +18,16 @@ import io.ringsim.ring.ReplicationStrategy;
 import io.ringsim.ring.TokenRing;
 import io.ringsim.spi.RangeStreamer;
 import io.ringsim.verdict.DataLocation;
+import io.ringsim.verdict.Violation;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
@@ -69,13 +71,13 @@ public final class HistoryRecorder implements RunListener {
     public KeyHistory history(RunResult replay) {
         Objects.requireNonNull(observation, "the run has not been replayed");
         var location = observation.location();
-        var recorded = observation.draft.entries();
+        var recorded = observation.draft.events();
         var holders = new TreeSet<>(location.replicas());
         var involved = new TreeSet<>(location.replicas());
         for (var entry : recorded) {
-            entry.node().ifPresent(involved::add);
-            entry.node()
-                    .filter(any -> entry.holds().isPresent() || entry.event() == Kind.PLANNED)
+            entry.node.ifPresent(involved::add);
+            entry.node
+                    .filter(any -> entry.holds.isPresent() || entry.kind == Kind.PLANNED)
                     .ifPresent(holders::add);
         }
         var others = new TreeSet<>(
@@ -89,14 +91,14 @@ public final class HistoryRecorder implements RunListener {
                 .toList();
 
         // The sort is stable, so at equal times a cause precedes its effects.
-        var events = new ArrayList<Entry>();
-        recorded.stream().filter(entry -> entry.event() == Kind.LOADED).forEach(events::add);
+        var events = new ArrayList<DraftEvent>();
+        recorded.stream().filter(entry -> entry.kind == Kind.LOADED).forEach(events::add);
         faults.forEach(fault -> events.addAll(entries(fault, replay.virtualTime())));
         operations.forEach(operation -> events.add(beginning(operation)));
-        recorded.stream().filter(entry -> entry.event() != Kind.LOADED).forEach(events::add);
+        recorded.stream().filter(entry -> entry.kind != Kind.LOADED).forEach(events::add);
         operations.forEach(operation -> events.add(ending(operation)));
         events.addAll(failures(location, replay));
-        events.sort(Comparator.comparing(Entry::at));
+        events.sort(Comparator.comparing(event -> event.at));
         int unrelated =
                 replay.faults().size() - faults.size() + replay.operations().size() - operations.size();
         return new KeyHistory(
@@ -114,81 +116,54 @@ public final class HistoryRecorder implements RunListener {
         return fault.target().nodes().stream().anyMatch(nodes::contains);
     }
 
-    static List<Entry> entries(RunResult.FaultRun fault, Duration end) {
+    static List<DraftEvent> entries(RunResult.FaultRun fault, Duration end) {
         String text = fault.fault() + " " + fault.detail();
-        var until = Optional.of(fault.ended()).filter(time -> !time.equals(fault.started()));
-        var began = entry(fault.started(), Optional.empty(), Kind.FAULT, text, until);
-        var ended = new Entry(
-                fault.ended(),
-                Optional.empty(),
-                Kind.FAULT,
-                "",
-                Optional.empty(),
-                Optional.empty(),
-                "ended: " + text + ", which began at " + Amounts.timestamp(fault.started()),
-                Optional.empty(),
-                Optional.of(Mark.FAULT_ENDED),
-                Optional.empty());
-        return until.isEmpty() || fault.ended().equals(end) ? List.of(began) : List.of(began, ended);
+        var began = new DraftEvent(fault.started(), Optional.empty(), Kind.FAULT, text);
+        began.until = Optional.of(fault.ended()).filter(time -> !time.equals(fault.started()));
+        var ended = new DraftEvent(fault.ended(), Optional.empty(), Kind.FAULT, "ended: " + text + ", which began at " + Amounts.timestamp(fault.started()));
+        ended.mark(Mark.FAULT_ENDED);
+        return began.until.isEmpty() || fault.ended().equals(end) ? List.of(began) : List.of(began, ended);
     }
 
-    static Entry beginning(RunResult.OperationRun operation) {
-        return entry(
-                operation.started(),
-                Optional.of(operation.node()),
-                Kind.OPERATION,
-                operation.operation(),
-                Optional.of(operation.ended()));
+    static DraftEvent beginning(RunResult.OperationRun operation) {
+        var event = new DraftEvent(operation.started(), Optional.of(operation.node()), Kind.OPERATION, operation.operation());
+        event.until = Optional.of(operation.ended());
+        return event;
     }
 
-    static Entry ending(RunResult.OperationRun operation) {
+    static DraftEvent ending(RunResult.OperationRun operation) {
         String text = operation.operation() + " " + operation.outcome().word()
                 + (operation.reason().isEmpty() ? "" : ": " + operation.reason());
-        return entry(operation.ended(), Optional.of(operation.node()), Kind.OPERATION, text, Optional.empty());
-    }
+        return new DraftEvent(operation.ended(), Optional.of(operation.node()), Kind.OPERATION, text);
+ }
 
-    private static Entry entry(Duration at, Optional<NodeId> node, Kind kind, String detail, Optional<Duration> until) {
-        return new Entry(
-                at,
-                node,
-                kind,
-                "",
-                Optional.empty(),
-                Optional.empty(),
-                detail,
-                until,
-                Optional.empty(),
-                Optional.empty());
-    }
-
-    /** Returns the failures that name the data. An expectation is added only if no invariant has reported the data. */
-    private List<Entry> failures(DataLocation location, RunResult replay) {
-        var failures = new ArrayList<Entry>();
-        for (var check : replay.invariants()) {
-            // Each violation of a check is logged once, and in order.
-            var logged = violations.stream()
-                    .filter(event -> event.invariant().equals(check.name()))
-                    .toList();
-            check.locations().forEach((index, named) -> {
-                if (location.hasSameData(named)) {
-                    failures.add(failure(
-                            logged.get(index).at(),
-                            check.name() + ": " + logged.get(index).detail()));
-                }
-            });
+ /** Returns the failures that name the data. An expectation is added only if no invariant has reported the data. */
+    private List<DraftEvent> failures(DataLocation location, RunResult replay) {
+        var failures = new ArrayList<DraftEvent>();
+        for (var failure : failures(violations, replay)) {
+            if (failure.violation.flatMap(Violation::location).filter(location::hasSameData).isPresent()) {
+                failures.add(failure);
+            }
         }
         for (var check : replay.expectations()) {
-            if (failures.isEmpty()
-                    && check.location().filter(location::hasSameData).isPresent()) {
-                failures.add(
-                        failure(check.decided().orElse(replay.virtualTime()), check.name() + ": " + check.detail()));
+            if (failures.isEmpty() && check.location().filter(location::hasSameData).isPresent()) {
+                var violation = check.violation();
+                failures.add(DraftEvent.failure(check.decided().orElse(replay.virtualTime()), violation, violation.describe(Optional.empty())));
             }
         }
         return failures;
     }
 
-    static Entry failure(Duration at, String message) {
-        return entry(at, Optional.empty(), Kind.FAILED, message, Optional.empty());
+    /** Returns an event for each logged violation. Each finding of a check is logged once, and in order. */
+    static List<DraftEvent> failures(List<RunEvent.InvariantViolated> logged, RunResult replay) {
+        var remaining = new TreeMap<String, Iterator<Violation>>();
+        replay.invariants().forEach(check -> remaining.put(check.name(), check.findings().iterator()));
+        var failures = new ArrayList<DraftEvent>();
+        for (var event : logged) {
+            var violation = Objects.requireNonNull(remaining.get(event.invariant())).next();
+            failures.add(DraftEvent.failure(event.at(), violation, violation.describe(Optional.of(event.invariant()))));
+        }
+        return failures;
     }
 
     /** Connects the recorders of the subject to a ring. */

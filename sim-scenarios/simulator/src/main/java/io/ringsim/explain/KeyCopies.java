@@ -39,9 +39,9 @@ import java.util.stream.Collectors;
 
 /** Records the requests and messages for one key, and passes the events of each node's disk to its {@link KeyCopy}. */
 final class KeyCopies implements DiskObserver, NetworkObserver, KeyRequests.Listener {
-    private record InFlight(NodeId to, WireMessage message, HistoryDraft.Line line, String detail) {}
+    private record InFlight(NodeId to, WireMessage message, DraftEvent line, String detail) {}
 
-    private record Missed(NodeId coordinator, NodeId replica, Partition update, HistoryDraft.Line line) {}
+    private record Missed(NodeId coordinator, NodeId replica, Partition update, DraftEvent line) {}
 
     private final TableId table;
     private final Key key;
@@ -139,20 +139,22 @@ final class KeyCopies implements DiskObserver, NetworkObserver, KeyRequests.List
 
     @Override
     public void requested(
-            NodeId coordinator, String request, Optional<Partition> update, Coordinator.RingSnapshot ring) {
+            NodeId coordinator, KeyRequests.Request request, Optional<Partition> update, Coordinator.RingSnapshot ring) {
         var natural = replication.get().replicas(ring.view().ring(), key.token());
         String replicas = ring.view().writeTargets(replication.get(), key.token()).stream()
                 .map(node -> node
                         + (natural.contains(node) ? "" : " (pending)")
                         + (node.equals(coordinator) || ring.up().contains(node) ? "" : " (down)"))
                 .collect(Collectors.joining(", "));
-        draft.add(coordinator, Kind.REQUESTED, update, request + "; replicas " + replicas);
+        draft.add(coordinator, Kind.REQUESTED, update, request + "; replicas " + replicas).request = Optional.of(request);
     }
 
     @Override
     public void answered(
-            NodeId coordinator, String request, RequestListener.Outcome outcome, Optional<Partition> data) {
-        draft.add(coordinator, Kind.ANSWERED, data, request + describe(outcome));
+            NodeId coordinator, KeyRequests.Request request, RequestListener.Outcome outcome, Optional<Partition> data) {
+        var event = draft.add(coordinator, Kind.ANSWERED, data, request + describe(outcome));
+ event.request = Optional.of(request);
+ event.isSuccess = outcome.result() == RequestListener.Result.OK;
     }
 
     private static String describe(RequestListener.Outcome outcome) {
@@ -235,23 +237,15 @@ final class KeyCopies implements DiskObserver, NetworkObserver, KeyRequests.List
 
     @Override
     public void promised(NodeId replica, boolean isGranted, long ballot, NodeId proposer) {
-        draft.add(
-                replica,
-                isGranted ? Kind.PROMISED : Kind.REJECTED,
-                "",
-                Optional.of(ballot),
-                "Paxos ballot of " + proposer);
+        var event = draft.add(replica, isGranted ? Kind.PROMISED : Kind.REJECTED, "Paxos ballot of " + proposer);
+ event.timestamp = Optional.of(ballot);
     }
 
     @Override
     public void accepted(NodeId replica, boolean isGranted, long ballot, NodeId proposer, Optional<Partition> update) {
-        String value =
-                update.map(proposal -> StoredValues.of(proposal).toString()).orElse("no update");
-        draft.add(
-                replica,
-                isGranted ? Kind.ACCEPTED : Kind.REJECTED,
-                value,
-                Optional.of(ballot),
-                "Paxos proposal of " + proposer);
+        var event = draft.add(replica, isGranted ? Kind.ACCEPTED : Kind.REJECTED, "Paxos proposal of " + proposer);
+ event.value = update.map(proposal -> StoredValues.of(proposal).toString()).orElse("no update");
+ event.timestamp = Optional.of(ballot);
+ event.proposer = Optional.of(proposer);
     }
 }

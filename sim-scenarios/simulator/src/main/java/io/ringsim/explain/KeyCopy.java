@@ -43,7 +43,7 @@ final class KeyCopy {
 
     private record Purpose(Kind kind, String detail) {}
 
-    private record Rewrites(HistoryDraft.Line line, StoredValues output, int count) {}
+    private record Rewrites(DraftEvent line, StoredValues output, int count) {}
 
     private final NodeId node;
     private final TableId table;
@@ -52,7 +52,7 @@ final class KeyCopy {
     private final RangeStreams streams;
     private final KeyCopies all;
     private final IdentityHashMap<Partition, Purpose> purposes = new IdentityHashMap<>();
-    private final IdentityHashMap<Partition, HistoryDraft.Line> unlogged = new IdentityHashMap<>();
+    private final IdentityHashMap<Partition, DraftEvent> unlogged = new IdentityHashMap<>();
     private final List<Unsynced> unsynced = new ArrayList<>();
     private StoredValues holds;
     private boolean hasEvents;
@@ -105,7 +105,7 @@ final class KeyCopy {
         }
     }
 
-    private HistoryDraft.Line add(Kind kind, StoredValues values, String detail) {
+    private DraftEvent add(Kind kind, StoredValues values, String detail) {
         hasEvents = true;
         rewrites = null;
         // The newest value does not show which older writes were lost or brought along.
@@ -114,7 +114,10 @@ final class KeyCopy {
                 .filter(any -> isTransfer)
                 .map(numbers -> "; " + numbers)
                 .orElse("");
-        return draft.stored(node, kind, values.toString(), values.timestamp(), holds.visible(), detail + writes);
+        var event = draft.add(node, kind, detail + writes);
+ event.about(values);
+ event.holds = Optional.of(holds.visible());
+ return event;
     }
 
     /** The table in one process. After a crash the process may still run for an instant, which is ignored. */
@@ -158,7 +161,7 @@ final class KeyCopy {
             var notSynced = gone.without(durable);
             if (!notSynced.isEmpty()) {
                 add(Kind.LOST, notSynced, "in the crash: the commit log was not synced")
-                        .at(crash);
+                        .at = crash;
             }
             var damage = store.quarantined()
                     .map(file -> "the table is quarantined: " + file.getMessage())

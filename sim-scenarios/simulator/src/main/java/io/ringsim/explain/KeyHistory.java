@@ -120,10 +120,6 @@ public record KeyHistory(
             Optional<Duration> until,
             Optional<Mark> mark,
             Optional<Focus> focus) {
-        Entry with(Optional<Focus> other) {
-            return new Entry(at, node, event, value, timestamp, holds, detail, until, mark, other);
-        }
-
         public boolean has(Mark wanted) {
             return mark.equals(Optional.of(wanted));
         }

@@ -38,20 +38,13 @@ public final class MetadataRecorder implements RunListener {
      * @param change the difference from the previous entry
      */
     public record Entry(Duration at, long epoch, String hash, String parent, NodeId node, String change) {
-        private KeyHistory.Entry asEvent() {
+        private DraftEvent asEvent() {
             String detail = change + "; hash " + hash + (parent.isEmpty() ? "" : ", parent " + parent);
-            return new KeyHistory.Entry(
-                    at,
-                    Optional.of(node),
-                    KeyHistory.Kind.CHOSEN,
-                    "epoch " + epoch,
-                    Optional.empty(),
-                    Optional.empty(),
-                    detail,
-                    Optional.empty(),
-                    Optional.empty(),
-                    Optional.empty());
-        }
+            var event = new DraftEvent(at, Optional.of(node), KeyHistory.Kind.CHOSEN, detail);
+ event.value = "epoch " + epoch;
+ event.epoch = Optional.of(epoch);
+ return event;
+ }
     }
 
     private final Map<LogHistory.Link, ClusterMetadata> seen = new TreeMap<>();
@@ -106,13 +99,13 @@ public final class MetadataRecorder implements RunListener {
 
     /** Returns the log after the replay. */
     public Log log(RunResult replay) {
-        var events = new ArrayList<KeyHistory.Entry>();
+        var events = new ArrayList<DraftEvent>();
         replay.faults().forEach(fault -> events.addAll(HistoryRecorder.entries(fault, replay.virtualTime())));
         replay.operations().forEach(operation -> events.add(HistoryRecorder.beginning(operation)));
         entries.forEach(entry -> events.add(entry.asEvent()));
         replay.operations().forEach(operation -> events.add(HistoryRecorder.ending(operation)));
         failure(replay).ifPresent(events::add);
-        events.sort(Comparator.comparing(KeyHistory.Entry::at));
+        events.sort(Comparator.comparing(event -> event.at));
         return new Log(
                 "ringsim/explain-metadata/1",
                 replay.scenario(),
@@ -122,13 +115,12 @@ public final class MetadataRecorder implements RunListener {
     }
 
     /** Returns the failure of the run, or else its first expected violation. */
-    private Optional<KeyHistory.Entry> failure(RunResult replay) {
-        boolean hasFailed = replay.outcome() == RunResult.Verdict.FAILED;
-        return violations.stream()
-                .filter(violation -> !hasFailed || replay.reason().contains(violation.detail()))
-                .findFirst()
-                .map(first -> HistoryRecorder.failure(first.at(), first.invariant() + ": " + first.detail()))
-                .or(() -> Optional.of(HistoryRecorder.failure(replay.virtualTime(), replay.reason()))
-                        .filter(any -> hasFailed));
+    private Optional<DraftEvent> failure(RunResult replay) {
+ var logged = HistoryRecorder.failures(violations, replay).stream();
+ if (replay.outcome() != RunResult.Verdict.FAILED) {
+ return logged.findFirst();
+ }
+ return logged.filter(event -> event.violation.equals(replay.failure())).findFirst()
+ .or(() -> replay.failure().map(failure -> DraftEvent.failure(replay.virtualTime(), failure, replay.summary())));
     }
 }

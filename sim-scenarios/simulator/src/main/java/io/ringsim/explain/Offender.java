@@ -24,7 +24,7 @@ public record Offender(String check, @JsonUnwrapped DataLocation location) {
                 && (first(run).isEmpty()
                         || run.invariants().stream()
                                 .anyMatch(check ->
-                                        check.failedFirst() && check.locations().isEmpty()));
+                                        check.failedFirst() && locations(check).findAny().isEmpty()));
     }
 
     /** Returns the offenders of all checks: of the invariants, then of the expectations, and failed ones first. */
@@ -33,10 +33,14 @@ public record Offender(String check, @JsonUnwrapped DataLocation location) {
                 .sorted(Comparator.comparing(RunResult.InvariantRun::expected)
                         .thenComparing(check -> !check.failedFirst()))
                 .flatMap(check ->
-                        check.locations().values().stream().map(location -> new Offender(check.name(), location)));
+                        locations(check).map(location -> new Offender(check.name(), location)));
         var expectations = run.expectations().stream()
                 .sorted(Comparator.comparing(RunResult.ExpectationRun::passed))
                 .flatMap(check -> check.location().stream().map(location -> new Offender(check.name(), location)));
         return Stream.concat(invariants, expectations);
+    }
+
+    private static Stream<DataLocation> locations(RunResult.InvariantRun check) {
+        return check.findings().stream().flatMap(found -> found.location().stream());
     }
 }

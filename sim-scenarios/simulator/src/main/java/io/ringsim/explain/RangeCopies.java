@@ -75,12 +75,8 @@ final class RangeCopies implements DiskObserver {
     private void change(NodeId node, Kind kind, long bytes, String detail) {
         long moved = Math.abs(bytes - held.getOrDefault(node, 0L));
         held.put(node, bytes);
-        draft.stored(
-                node,
-                kind,
-                Amounts.bytes(moved),
-                Optional.empty(),
-                bytes == 0 ? StoredValues.NOTHING : Amounts.bytes(bytes),
-                detail);
+        var event = draft.add(node, kind, detail);
+ event.value = Amounts.bytes(moved);
+ event.holds = Optional.of(bytes == 0 ? StoredValues.NOTHING : Amounts.bytes(bytes));
     }
 }

@@ -5,9 +5,9 @@ import io.ringsim.operation.Repair;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.movement.Transfer;
 import io.ringsim.spi.RangeStreamer;
+import io.ringsim.check.client.StoredValues;
 import java.util.LinkedHashSet;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
@@ -54,7 +54,9 @@ final class RangeStreams {
         var result = session.result();
         if (undelivered.remove(new Planned(session.plan(), result.peer(), node))) {
             String end = result.completed() ? " completed without this data" : " failed: " + result.failure();
-            draft.add(node, Kind.STREAMED, "nothing", Optional.empty(), describe(session.plan(), result.peer()) + end);
+            var event = draft.add(node, Kind.STREAMED, describe(session.plan(), result.peer()) + end);
+ event.value = StoredValues.NOTHING;
+ event.isEmpty = true;
         }
     }
 }

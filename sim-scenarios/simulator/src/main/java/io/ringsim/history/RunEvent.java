@@ -11,6 +11,8 @@ import io.ringsim.scenario.FaultTarget;
 import io.ringsim.scenario.Impact;
 import io.ringsim.scenario.KeyspaceSpec;
 import io.ringsim.spi.RangeStreamer;
+import io.ringsim.verdict.Violation;
+import io.ringsim.verdict.ViolationKind;
 import io.ringsim.workload.MeasuredRequest;
 import io.ringsim.workload.RequestStats;
 import java.time.Duration;
@@ -517,12 +519,22 @@ public sealed interface RunEvent {
         }
     }
 
-    /** An invariant check failed. */
+    /**
+     * An invariant check failed. The verdict has all fields of the violation.
+     *
+     * @param problem the kind of the violation
+     */
     @JsonTypeName("violation")
-    record InvariantViolated(Duration at, String invariant, String detail) implements RunEvent {
-        @Override
-        public Optional<String> logText() {
-            return Optional.of("check failed: " + invariant + ": " + detail);
+    record InvariantViolated(Duration at, String invariant, String detail, ViolationKind problem, String headline, List<NodeId> nodes) implements RunEvent {
+        public InvariantViolated {
+ nodes = List.copyOf(nodes);
+ }
+
+ public InvariantViolated(Duration at, String invariant, Violation violation) {
+ this(at, invariant, violation.message(), violation.kind(), violation.headline(), violation.nodes());
+ }
+
+ @Override public Optional<String> logText() { return Optional.of("check failed: " + invariant + ": " + detail);
         }
     }
 

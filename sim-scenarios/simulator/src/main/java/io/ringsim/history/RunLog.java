@@ -23,6 +23,7 @@ import io.ringsim.scenario.Scenario;
 import io.ringsim.scenario.SettingChange;
 import io.ringsim.scenario.Step;
 import io.ringsim.spi.Membership;
+import io.ringsim.verdict.Violation;
 import io.ringsim.workload.Clients;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -262,8 +263,8 @@ public final class RunLog implements RingObserver {
         }
     }
 
-    public void violated(Duration now, String invariant, String detail) {
-        events.accept(new RunEvent.InvariantViolated(now, invariant, detail));
+    public void violated(Duration now, String invariant, Violation violation) {
+        events.accept(new RunEvent.InvariantViolated(now, invariant, violation));
         hasChanges = true;
     }
 

@@ -19,6 +19,8 @@ import io.ringsim.scenario.Observations;
 import io.ringsim.verdict.Check;
 import io.ringsim.verdict.CheckResult;
 import io.ringsim.verdict.DataLocation;
+import io.ringsim.verdict.Violation;
+import io.ringsim.verdict.ViolationKind;
 import io.ringsim.workload.MeasuredRequest;
 import io.ringsim.workload.RequestStats;
 import java.io.PrintWriter;
@@ -40,6 +42,7 @@ import org.immutables.value.Value;
  * @param profile the profile that ran, as named in scenario files; empty in the result of {@link #undecided}
  * @param membership the membership protocol that ran, likewise
  * @param reason one sentence on why the run failed or is undecided; empty if it passed
+ * @param failure the violation that failed the run, or the exception that ended it without a verdict
  * @param network the network counters, by name
  * @param faults the injected faults, in the order of their ends
  * @param steps the steps of the timeline that started, in that order
@@ -55,8 +58,7 @@ import org.immutables.value.Value;
     "profile",
     "membership",
     "outcome",
-    "reason",
-    "virtualTime",
+    "headline", "reason", "failure", "virtualTime",
     "wallTime",
     "events",
     "traceHash",
@@ -65,6 +67,7 @@ import org.immutables.value.Value;
     "expectations",
     "clients"
 })
+@JsonIgnoreProperties(value = "headline", allowGetters = true)
 @Value.Builder
 @CopyStyle
 public record RunResult(
@@ -93,8 +96,7 @@ public record RunResult(
         @JsonSetter(nulls = Nulls.AS_EMPTY) List<BacklogSize> backlogs,
         Optional<EarlyEnd> earlyEnd,
         Optional<String> tokenAllocation,
-        SortedMap<String, Long> probes)
-        implements WithRunResult {
+        SortedMap<String, Long> probes, Optional<Violation> failure) implements WithRunResult {
 
     public RunResult {
         operations = List.copyOf(operations);
@@ -124,8 +126,7 @@ public record RunResult(
     public static RunResult error(String scenario, long seed, String reason, Throwable thrown) {
         var trace = new StringWriter();
         thrown.printStackTrace(new PrintWriter(trace));
-        return withoutVerdict(
-                scenario, seed, reason, Duration.ZERO, List.of(), new EarlyEnd(EarlyEnd.Kind.ERROR, trace.toString()));
+        return withoutVerdict( scenario, seed, reason, Duration.ZERO, List.of(), new EarlyEnd(EarlyEnd.Kind.ERROR, trace.toString())).withFailure(Optional.of(Violation.thrown(thrown)));
     }
 
     private static RunResult withoutVerdict(
@@ -151,9 +152,28 @@ public record RunResult(
                 Optional.empty(),
                 List.of(),
                 List.of(),
-                Optional.of(end),
-                Optional.empty(),
-                new TreeMap<>());
+                Optional.of(end), Optional.empty(), new TreeMap<>(), Optional.empty());
+    }
+
+    /** Returns what happened in a failed run, in the user's terms: {@code a deleted value returned}. */
+    @JsonProperty
+    public Optional<String> headline() {
+        return outcome == Verdict.FAILED ? failure.map(Violation::headline) : Optional.empty();
+    }
+
+    /** Returns the text that reports print for a run that did not pass: the {@link #headline}, then the details. */
+    public String summary() {
+        if (headline().isEmpty()) {
+            return reason;
+        }
+        return failure.orElseThrow().describe(failedCheck().map(InvariantRun::name));
+    }
+
+    /** Returns the check that found the {@link #failure}; empty if an expectation, a step or a test failed. */
+    public Optional<InvariantRun> failedCheck() {
+        return invariants.stream()
+                .filter(check -> check.failsRun() && failure.equals(check.findings().stream().findFirst()))
+                .findFirst();
     }
 
     /** Returns whether the run was interrupted, killed or ended by an exception before it had a verdict. */
@@ -240,8 +260,9 @@ public record RunResult(
      * @param expected whether the scenario expects the check to fail
      * @param failedFirst whether the check found the earliest unexpected violation of the run
      * @param tolerated the anomalies that an exemption covers
-     * @param locations the data that violations are about, by their index in {@code violations}
+     * @param findings the violations, in the order in which they were found
      */
+    @JsonIgnoreProperties(value = {"violations", "locations"}, allowGetters = true)
     public record InvariantRun(
             String name,
             CheckResult.Status status,
@@ -254,15 +275,28 @@ public record RunResult(
             @JsonInclude(JsonInclude.Include.NON_DEFAULT) @JsonSetter(nulls = Nulls.AS_EMPTY)
             boolean failedFirst,
 
-            List<String> violations,
-            List<CheckResult.Tolerated> tolerated,
-
-            @JsonInclude(JsonInclude.Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
-            SortedMap<Integer, DataLocation> locations) {
+            List<Violation> findings, List<CheckResult.Tolerated> tolerated) {
         public InvariantRun {
-            violations = List.copyOf(violations);
+            findings = List.copyOf(findings);
             tolerated = List.copyOf(tolerated);
-            locations = Collections.unmodifiableSortedMap(new TreeMap<>(locations));
+        }
+
+        /** Returns the messages of the findings. */
+        @JsonProperty
+        public List<String> violations() {
+            return findings.stream().map(Violation::message).toList();
+        }
+
+        /** Returns the data that the findings are about, by their index. */
+        @JsonProperty
+        @JsonInclude(JsonInclude.Include.NON_EMPTY)
+        SortedMap<Integer, DataLocation> locations() {
+            var locations = new TreeMap<Integer, DataLocation>();
+            for (int i = 0; i < findings.size(); i++) {
+                int index = i;
+                findings.get(i).location().ifPresent(location -> locations.put(index, location));
+            }
+            return locations;
         }
 
         /** Returns the entry for a check, from the sum of its results. */
@@ -283,11 +317,6 @@ public record RunResult(
             } else if (result.status() == CheckResult.Status.SKIPPED && reason.isEmpty()) {
                 reason = result.tolerated().get(0).reason();
             }
-            var locations = new TreeMap<Integer, DataLocation>();
-            for (int i = 0; i < result.violations().size(); i++) {
-                int index = i;
-                result.violations().get(i).location().ifPresent(location -> locations.put(index, location));
-            }
             return new InvariantRun(
                     name,
                     result.status(),
@@ -297,15 +326,13 @@ public record RunResult(
                     reason,
                     expected,
                     false,
-                    result.messages(),
-                    result.tolerated(),
-                    locations);
+                    result.violations(), result.tolerated());
         }
 
         /** Returns this entry, marked as the check that found the earliest unexpected violation. */
         public InvariantRun asFailedFirst() {
             return new InvariantRun(
-                    name, status, checks, examined, unit, reason, expected, true, violations, tolerated, locations);
+                    name, status, checks, examined, unit, reason, expected, true, findings, tolerated);
         }
 
         /** Returns whether the check found a violation that the scenario does not expect. */
@@ -410,16 +437,17 @@ public record RunResult(
      *
      * @param status passed, failed, or skipped if the run ended while the result could still change
      * @param decided the virtual time at which the result was reached; empty if only the end of the run decided it
-     * @param location the data that the detail names first, if any
+     * @param evidence the violation that the detail names first, if any
      * @param missed the threshold of a client metric that is not met, if any
      */
-    public record ExpectationRun(
+    @JsonIgnoreProperties(value = "location", allowGetters = true)
+ public record ExpectationRun(
             String name,
             CheckResult.Status status,
             boolean passed,
             String detail,
             Optional<Duration> decided,
-            Optional<DataLocation> location,
+            Optional<Violation> evidence,
             Optional<Expectation.MissedThreshold> missed) {
         /** Creates the result of an expectation that was decided, and is not about data. */
         public ExpectationRun(String name, boolean passed, String detail, Optional<Duration> decided) {
@@ -440,7 +468,7 @@ public record RunResult(
                             finding.holds(),
                             finding.detail(),
                             finding.decided(),
-                            finding.location(),
+                            finding.evidence(),
                             finding.missed());
         }
 
@@ -456,8 +484,18 @@ public record RunResult(
                     Optional.empty());
         }
 
-        public boolean failsRun() {
-            return status == CheckResult.Status.FAILED;
+        public boolean failsRun() { return status == CheckResult.Status.FAILED; }
+
+        /** Returns the data that the evidence is about. */
+        @JsonProperty
+        public Optional<DataLocation> location() {
+            return evidence.flatMap(Violation::location);
+        }
+
+        /** Returns the violation of an expectation that has failed. Its evidence says best what happened. */
+        public Violation violation() {
+            return evidence.map(found -> found.withMessage(name + ": " + detail))
+                    .orElseGet(() -> Violation.of(ViolationKind.EXPECTATION_NOT_MET, detail).withSubject(name));
         }
     }
 

@@ -22,7 +22,7 @@ final class Headline {
                 : run.outcome() == RunResult.Verdict.FAILED ? "\u2718" : "?";
         var scenarioSummary = scenarioSummary(stored);
         if (!run.reason().isEmpty()) {
-            scenarioSummary = scenarioSummary.add(element("p", "reason").text(capitalised(run.reason())));
+            scenarioSummary = scenarioSummary.add(element("p", "reason").text(capitalised(run.summary())));
         }
         var expected = Checks.expectedViolations(run);
         boolean isExpected = run.outcome() == RunResult.Verdict.PASSED && !expected.isEmpty();

@@ -30,9 +30,9 @@ public final class JunitXml {
         }
         String detail = run.endedBy(EarlyEnd.Kind.ERROR)
                 ? run.earlyEnd().orElseThrow().reason()
-                : run.reason() + "\n" + checks(run, false);
+                : run.summary() + "\n" + checks(run, false);
         return test.add(element(run.outcome() == RunResult.Verdict.FAILED ? "failure" : "error")
-                .with("message", run.reason())
+                .with("message", run.summary())
                 .text(detail + footer));
     }
 

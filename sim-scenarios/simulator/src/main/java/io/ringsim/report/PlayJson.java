@@ -17,6 +17,7 @@ import io.ringsim.ring.Token;
 import io.ringsim.scenario.Expectation.Outcome;
 import io.ringsim.scenario.Impact;
 import io.ringsim.verdict.CheckResult;
+import io.ringsim.verdict.ViolationKind;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -209,7 +210,7 @@ final class PlayJson {
                 run.scenario(),
                 recording.description(),
                 run.outcome(),
-                run.reason(),
+                run.summary(),
                 end,
                 failedAt(),
                 replication(),
@@ -220,7 +221,7 @@ final class PlayJson {
                 map(recording.operations(), this::played),
                 map(recording.sessions(), this::played),
                 map(recording.faults(), this::played),
-                map(recording.violations(), found -> List.of(found.at().toMillis(), found.invariant(), found.detail())),
+                map(recording.violations(), PlayJson::played),
                 unmet(),
                 beliefs(),
                 recording.livenessChanges().size() > MAX_LIVENESS_CHANGES,
@@ -238,7 +239,13 @@ final class PlayJson {
                 NodeGrid.ofBacklogs(recording.backlogs(), end));
     }
 
-    private static <T, R> List<R> map(Collection<T> items, Function<T, R> mapping) {
+    /** The last item has the node of the operation whose outcome the violation restates, if it does. */
+ private static List<?> played(RunEvent.InvariantViolated found) {
+ boolean isOfOperation = found.problem() == ViolationKind.OPERATION_OUTCOME || found.problem() == ViolationKind.OPERATION_HUNG;
+ return List.of(found.at().toMillis(), found.invariant(), found.detail(), found.headline(), isOfOperation ? found.nodes() : List.of());
+ }
+
+ private static <T, R> List<R> map(Collection<T> items, Function<T, R> mapping) {
         return items.stream().map(mapping).toList();
     }
 

@@ -353,7 +353,9 @@ final class OperationDriver implements RingObserver {
         }
         var node = requested.operation().node();
         var message = requested.word() + " " + node + " " + ending.word() + ": " + outcome.reason();
-        return List.of(Violation.of(ViolationKind.OPERATION_OUTCOME, message, node)
-                .withSubject(requested.word() + " " + ending.word()));
+        var causes = new TreeSet<>(List.of(outcome.cause().name()));
+ outcome.sessions().stream().filter(session -> !session.completed()).forEach(session -> causes.add(session.cause().name()));
+ return List.of(Violation.of(ViolationKind.OPERATION_OUTCOME, message, node)
+                .withSubject(requested.word() + " " + ending.word()).withCause(causes.toString()));
     }
 }

@@ -118,7 +118,7 @@ final class RingRun implements AutoCloseable {
 
     /** Returns the first violation, if a violation has ended the run. */
     Optional<String> fatalViolation() {
-        return parts.invariants.firstViolation().filter(any -> parts.invariants.hasFatalViolation());
+        return parts.invariants.fatalViolation().map(first -> first.describe(parts.invariants.failedFirst()));
     }
 
     /** Updates the record of the timeline, from which the checks derive their exemptions. Executes no step. */
@@ -157,8 +157,7 @@ final class RingRun implements AutoCloseable {
         var scenario = parts.scenario();
         parts.amend(scenario.withExpect(
                 Stream.concat(scenario.expect().stream(), expected.stream()).toList()));
-        var testFailure = thrown.map(failure -> "the test failed: "
-                + String.valueOf(failure instanceof AssertionError ? failure.getMessage() : failure)
+        var testFailure = thrown.map(failure -> String.valueOf(failure instanceof AssertionError ? failure.getMessage() : failure)
                         .strip()
                         .replaceAll("\\s+", " "));
         return thrown.flatMap(verdict::abortIfFatal).orElseGet(() -> run(testFailure));

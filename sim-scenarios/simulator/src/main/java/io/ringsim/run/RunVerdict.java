@@ -30,6 +30,17 @@ import java.util.stream.Stream;
 
 /** The last phase of a run, which also follows an early end. Closes the checks, and builds the {@link RunResult}. */
 final class RunVerdict {
+    /** The violation that fails a run, with the text for {@link RunResult#reason}. */
+    private record Failure(Violation violation, String reason) {
+        static Failure of(String source, Violation violation) {
+            return new Failure(violation, source + ": " + violation.message());
+        }
+
+        static Failure of(Violation violation) {
+            return of(violation.headline(), violation);
+        }
+    }
+
     private final RunParts parts;
     private final RunningRing ring;
     private final InvariantChecks invariants;
@@ -47,7 +58,8 @@ final class RunVerdict {
      * @param testFailure the failure of the Java test that drove the run, if any
      */
     RunResult conclude(Optional<EarlyEnd> limit, Optional<String> testFailure) {
-        ring.flushStreams();
+ var ofTest = testFailure.map(this::failureOfTest);
+ ring.flushStreams();
         parts.membership.finish();
         parts.availability()
                 .ifPresent(requests -> invariants.report(
@@ -69,13 +81,18 @@ final class RunVerdict {
             parts.listener.onHistory(histories);
         }
         parts.rethrowPluginFailure();
-        return judge(limit, testFailure, histories, counts);
+        return judge(limit, ofTest, histories, counts);
+    }
+
+    /** A violation that ends the run also makes its test throw, and is then the real failure. */
+    private Failure failureOfTest(String message) {
+        var thrown = Failure.of(Violation.of(ViolationKind.TEST_FAILED, message));
+        return new Failure(invariants.fatalViolation().orElse(thrown.violation()), thrown.reason());
     }
 
     private RunResult judge(
             Optional<EarlyEnd> limit,
-            Optional<String> testFailure,
-            List<History> histories,
+            Optional<Failure> testFailure, List<History> histories,
             List<RequestCounts> counts) {
         var findings = parts.checker.findings();
         var nodes = nodes();
@@ -89,15 +106,14 @@ final class RunVerdict {
                 .map(finding -> RunResult.ExpectationRun.of(finding, earlyEnd.map(EarlyEnd::reason)))
                 .toList();
         var failure = testFailure
-                .or(() -> failureReason(expectations))
+                .or(() -> firstFailure(expectations))
                 .or(() -> limit.isPresent() ? Optional.empty() : untriggeredStep());
-        var reason = failure.or(() -> limit.map(reached -> reached.reason() + open(findings)));
+        var reason = failure.map(Failure::reason).or(() -> limit.map(reached -> reached.reason() + open(findings)));
         var verdict = failure.isPresent()
                 ? RunResult.Verdict.FAILED
                 : limit.isPresent() ? RunResult.Verdict.UNDECIDED : RunResult.Verdict.PASSED;
         return result(
-                verdict,
-                reason.orElse(""),
+                verdict, reason.orElse(""), failure.map(Failure::violation),
                 earlyEnd,
                 invariants.results(earlyEnd.map(EarlyEnd::reason)),
                 expectations,
@@ -133,7 +149,7 @@ final class RunVerdict {
         var checked = invariants.results(Optional.of(earlyEnd.reason()));
         var result = result(
                 RunResult.Verdict.FAILED,
-                check.title() + ": " + violation.message(),
+                check.title() + ": " + violation.message(), Optional.of(violation),
                 Optional.of(earlyEnd),
                 checked,
                 parts.checker.skipAll(earlyEnd.reason()),
@@ -144,8 +160,7 @@ final class RunVerdict {
     }
 
     private RunResult result(
-            RunResult.Verdict verdict,
-            String reason,
+            RunResult.Verdict verdict, String reason, Optional<Violation> failure,
             Optional<EarlyEnd> earlyEnd,
             List<RunResult.InvariantRun> checked,
             List<RunResult.ExpectationRun> expectations,
@@ -174,7 +189,7 @@ final class RunVerdict {
                 parts.log.backlogs(),
                 earlyEnd,
                 parts.start.isBalanced() ? Optional.of("balanced") : Optional.empty(),
-                parts.probes.counts());
+                parts.probes.counts(), failure);
     }
 
     /**
@@ -191,35 +206,24 @@ final class RunVerdict {
                 .toList();
     }
 
-    /** Describes the root cause of an exception and its topmost RingSim stack frame. */
+    /** The message of a plug-in's exception also names the plug-in. */
     private static Violation rootCause(Throwable failure) {
-        var cause = failure;
-        for (var deeper = failure.getCause(); deeper != null; deeper = deeper.getCause()) {
-            cause = deeper;
-        }
-        var place = Stream.of(cause.getStackTrace())
-                .filter(frame -> frame.getClassName().startsWith("io.ringsim."))
-                .findFirst()
-                .map(frame -> frame.getFileName() + ":" + frame.getLineNumber())
-                .orElse("");
-        var message = PluginException.in(failure)
-                .map(Throwable::getMessage)
-                .orElse(cause + (place.isEmpty() ? "" : " at " + place));
-        return Violation.of(ViolationKind.EXCEPTION, message)
-                .withSubject(cause.getClass().getSimpleName())
-                .withCause(place);
+        var thrown = Violation.thrown(failure);
+        return PluginException.in(failure).map(Throwable::getMessage).map(thrown::withMessage).orElse(thrown);
     }
 
-    private Optional<String> failureReason(List<RunResult.ExpectationRun> expectations) {
+    private Optional<Failure> firstFailure(List<RunResult.ExpectationRun> expectations) {
+        var background = ring.backgroundFailure().map(full -> new Failure(full, full.message()));
+        var violated = invariants.firstViolation().map(first -> Failure.of(invariants.failedFirst().orElseThrow(), first));
         var unmet = expectations.stream()
                 .filter(RunResult.ExpectationRun::failsRun)
-                .map(expectation -> expectation.name() + ": " + expectation.detail())
+                .map(failed -> new Failure(failed.violation(), failed.name() + ": " + failed.detail()))
                 .findFirst();
-        return ring.backgroundFailure().or(invariants::firstViolation).or(() -> unmet);
+        return background.or(() -> violated).or(() -> unmet);
     }
 
-    private Optional<String> untriggeredStep() {
-        return parts.timeline.untriggered().map(trigger -> "a step was never triggered: " + trigger);
+    private Optional<Failure> untriggeredStep() {
+        return parts.timeline.untriggered().map(trigger -> Failure.of(Violation.of(ViolationKind.STEP_NOT_TRIGGERED, trigger).withCause(trigger)));
     }
 
     private static String open(List<Expectation.Finding> findings) {

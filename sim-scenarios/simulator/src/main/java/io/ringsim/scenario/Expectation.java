@@ -1,7 +1,7 @@
 package io.ringsim.scenario;
 
 import io.ringsim.ring.NodeId;
-import io.ringsim.verdict.DataLocation;
+import io.ringsim.verdict.Violation;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Optional;
@@ -72,7 +72,7 @@ public interface Expectation {
      * @param name a description of the expectation
      * @param isOpen whether later events can still change the result
      * @param decided the virtual time at which the result was reached, if known
-     * @param location the data that the detail names first, if any
+     * @param evidence the violation that the detail names first, if any
      * @param missed the threshold of a client metric that is not met, if any
      */
     record Finding(
@@ -81,7 +81,7 @@ public interface Expectation {
             boolean isOpen,
             String detail,
             Optional<Duration> decided,
-            Optional<DataLocation> location,
+            Optional<Violation> evidence,
             Optional<MissedThreshold> missed) {
         public Finding(String name, boolean holds, boolean isOpen, String detail) {
             this(name, holds, isOpen, detail, Optional.empty(), Optional.empty(), Optional.empty());
@@ -93,11 +93,11 @@ public interface Expectation {
         }
 
         public Finding since(Optional<Duration> time) {
-            return new Finding(name, holds, isOpen, detail, time, location, missed);
+            return new Finding(name, holds, isOpen, detail, time, evidence, missed);
         }
 
-        public Finding about(Optional<DataLocation> data) {
-            return new Finding(name, holds, isOpen, detail, decided, data, missed);
+        public Finding about(Optional<Violation> found) {
+            return new Finding(name, holds, isOpen, detail, decided, found, missed);
         }
     }
 

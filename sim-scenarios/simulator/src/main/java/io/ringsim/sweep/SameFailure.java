@@ -17,7 +17,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Decides whether a smaller scenario fails because of the same bug as the original. An equal message is not enough: a
+ * Decides whether a smaller scenario fails because of the same bug as the original. An equal pattern is not enough: a
  * ring that has lost its only replica reports missing data without any bug.
  */
 final class SameFailure {

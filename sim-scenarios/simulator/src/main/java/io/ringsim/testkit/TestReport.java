@@ -96,7 +96,7 @@ final class TestReport implements RunListener {
     /** Throws unless the run has passed. A run without a verdict fails its test. */
     void requirePassed(Scenario scenario, RunResult result) {
         if (result.outcome() != RunResult.Verdict.PASSED) {
-            throw failure(new AssertionError(result.reason()), scenario, result);
+            throw failure(new AssertionError(result.summary()), scenario, result);
         }
         warnings(scenario, result)
                 .forEach(warning -> warn(scenario.name() + ", seed " + result.seed() + ": " + warning));

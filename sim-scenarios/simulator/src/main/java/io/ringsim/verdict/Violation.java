@@ -1,11 +1,9 @@
 package io.ringsim.verdict;
 
-import com.fasterxml.jackson.annotation.JsonInclude;
-import com.fasterxml.jackson.annotation.JsonSetter;
-import com.fasterxml.jackson.annotation.Nulls;
 import io.ringsim.ring.NodeId;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * A failure that a check, an expectation or a test found. Readers decide by the kind and the other fields; the message
@@ -22,17 +20,16 @@ import java.util.Optional;
  * @param location the place of the data in the ring, if {@code ringsim explain} can show its history
  * @param message the details for reports, which end with the location
  */
-@JsonInclude(JsonInclude.Include.NON_EMPTY)
 public record Violation(
         ViolationKind kind,
-        @JsonSetter(nulls = Nulls.AS_EMPTY) String subject,
-        @JsonSetter(nulls = Nulls.AS_EMPTY) String cause,
-        @JsonSetter(nulls = Nulls.AS_EMPTY) List<NodeId> nodes,
-        @JsonSetter(nulls = Nulls.AS_EMPTY) List<RequestRef> requests,
-        @JsonSetter(nulls = Nulls.AS_EMPTY) List<String> keys,
-        @JsonSetter(nulls = Nulls.AS_EMPTY) List<Long> epochs,
+         String subject,
+         String cause,
+         List<NodeId> nodes,
+         List<RequestRef> requests,
+         List<String> keys,
+         List<Long> epochs,
         Optional<DataLocation> location,
-        @JsonSetter(nulls = Nulls.AS_EMPTY) String message) {
+         String message) {
 
     public Violation {
         nodes = List.copyOf(nodes);
@@ -47,6 +44,22 @@ public record Violation(
 
     public static Violation of(ViolationKind kind, String message, List<NodeId> nodes) {
         return new Violation(kind, "", "", nodes, List.of(), List.of(), List.of(), Optional.empty(), message);
+    }
+
+    /** Returns the violation for the root cause of an exception. Its place is the topmost RingSim stack frame. */
+    public static Violation thrown(Throwable failure) {
+        var root = failure;
+        for (var deeper = failure.getCause(); deeper != null; deeper = deeper.getCause()) {
+            root = deeper;
+        }
+        var place = Stream.of(root.getStackTrace())
+                .filter(frame -> frame.getClassName().startsWith("io.ringsim."))
+                .findFirst()
+                .map(frame -> frame.getFileName() + ":" + frame.getLineNumber())
+                .orElse("");
+        return of(ViolationKind.EXCEPTION, root + (place.isEmpty() ? "" : " at " + place))
+                .withSubject(root.getClass().getSimpleName())
+                .withCause(place);
     }
 
     public Violation withKind(ViolationKind other) {
@@ -92,6 +105,11 @@ public record Violation(
     /** Returns what happened, in the user's terms: {@code a deleted value returned}. */
     public String headline() {
         return kind.headline(subject);
+    }
+
+    /** Returns the headline, the message, and the name of the check that found the violation, if a check did. */
+    public String describe(Optional<String> check) {
+        return headline() + ": " + message + check.map(name -> " (check: " + name + ")").orElse("");
     }
 
     @Override

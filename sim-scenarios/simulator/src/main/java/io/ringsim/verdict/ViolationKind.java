@@ -82,7 +82,11 @@ public enum ViolationKind {
     // Code and scenarios
     /** The subject is the class of the exception, and the cause is its place. */
     EXCEPTION("%s was thrown"),
-    CUSTOM_INVARIANT("the invariant '%s' was violated");
+    CUSTOM_INVARIANT("the invariant '%s' was violated"),
+    EXPECTATION_NOT_MET("an expectation was not met: %s"),
+    STEP_NOT_TRIGGERED("a step was never triggered"),
+    DISK_FILLED("background writes filled a disk"),
+    TEST_FAILED("the test failed");
 
     private final String headline;
 

@@ -12,6 +12,8 @@ import io.ringsim.scenario.FaultTarget;
 import io.ringsim.scenario.Impact;
 import io.ringsim.scenario.KeyspaceSpec.Replication;
 import io.ringsim.spi.RangeStreamer.Direction;
+import io.ringsim.verdict.Violation;
+import io.ringsim.verdict.ViolationKind;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -155,7 +157,7 @@ class EventJsonTest {
                         "'kind':'backlog','node':'n1','compaction_bytes':'4096','hints':'7'",
                         "n1 backlog (compaction bytes 4096, hints 7)"),
                 new Example(
-                        new RunEvent.InvariantViolated(AT, "views agree", "n1 differs"),
+                        new RunEvent.InvariantViolated(AT, "views agree", Violation.of(ViolationKind.VIEWS_DIFFER, "n1 differs", new NodeId("n1"))),
                         "'kind':'violation','detail':'n1 differs','invariant':'views agree'",
                         "ring check failed: views agree: n1 differs"));
     }

@@ -243,8 +243,8 @@ class RunFolderTest {
                 "started": "PT10S"     | "started": "10s"   | operations[0]: started: should be an ISO-8601 duration
                 "outcome": "passed"    | "outcome": 0       | outcome: should be one of [PASSED, FAILED, UNDECIDED]
                 "expected": true       | "expected": 1      | operations[0]: expected: should be true or false
-                "violations": []       | "violations": 3    | invariants[0]: violations: should be an array
-                "violations": []       | "violations": [null] | invariants[0]: violations[0]: should not be null
+                "findings": []         | "findings": 3      | invariants[0]: findings: should be an array
+                "findings": []         | "findings": [null] | invariants[0]: findings[0]: should not be null
                 "operations": [        | "operations": [7,  | operations[0]: should be an object
                 """)
     void namesTheFileAndTheFieldOfADamagedVerdict(String good, @Nullable String bad, String problem)

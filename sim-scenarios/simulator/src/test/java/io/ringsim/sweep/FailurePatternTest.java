@@ -2,29 +2,44 @@ package io.ringsim.sweep;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.Set;
+import io.ringsim.history.RunResult;
+import io.ringsim.ring.NodeId;
+import io.ringsim.verdict.Violation;
+import io.ringsim.verdict.ViolationKind;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class FailurePatternTest {
-    private static final Set<String> NODES = Set.of("n1", "n2", "n12", "127.0.0.1");
+    private static final Violation FAILED_JOIN = Violation.of(ViolationKind.OPERATION_OUTCOME, "n2 went down", new NodeId("n1")).withSubject("bootstrap failed");
 
-    private static String pattern(String reason) {
-        return FailurePattern.pattern(reason, NODES);
+    private static FailurePattern pattern(Violation failure) {
+        return FailurePattern.of(RunResult.undecided("test", 1, failure.message(), Duration.ZERO, List.of()).withOutcome(RunResult.Verdict.FAILED).withFailure(Optional.of(failure)));
     }
 
     @Test
-    void otherNodesAndNumbersAreTheSameFailure() {
-        assertThat(pattern("every replica holds its ranges: n1 lacks (12, 40] of shop.orders"))
-                .isEqualTo(pattern("every replica holds its ranges: 127.0.0.1 lacks (-7, 1042] of shop.orders"))
-                .contains("lacks", "shop.orders");
-        assertThat(pattern("n1, n2 and n12 sent 12 MiB")).isEqualTo(pattern("n2 sent 1.5 GiB"));
-        assertThat(pattern("failed: n1: reset by n1; n2: reset by n2")).isEqualTo(pattern("failed: n12: reset by n12"));
-        assertThat(pattern("n1 sees [n1, n2] joining []")).isEqualTo(pattern("n2 sees [n12] joining [n1]"));
+    void otherNodesKeysAndWordsAreTheSameFailure() {
+        var other = Violation.of(ViolationKind.OPERATION_OUTCOME, "reset by n12", new NodeId("n7")).withSubject("bootstrap failed").withKeys(List.of("k1"));
+
+        assertThat(pattern(other)).isEqualTo(pattern(FAILED_JOIN));
     }
 
     @Test
-    void otherWordsAreAnotherFailure() {
-        assertThat(pattern("bootstrap n1 failed: n2 went down"))
-                .isNotEqualTo(pattern("bootstrap n1 refused: n2 went down"));
+    void anotherKindSubjectOrCauseIsAnotherFailure() {
+        assertThat(pattern(FAILED_JOIN))
+                .isNotEqualTo(pattern(FAILED_JOIN.withKind(ViolationKind.OPERATION_HUNG)))
+                .isNotEqualTo(pattern(FAILED_JOIN.withSubject("bootstrap refused")))
+                .isNotEqualTo(pattern(FAILED_JOIN.withCause("NO_SPACE")));
+    }
+
+    @Test
+    void exceptionsAreTheSameFailureIfTheirClassAndPlaceAre() {
+        var thrown = Stream.of("n1", "n2").map(node -> Violation.thrown(new IllegalStateException(node))).toList();
+
+        assertThat(pattern(thrown.get(0)))
+                .isEqualTo(pattern(thrown.get(1)))
+                .isNotEqualTo(pattern(Violation.thrown(new IllegalStateException("n1"))));
     }
 }

@@ -48,7 +48,7 @@ class TrialExecutorTest {
                 List.of(),
                 Optional.empty(),
                 Optional.empty(),
-                new TreeMap<>());
+                new TreeMap<>(), Optional.empty());
     }
 
     @ParameterizedTest

@@ -64,7 +64,7 @@ final class RunPrinter {
                 .append(": ")
                 .append(shell.terminal().verdict(result.outcome()));
         if (!result.reason().isEmpty()) {
-            text.append(", ").append(result.reason());
+            text.append(", ").append(result.summary());
         }
         text.append("\n\n");
         for (RunResult.OperationRun operation : result.operations()) {

@@ -101,13 +101,14 @@ public final class ShrinkCommand implements Callable<Integer> {
                                 ? original.name() + "-shrunk"
                                 : ScenarioReader.nameOf(target));
         String reason = found.failure().reason();
+ String summary = found.failure().summary();
         Outputs.write(
-                target, "# Fails: " + reason.lines().findFirst().orElse("") + "\n" + BriefScenario.write(small), true);
+                target, "# Fails: " + summary.lines().findFirst().orElse("") + "\n" + BriefScenario.write(small), true);
         if (output.format() == Format.TEXT) {
             shell.out()
                     .print("Shrunk from " + describeSize(original) + " to " + describeSize(small) + ", in "
                             + Amounts.count(found.runs(), "run")
-                            + ".\n" + describeExcluded(found) + "seed " + small.seed() + ": failed, " + reason
+                            + ".\n" + describeExcluded(found) + "seed " + small.seed() + ": failed, " + summary
                             + "\nreproduce with " + StoredRun.launcher() + " run "
                             + StoredRun.quoted(target) + StoredRun.pluginOptions()
                             + "\n");

@@ -18,6 +18,7 @@ import io.ringsim.sweep.SweepResult;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** Prints the result of a sweep: the number of seeds per outcome, each distinct failure, and metrics over all seeds. */
@@ -139,7 +140,7 @@ final class SweepPrinter {
         String which = group.seeds().size() == 1
                 ? "seed " + first.seed()
                 : group.seeds().size() + " of " + seeds + " seeds, first " + first.seed();
-        return which + ": " + shell.terminal().verdict(first.outcome()) + ", " + first.reason() + "\n  "
+        return which + ": " + shell.terminal().verdict(first.outcome()) + ", " + first.summary() + "\n  "
                 + variant.folder().replay(first)
                 + "\n"
                 + runs.explainCommand(first)
@@ -206,7 +207,7 @@ final class SweepPrinter {
         }
     }
 
-    record FailureJson(RunResult.Verdict outcome, String reason, int count, List<Long> seeds, String replay) {}
+    record FailureJson(RunResult.Verdict outcome, Optional<String> headline, String reason, int count, List<Long> seeds, String replay) {}
 
     /** The percentiles are durations or numbers, depending on the unit of the metric. */
     record MetricJson(String name, int count, Object p50, Object p90, Object p99, Object max) {}
@@ -232,8 +233,7 @@ final class SweepPrinter {
         var first = group.first();
         var listed = group.seeds().stream().limit(SEEDS_LISTED).toList();
         return new FailureJson(
-                first.outcome(),
-                first.reason(),
+                first.outcome(), first.headline(), first.reason(),
                 group.seeds().size(),
                 listed,
                 variant.folder().replay(first));

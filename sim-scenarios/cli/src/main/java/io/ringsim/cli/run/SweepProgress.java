@@ -46,7 +46,7 @@ final class SweepProgress implements AutoCloseable {
                 && result.outcome() != RunResult.Verdict.PASSED
                 && reportedFailures.add(FailurePattern.of(result))) {
             status.erase();
-            shell.printErr(text() + "; " + label.get() + ": " + result.reason());
+            shell.printErr(text() + "; " + label.get() + ": " + result.summary());
         } else if (style == ProgressStyle.PLAIN && done * STEPS / total != (done - 1) * STEPS / total) {
             shell.printErr(text());
         }

@@ -46,7 +46,7 @@ class ClientTableTest {
                 List.of(),
                 Optional.empty(),
                 Optional.empty(),
-                new TreeMap<>())));
+                new TreeMap<>(), Optional.empty())));
     }
 
     private static RunResult.ClientsRun clients(RequestCounts... requests) {

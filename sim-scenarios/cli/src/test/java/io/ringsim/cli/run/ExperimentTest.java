@@ -93,7 +93,7 @@ class ExperimentTest {
                 List.of(),
                 Optional.empty(),
                 Optional.empty(),
-                new TreeMap<>());
+                new TreeMap<>(), Optional.empty());
     }
 
     private CommandResult run(String... options) {

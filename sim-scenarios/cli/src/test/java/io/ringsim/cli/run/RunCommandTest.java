@@ -70,7 +70,7 @@ class RunCommandTest {
                     List.of(),
                     Optional.empty(),
                     Optional.empty(),
-                    new TreeMap<>());
+                    new TreeMap<>(), Optional.empty());
         }
     }
 

@@ -124,6 +124,11 @@ public final class StoredValues {
         return items.isEmpty();
     }
 
+    /** Returns whether the content includes a shard of a counter. */
+    public boolean hasCounter() {
+        return !of(Kind.SHARD).isEmpty();
+    }
+
     /** Returns the values and deletions that the other content does not have. */
     public StoredValues without(StoredValues other) {
         var others = new LinkedHashSet<>(other.items);

@@ -6,6 +6,7 @@ import io.ringsim.check.Invariant;
 import io.ringsim.scenario.Expectation;
 import io.ringsim.scenario.Observations;
 import io.ringsim.verdict.Violation;
+import java.util.Comparator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -33,8 +34,6 @@ public record ReplicasAgree() implements Expectation {
                 .toList();
         var detail = violations.stream().map(Violation::message).collect(Collectors.joining("; "));
         return new Finding("replicas agree", violations.isEmpty(), true, detail)
-                .about(violations.stream()
-                        .flatMap(violation -> violation.location().stream())
-                        .findFirst());
+                .about(violations.stream().min(Comparator.comparing(found -> found.location().isEmpty())));
     }
 }

@@ -6,6 +6,8 @@ import io.ringsim.check.Invariant;
 import io.ringsim.scenario.Expectation;
 import io.ringsim.scenario.Observations;
 import io.ringsim.scenario.syntax.Form;
+import io.ringsim.verdict.Violation;
+import io.ringsim.verdict.ViolationKind;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -38,14 +40,13 @@ public record ViewsAgree(Optional<Duration> within) implements Expectation {
         var name = "views agree" + TimeLimits.format(within);
         var early = within.map(run::disagreementsAt).orElse(List.of());
         if (!early.isEmpty()) {
-            return new Finding(
-                            name,
-                            false,
-                            false,
-                            "ring views still differed at the deadline: " + String.join("; ", early))
-                    .since(within);
-        }
-        var violations = Invariant.viewsAgree().violations(run.ring());
-        return new Finding(name, violations.isEmpty(), true, String.join("; ", violations));
+ return differing(name, false, "ring views still differed at the deadline: " + String.join("; ", early)).since(within);
+ }
+ var violations = Invariant.viewsAgree().violations(run.ring());
+ return violations.isEmpty() ? new Finding(name, true, true, "") : differing(name, true, String.join("; ", violations));
+ }
+
+ private static Finding differing(String name, boolean isOpen, String detail) {
+ return new Finding(name, false, isOpen, detail).about(Optional.of(Violation.of(ViolationKind.VIEWS_DIFFER, detail)));
     }
 }

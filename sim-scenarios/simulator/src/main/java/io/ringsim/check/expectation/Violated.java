@@ -8,7 +8,6 @@ import io.ringsim.scenario.Expectation;
 import io.ringsim.scenario.Observations;
 import io.ringsim.scenario.syntax.KeyType;
 import io.ringsim.verdict.CheckResult;
-import io.ringsim.verdict.Violation;
 import io.ringsim.yaml.YamlText;
 import java.util.List;
 
@@ -49,6 +48,6 @@ public record Violated(String invariant) implements Expectation {
                         !found.isEmpty(),
                         found.isEmpty(),
                         found.isEmpty() ? otherwise : found.get(0).message())
-                .about(found.stream().findFirst().flatMap(Violation::location));
+                .about(found.stream().findFirst());
     }
 }

@@ -9,6 +9,7 @@ import io.ringsim.scenario.syntax.KeyType;
 import io.ringsim.check.client.Anomaly;
 import io.ringsim.workload.RunningWorkload;
 import io.ringsim.yaml.MappingSchema;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -53,13 +54,13 @@ public record WritesLost(Bounds bounds) implements Expectation {
         var detail = Stream.concat(Stream.of(count), lost.stream().limit(1).map(Anomaly::toString))
                 .collect(Collectors.joining("; "));
         boolean isKnown = unread.isEmpty() || bounds.max() == Long.MAX_VALUE;
-        return new Finding(
-                        found.name(),
-                        found.holds() && isKnown,
+        boolean isMet = found.holds() && isKnown;
+ // A loss is not the reason for a failure if there were too few, or if their number is unknown.
+ boolean showsLoss = isMet || lost.size() > bounds.max();
+ return new Finding(
+                        found.name(), isMet,
                         found.isOpen() && !clients.stream().allMatch(RunningWorkload::isDone),
                         detail)
-                .about(lost.stream()
-                        .findFirst()
-                        .flatMap(first -> first.violation().location()));
+                .about(showsLoss ? lost.stream().findFirst().map(Anomaly::violation) : Optional.empty());
     }
 }

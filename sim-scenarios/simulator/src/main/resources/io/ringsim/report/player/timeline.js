@@ -90,16 +90,17 @@ function addClientFailures(run, add) {
 
 /** Adds one milestone per violated invariant, at its first violation. */
 function addViolations(run, add) {
-  const all = run.violations.filter(([t, , detail]) => !run.operations.some(operation => isFailureOf(operation, t, detail)));
+  const all = run.violations.filter(([t, , , , nodes]) => !run.operations.some(operation => isFailureOf(operation, t, nodes)));
   for (const name of new Set(all.map(([, invariant]) => invariant))) {
-    const prefix = run.checks.expected.includes(name) ? 'Invariant violated, as expected' : 'Invariant violated';
-    const [[t, , detail], ...others] = all.filter(([, invariant]) => invariant === name);
-    add(t, 9.5, `${prefix}: “${name}”`, others.length ? `${sentence(detail)} Further violations: ${others.length}` : detail, { fault: true, failure: true });
+    const [[t, , detail, headline], ...others] = all.filter(([, invariant]) => invariant === name);
+    const title = capitalized(headline) + (run.checks.expected.includes(name) ? ', as expected' : '');
+    const further = others.length ? ` Further violations: ${others.length}` : '';
+    add(t, 9.5, title, `${sentence(detail)} Invariant violated: “${name}”.${further}`, { fault: true, failure: true });
   }
 }
 
 /** Returns whether a failed check only restates that the operation did not complete. */
-const isFailureOf = (o, t, detail) => Math.abs(o.end - t) < 1100 && o.outcome !== 'completed' && detail.startsWith(`${o.name} ${o.node} `);
+const isFailureOf = (o, t, nodes) => Math.abs(o.end - t) < 1100 && o.outcome !== 'completed' && nodes.includes(o.node);
 
 /** Adds the nodes that joined without a recorded operation. A host sees the nodes of other hosts join in this way. */
 function addArrivals(run, add) {
