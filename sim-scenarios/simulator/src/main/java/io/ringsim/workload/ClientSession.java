@@ -38,7 +38,7 @@ final class ClientSession {
 
     private Map<NodeId, Contact> connected() {
         var connected = new LinkedHashMap<NodeId, Contact>();
-        for (var contact : setup.contacts().get()) {
+        for (var contact : setup.handle().contacts()) {
             if (contact.isConnected()
                     && localDatacenter.map(contact.datacenter()::equals).orElse(true)
                     && (policy.coordinators().isEmpty() || policy.coordinators().contains(contact.node()))) {
@@ -63,7 +63,7 @@ final class ClientSession {
         otherNodes.shuffle(shuffled.subList(1, shuffled.size()));
         var ring = connected.values().iterator().next().view().ring();
         return key -> {
-            var replicas = key.map(Key::token).map(token -> setup.replication().replicas(ring, token));
+            var replicas = key.map(Key::token).map(token -> setup.table().replication().replicas(ring, token));
             return route(QueryPlan.of(policy, shuffled, replicas.orElse(List.of()), inFlight), connected);
         };
     }

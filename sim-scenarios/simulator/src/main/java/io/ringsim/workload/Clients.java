@@ -42,8 +42,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The parent actor of a workload's clients. It receives all their requests and responses, and checks them for
- * consistency. On {@link Finish}, every key is read a final time from all replicas.
+ * The parent actor of a workload's clients. It passes their attempts to the record and to an observer.
+ * On {@link Finish}, every key is read a final time from all replicas.
  */
 public final class Clients extends AbstractBehavior<Clients.Command> {
     private static final Duration COUNTING = Duration.ofSeconds(5);
@@ -54,34 +54,18 @@ public final class Clients extends AbstractBehavior<Clients.Command> {
     /**
      * The settings and collaborators of the clients.
      *
-     * @param replication the keyspace's replication strategy
-     * @param ring the initial token ring
      * @param table translates workload requests into node commands
-     * @param contacts supplies the coordinators that are currently available
-     * @param isTopologyLogged whether the ring comes from the metadata log
-     * @param laterViews returns the views since a time on which a coordinator may have planned its requests again
-     * @param agreed returns the newest data of a key from the disks, if every quorum read is certain to find it
-     * @param observer is called for every request to a coordinator
-     * @param wereClocksRightSince tests whether no node has had a skewed clock since a time
+     * @param handle supplies the coordinators, and records the attempts and events
      * @param begin the clock time that is time zero of the history
-     * @param watcher the subscriber to the clients' events
      */
     public record Setup(
             Workload workload,
-            ReplicationStrategy replication,
-            TokenRing ring,
             TableRequests table,
-            Supplier<List<Contact>> contacts,
-            boolean isTopologyLogged,
-            BiFunction<NodeId, Duration, List<RingView>> laterViews,
-            ReplicaDisks disks,
-            Function<Key, Optional<Partition>> agreed,
-            RequestObserver observer,
-            CqlRequest.Sender statements,
-            Predicate<Duration> wereClocksRightSince,
+            List<SideWorkload> sides,
+            RunningWorkload handle,
+            AttemptObserver observer,
             Randomness random,
-            Duration begin,
-            ActorRef<? super Event> watcher) {
+            Duration begin) {
 
         /** Returns the datacenter under which a request is counted. */
         String datacenter(Optional<Contact> coordinator) {
@@ -103,32 +87,10 @@ public final class Clients extends AbstractBehavior<Clients.Command> {
         INSTANCE
     }
 
-    /**
-     * Tolerates the loss of the writes to some keys that some nodes acknowledged in an interval.
-     *
-     * @param suspects for each affected key, the nodes whose copies may be gone
-     * @param sparesQuorums whether a quorum read must still see every write that a quorum has acknowledged
-     * @param sparesPaxos whether conditional writes must stay linearizable
-     */
-    public record TolerateLoss(
-            SortedMap<Key, List<NodeId>> suspects,
-            Duration from,
-            Duration until,
-            boolean sparesQuorums,
-            boolean sparesPaxos,
-            String reason)
-            implements Command {
-        private boolean affects(Key key, Attempt proof) {
-            return proof.ended().compareTo(from) >= 0
-                    && proof.began().compareTo(until) <= 0
-                    && !Collections.disjoint(proof.replicas(), suspects.getOrDefault(key, List.of()));
-        }
-    }
 
     /** The connections to a node have closed, so the open requests to that node will get no response. */
     public record Disconnected(NodeId node) implements Command {}
 
-    public record GetHistory(ActorRef<? super History> replyTo) implements Command {}
 
     record Began(Attempt attempt) implements Command {}
 
@@ -137,7 +99,7 @@ public final class Clients extends AbstractBehavior<Clients.Command> {
      *
      * @param view the coordinator's ring view when the request was sent
      */
-    record Ended(Attempt attempt, @Nullable RingView view) implements Command {}
+    record Ended(Attempt attempt, RingView view) implements Command {}
 
     /** A request has its final outcome. */
     record Completed(MeasuredRequest request) implements Command {}
@@ -149,16 +111,9 @@ public final class Clients extends AbstractBehavior<Clients.Command> {
     /** An event for the subscriber. */
     public sealed interface Event {}
 
-    /** An anomaly was detected. */
-    public record AnomalyDetected(Anomaly anomaly) implements Event {}
 
-    /**
-     * The requests that ended in an interval.
-     *
-     * @param checked the number of successful responses, including those to final reads
-     * @param requests the requests without the final reads
-     */
-    public record Counted(Duration interval, int checked, List<MeasuredRequest> requests) implements Event {}
+    /** The requests that ended in an interval, without the final reads. */
+    public record Counted(Duration interval, List<MeasuredRequest> requests) implements Event {}
 
     /** A workload without a limit of its own has reached {@link #REQUESTS_MAX}. */
     public enum LimitReached implements Event {
@@ -178,17 +133,13 @@ public final class Clients extends AbstractBehavior<Clients.Command> {
     private final Setup setup;
     private final TimerScheduler<Command> timers;
     private final TableRequests table;
-    private final ConsistencyChecker checker;
-    private final ConsistencyLevelCheck enough;
     private final List<ActorRef<WorkloadClient.Command>> running = new ArrayList<>();
     private final List<ActorRef<SideClients.Command>> sideClients = new ArrayList<>();
     private int left;
     private boolean isFinishing;
     private boolean isEnding;
     private boolean readsLast;
-    private int succeeded;
-    private final List<MeasuredRequest> measured = new ArrayList<>();
-    private int counted;
+    private final List<MeasuredRequest> uncounted = new ArrayList<>();
     private Duration countedAt;
 
     private Clients(ActorContext<Command> context, TimerScheduler<Command> timers, Setup setup) {
@@ -199,26 +150,11 @@ public final class Clients extends AbstractBehavior<Clients.Command> {
         var workload = setup.workload();
         this.table = setup.table();
         var keys = table.keys();
-        this.checker = new ConsistencyChecker(
-                keys.stream().map(Clients::name).toList(), new ReplicaOverlap(setup.replication(), setup.ring()));
-        this.enough = new ConsistencyLevelCheck(setup.replication(), setup.isTopologyLogged());
         var shares = workload.keys().cumulative(keys.size());
         var clock = Clock.of(context.getSystem());
         start(client ->
                 new RandomRequests(workload, client, shares, setup.random().fork("requests " + client), clock));
-        var partitioner = setup.ring().partitioner();
-        if (workload.mix().adds() > 0) {
-            var random = setup.random().fork("adders");
-            startSideClients(new CounterWorkload(workload, partitioner, random, setup.contacts()), random);
-        }
-        if (workload.mix().queues() > 0) {
-            var random = setup.random().fork("queues");
-            startSideClients(new QueueWorkload(workload, partitioner, random, clock), random);
-        }
-        if (workload.mix().statements() > 0) {
-            var random = setup.random().fork("statements");
-            startSideClients(new StatementWorkload(setup, random, this::now), random);
-        }
+        setup.sides().forEach(this::startSideClients);
         timers.startTimerWithFixedDelay(Count.INSTANCE, COUNTING);
     }
 
@@ -227,35 +163,8 @@ public final class Clients extends AbstractBehavior<Clients.Command> {
         return Behaviors.setup(context -> Behaviors.withTimers(timers -> new Clients(context, timers, setup)));
     }
 
-    /** Returns the keys of the counter, queue and statement clients of a workload, which are not among its main keys. */
-    public static List<Key> sideKeys(Workload workload, Partitioner partitioner) {
-        var keys = new ArrayList<Key>();
-        if (workload.mix().adds() > 0) {
-            keys.add(CounterWorkload.key(workload, partitioner));
-        }
-        if (workload.mix().queues() > 0) {
-            keys.addAll(QueueWorkload.keys(workload, partitioner));
-        }
-        if (workload.mix().statements() > 0) {
-            keys.addAll(StatementWorkload.tablesByKey(workload, partitioner).keySet());
-        }
-        return keys;
-    }
 
-    /** Returns the table of one of a workload's keys. */
-    public static TableId tableOf(Key key, Workload workload, Partitioner partitioner) {
-        return workload.mix().statements() > 0
-                ? StatementWorkload.tablesByKey(workload, partitioner).getOrDefault(key, workload.table())
-                : workload.table();
-    }
 
-    /** Returns the name of a key in messages: its text if that is printable ASCII, else {@code 0x} and its bytes. */
-    public static String name(Key key) {
-        var text = key.bytes().toUtf8();
-        return text.chars().allMatch(c -> c > ' ' && c < 127)
-                ? text
-                : "0x" + key.bytes().toHex();
-    }
 
     private Duration now() {
         return Clock.of(getContext().getSystem()).now().minus(setup.begin());
@@ -294,18 +203,10 @@ public final class Clients extends AbstractBehavior<Clients.Command> {
     @Override
     public Receive<Command> createReceive() {
         return newReceiveBuilder()
-                .onMessage(Began.class, begin -> {
-                    checker.began(begin.attempt());
-                    return this;
-                })
+                .onMessage(Began.class, this::onBegan)
                 .onMessage(Ended.class, this::onEnded)
                 .onMessage(Completed.class, completed -> onCompleted(completed.request()))
-                .onMessage(TolerateLoss.class, this::onTolerateLoss)
                 .onMessage(Disconnected.class, this::onDisconnected)
-                .onMessage(GetHistory.class, request -> {
-                    request.replyTo().tell(checker.history(setup.workload(), measured));
-                    return this;
-                })
                 .onMessageEquals(Count.INSTANCE, this::onCount)
                 .onMessageEquals(Stop.INSTANCE, this::onStop)
                 .onMessageEquals(Finish.INSTANCE, this::onFinish)
@@ -316,36 +217,18 @@ public final class Clients extends AbstractBehavior<Clients.Command> {
                 .build();
     }
 
+    private Behavior<Command> onBegan(Began began) {
+        setup.handle().began(began.attempt());
+        setup.observer().began(began.attempt());
+        return this;
+    }
+
     private Behavior<Command> onEnded(Ended ended) {
-        var attempt = ended.attempt();
-
-        checker.ended(attempt).ifPresent(anomaly -> setup.watcher().tell(new AnomalyDetected(anomaly)));
-        checker.unrepaired(attempt, setup.disks())
-                .ifPresent(anomaly -> setup.watcher().tell(new AnomalyDetected(anomaly)));
-        var key = table.keys().get(attempt.request().key());
-        Optional.ofNullable(ended.view())
-                .flatMap(view -> enough.check(attempt, key, view))
-                .filter(any -> setup.laterViews().apply(attempt.coordinator(), attempt.began()).stream()
-                        .allMatch(later -> enough.check(attempt, key, later).isPresent()))
-                .ifPresent(anomaly -> setup.watcher().tell(new AnomalyDetected(anomaly)));
+        setup.handle().ended(ended.attempt());
+        setup.observer().ended(ended.attempt(), ended.view());
         return this;
     }
 
-    private Behavior<Command> onTolerateLoss(TolerateLoss loss) {
-        for (int index = 0; index < table.keys().size(); index++) {
-            var key = table.keys().get(index);
-            if (loss.suspects().containsKey(key)) {
-                checker.tolerateLoss(
-                        index,
-                        new Register.Loss(proof -> loss.affects(key, proof), loss.sparesQuorums(), loss.reason()));
-            }
-        }
-        var keys = sideKeys(setup.workload(), setup.ring().partitioner()).stream()
-                .filter(key -> loss.suspects().containsKey(key))
-                .toList();
-        sideClients.forEach(client -> client.tell(new SideClients.TolerateLoss(keys, loss)));
-        return this;
-    }
 
     private Behavior<Command> onDisconnected(Disconnected closed) {
         running.forEach(client -> client.tell(new WorkloadClient.Disconnected(closed.node())));
@@ -354,28 +237,18 @@ public final class Clients extends AbstractBehavior<Clients.Command> {
     }
 
     private Behavior<Command> onCompleted(MeasuredRequest request) {
-        succeeded += request.isSuccess() ? 1 : 0;
+        setup.handle().completed(request, readsLast);
         if (!readsLast) {
-            measured.add(request);
-            if (measured.size() == REQUESTS_MAX && setup.workload().requests() == Workload.UNLIMITED) {
-                setup.watcher().tell(LimitReached.INSTANCE);
-            }
-        } else if (!request.isSuccess()) {
-            checker.unread(request.content().orElseThrow().key());
+            uncounted.add(request);
         }
         return this;
     }
 
     private Behavior<Command> onCount() {
-        if (succeeded > 0 || counted < measured.size()) {
-            setup.watcher()
-                    .tell(new Counted(
-                            now().minus(countedAt),
-                            succeeded,
-                            List.copyOf(measured.subList(counted, measured.size()))));
+        if (!uncounted.isEmpty()) {
+            setup.handle().onEvent(new Counted(now().minus(countedAt), List.copyOf(uncounted)));
         }
-        succeeded = 0;
-        counted = measured.size();
+        uncounted.clear();
         countedAt = now();
         return this;
     }
@@ -402,17 +275,17 @@ public final class Clients extends AbstractBehavior<Clients.Command> {
         }
     }
 
-    private void startSideClients(SideWorkload work, Randomness random) {
+    private void startSideClients(SideWorkload work) {
         var started = getContext()
                 .spawnAnonymous(
-                        SideClients.create(setup, work, random, getContext().getSelf()));
+                        SideClients.create(setup, work, getContext().getSelf()));
         getContext().watch(started);
         sideClients.add(started);
         left++;
     }
 
     private Behavior<Command> notifyStopped() {
-        setup.watcher().tell(Stopped.INSTANCE);
+        setup.handle().onEvent(Stopped.INSTANCE);
         return this;
     }
 
@@ -428,11 +301,10 @@ public final class Clients extends AbstractBehavior<Clients.Command> {
         if (readsLast) {
             onCount();
             timers.cancel(Count.INSTANCE);
-            setup.watcher().tell(Finished.INSTANCE);
+            setup.handle().onEvent(Finished.INSTANCE);
             return this;
         }
         readsLast = true;
-        checker.finalReadsBegan();
         int clients = setup.workload().clients();
         long first = setup.workload().requests() + 1;
         boolean scans = setup.workload().mix().scans() > 0;

@@ -21,10 +21,23 @@ import org.apiguardian.api.API;
 /** The conditional write that replaces the value of a register's row, if the row has the expected value. Immutable. */
 @API(status = API.Status.INTERNAL)
 public record CompareAndSet(TableId table, Key key, Bytes clustering, long expected, long next) implements CasRequest {
+    /** The value of a register that has no row. */
+    public static final long EMPTY = 0;
+
+    /** Returns the value of a register in its partition. */
+    public static long value(Partition partition, Bytes clustering) {
+        return partition.rows().stream()
+                .filter(any -> any.clustering().equals(clustering))
+                .flatMap(found -> found.cell(TableRequests.COLUMN).stream())
+                .mapToLong(cell -> cell.value().longAt(0))
+                .findFirst()
+                .orElse(EMPTY);
+    }
+
 
     @Override
     public Optional<Mutation> evaluate(Partition current, long timestamp) {
-        return SerialWorkload.value(current, clustering) == expected
+        return value(current, clustering) == expected
                 ? Optional.of(Mutation.of(table, partition(Bytes.ofLong(next), timestamp)))
                 : Optional.empty();
     }
@@ -37,7 +50,7 @@ public record CompareAndSet(TableId table, Key key, Bytes clustering, long expec
     public String cql() {
         var update = "UPDATE " + quoted(table) + " SET value = " + blob(Bytes.ofLong(next)) + " WHERE key = "
                 + blob(key.bytes()) + " AND column1 = " + blob(clustering) + " IF value = "
-                + (expected == CasRegister.EMPTY ? "null" : blob(Bytes.ofLong(expected)));
+                + (expected == EMPTY ? "null" : blob(Bytes.ofLong(expected)));
         return next % 2 == 0 ? update : "BEGIN BATCH " + update + "; APPLY BATCH";
     }
 

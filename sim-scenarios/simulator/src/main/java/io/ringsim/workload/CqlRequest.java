@@ -44,10 +44,4 @@ public record CqlRequest(
         }
     }
 
-    /** The connections of a workload to the nodes. */
-    @FunctionalInterface
-    public interface Sender {
-        /** Sends a request, and returns the callback of its observer. */
-        RequestObserver.Pending send(NodeId coordinator, CqlRequest request, ActorRef<RequestListener.Outcome> replyTo);
-    }
 }

@@ -10,7 +10,6 @@ import org.apiguardian.api.API;
  * @param requests the requests that have a final outcome, without the final reads
  * @param keys the names of the keys; a request refers to its key by the index in this list
  * @param attempts the attempts in order of completion, followed by those that are still open
- * @param anomalies the consistency anomalies, in order of detection
  * @param unread the keys whose final read failed
  */
 @API(status = API.Status.EXPERIMENTAL)
@@ -19,7 +18,6 @@ public record History(
         @API(status = API.Status.INTERNAL) List<MeasuredRequest> requests,
         @API(status = API.Status.INTERNAL) List<String> keys,
         @API(status = API.Status.INTERNAL) List<Attempt> attempts,
-        @API(status = API.Status.INTERNAL) List<Anomaly> anomalies,
         @API(status = API.Status.INTERNAL) List<String> unread) {
 
     /** Creates a history with immutable copies of the lists. */
@@ -27,7 +25,6 @@ public record History(
         requests = List.copyOf(requests);
         keys = List.copyOf(keys);
         attempts = List.copyOf(attempts);
-        anomalies = List.copyOf(anomalies);
         unread = List.copyOf(unread);
     }
 

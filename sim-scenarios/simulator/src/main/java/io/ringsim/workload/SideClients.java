@@ -39,8 +39,6 @@ final class SideClients extends AbstractBehavior<SideClients.Command> {
         INSTANCE
     }
 
-    /** Tolerates lost writes to the keys until their replicas agree again. */
-    record TolerateLoss(List<Key> keys, Clients.TolerateLoss loss) implements Command {}
 
     private record Arrived(int client) implements Command {}
 
@@ -72,7 +70,6 @@ final class SideClients extends AbstractBehavior<SideClients.Command> {
     private final ActorRef<Clients.Command> counter;
     private final Clock clock;
     private final SortedMap<Integer, Open> open = new TreeMap<>();
-    private final ToleratedAnomalies tolerated;
     private final List<ArrivalSchedule> schedules = new ArrayList<>();
 
     private SideClients(
@@ -80,15 +77,14 @@ final class SideClients extends AbstractBehavior<SideClients.Command> {
             TimerScheduler<Command> timers,
             Clients.Setup setup,
             SideWorkload work,
-            Randomness random,
             ActorRef<Clients.Command> counter) {
         super(context);
         this.timers = timers;
         this.setup = setup;
         this.work = work;
+        var random = work.random();
         this.session = new ClientSession(setup, false, random);
         this.counter = counter;
-        this.tolerated = new ToleratedAnomalies(setup.replication());
         this.clock = Clock.of(context.getSystem());
         double rate = setup.workload().rate().peak() * work.share();
         for (int client = 1; client <= work.clients(); client++) {
@@ -106,9 +102,9 @@ final class SideClients extends AbstractBehavior<SideClients.Command> {
     }
 
     static Behavior<Command> create(
-            Clients.Setup setup, SideWorkload work, Randomness random, ActorRef<Clients.Command> counter) {
+            Clients.Setup setup, SideWorkload work, ActorRef<Clients.Command> counter) {
         return Behaviors.setup(context ->
-                Behaviors.withTimers(timers -> new SideClients(context, timers, setup, work, random, counter)));
+                Behaviors.withTimers(timers -> new SideClients(context, timers, setup, work, counter)));
     }
 
     @Override
@@ -118,10 +114,6 @@ final class SideClients extends AbstractBehavior<SideClients.Command> {
                 .onMessage(Answered.class, this::onAnswered)
                 .onMessage(TimedOut.class, this::onTimedOut)
                 .onMessage(Disconnected.class, closed -> onDisconnected(closed.node()))
-                .onMessage(TolerateLoss.class, forget -> {
-                    forget.keys().forEach(key -> tolerated.tolerateLoss(key, forget.loss()));
-                    return this;
-                })
                 .onMessageEquals(Finish.INSTANCE, () -> {
                     schedules.forEach(schedule -> schedule.endAt(now()));
                     return stopIfDone();
@@ -155,26 +147,11 @@ final class SideClients extends AbstractBehavior<SideClients.Command> {
     }
 
     private Behavior<Command> attempt(Active active, Key key, Route route) {
-        endExemptions();
         var node = route.coordinator().node();
         return ask(active, key, route, work.next(active.type(), key, active.client(), node, now()));
     }
 
-    private void endExemptions() {
-        for (var key : tolerated.exemptKeys()) {
-            setup.agreed().apply(key).ifPresent(held -> {
-                var exemption = tolerated.end(key, now());
-                work.resume(held, now())
-                        .ifPresent(found ->
-                                report(found, exemption.reason(found.violation().kind())));
-            });
-        }
-    }
 
-    private void report(SideWorkload.Inconsistent found, String toleranceReason) {
-        var anomaly = new Anomaly(found.violation(), now(), Clients.name(found.key()), toleranceReason);
-        setup.watcher().tell(new Clients.AnomalyDetected(anomaly));
-    }
 
     private Behavior<Command> ask(Active active, Key key, Route route, SideWorkload.Ask ask) {
         var contact = route.coordinator();
@@ -199,16 +176,6 @@ final class SideClients extends AbstractBehavior<SideClients.Command> {
         }
         boolean isSuccess = answered.outcome().result() == RequestListener.Result.OK;
         var step = (isSuccess ? request.ask().then() : request.ask().onFailure()).apply(answered.outcome());
-        if (step instanceof SideWorkload.Inconsistent found) {
-            var began = request.active().began();
-            var kind = found.violation().kind();
-            boolean isInvented = kind == ViolationKind.UNWRITTEN_VALUE_READ;
-            report(
-                    found,
-                    isInvented
-                            ? ""
-                            : tolerated.of(found.key(), kind, request.route().coordinator(), began));
-        }
         close(request, Optional.of(answered.outcome()));
         return step instanceof SideWorkload.Ask nextPage
                 ? ask(request.active(), request.key(), request.route(), nextPage)
@@ -238,7 +205,6 @@ final class SideClients extends AbstractBehavior<SideClients.Command> {
         request.pending().onEnd(response);
         getContext().stop(request.replyTo());
         session.addInFlight(request.route(), -1);
-        tolerated.recordCoordinator(request.route().coordinator());
     }
 
     private Behavior<Command> retryOrComplete(Open request, RequestListener.Outcome outcome) {

@@ -13,7 +13,8 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * An additional workload on partitions that no other client uses, together with the checks of its responses.
+ * An additional workload on partitions that no other client uses. Its requests depend on a model of the data, so the
+ * checks that own that model implement it.
  * {@link SideClients} sends its requests.
  */
 public interface SideWorkload {
@@ -22,6 +23,12 @@ public interface SideWorkload {
 
     /** Returns the total request rate of those clients, as a fraction of the main workload's rate. */
     double share();
+
+    /** Returns the random source of the clients' arrivals and routing. */
+    Randomness random();
+
+    /** Returns the partitions that the requests write. */
+    List<PartitionId> partitions();
 
     /** Chooses the type of the next request. The model does not change, because the request may never be sent. */
     RequestType nextType();
@@ -41,13 +48,11 @@ public interface SideWorkload {
      */
     Ask next(RequestType type, Key partition, int client, NodeId coordinator, Duration now);
 
-    /**
-     * Restarts the model of a key from the data on which its replicas agree, after they may have lost writes. Does
-     * nothing for a key of another workload.
-     *
-     * @return the violation, if the data contradicts an acknowledged write
-     */
-    Optional<Inconsistent> resume(Partition held, Duration now);
+
+    /** Returns the sender of a CQL statement. */
+    static Sender cql(CqlRequest statement) {
+        return (setup, coordinator, replyTo) -> setup.handle().send(coordinator.node(), statement, replyTo);
+    }
 
     /** Sends a request, and returns the callback of its observer. */
     @FunctionalInterface
@@ -56,7 +61,7 @@ public interface SideWorkload {
                 Clients.Setup setup, Contact coordinator, ActorRef<RequestListener.Outcome> replyTo);
     }
 
-    /** The next step after a response: another request, or the result of the check. */
+    /** The next step after a response: another page, or the end of the request. */
     sealed interface Step {}
 
     /**
@@ -78,7 +83,7 @@ public interface SideWorkload {
             this(
                     (setup, contact, replyTo) -> {
                         var command = request.apply(replyTo);
-                        var pending = setup.observer().onRequest(contact.node(), command, false);
+                        var pending = setup.handle().observer().onRequest(contact.node(), command, false);
                         contact.actor().tell(command);
                         return pending;
                     },
@@ -90,15 +95,13 @@ public interface SideWorkload {
         public Ask(
                 Function<ActorRef<RequestListener.Outcome>, Node.Command> request,
                 Function<RequestListener.Outcome, Step> then) {
-            this(request, then, failure -> Consistent.INSTANCE);
+            this(request, then, failure -> Done.INSTANCE);
         }
     }
 
-    /** The responses contradict an earlier acknowledged request. */
-    record Inconsistent(Key key, Violation violation) implements Step {}
 
-    /** The responses are consistent. */
-    enum Consistent implements Step {
+    /** The request has no further page. */
+    enum Done implements Step {
         INSTANCE
     }
 }

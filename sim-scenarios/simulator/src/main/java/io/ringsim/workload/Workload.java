@@ -67,6 +67,12 @@ public record Workload(
     /** The value of {@link #requests} with which the clients run until they are stopped. */
     public static final long UNLIMITED = Integer.MAX_VALUE;
 
+    /** The types of the requests of {@link Mix#statements} to rows. A type is repeated to make it more frequent. */
+    @API(status = API.Status.INTERNAL)
+    public static final List<RequestType> STATEMENT_TYPES = List.of(
+            RequestType.WRITE, RequestType.WRITE, RequestType.WRITE, RequestType.BATCH, RequestType.COUNTER,
+            RequestType.READ, RequestType.READ, RequestType.SCAN, RequestType.SCAN);
+
     private static final Pattern NAME = Pattern.compile("[A-Za-z][A-Za-z0-9_-]{0,39}");
 
     /** The process that decides when requests arrive. */
@@ -314,8 +320,8 @@ public record Workload(
         if (isMain) {
             levels.addAll(type.isRead() ? readLevels : writeLevels);
         }
-        if ((mix.adds() > 0 && CounterWorkload.types(this).contains(type))
-                || (mix.statements() > 0 && (type == RequestType.SCHEMA || StatementWorkload.TYPES.contains(type)))
+        if ((mix.adds() > 0 && addTypes().contains(type))
+                || (mix.statements() > 0 && (type == RequestType.SCHEMA || STATEMENT_TYPES.contains(type)))
                 || (mix.queues() > 0 && (type == RequestType.READ || type == RequestType.WRITE))) {
             levels.add(SideWorkload.levelOf(type));
         }
@@ -343,5 +349,13 @@ public record Workload(
 
     private WorkloadBuilder copy() {
         return new WorkloadBuilder().from(this);
+    }
+
+    /** {@return the types of the requests of {@link Mix#adds}} CQL sees no counter column in the workload's table. */
+    @API(status = API.Status.INTERNAL)
+    public List<RequestType> addTypes() {
+        return transport == Transport.CQL
+                ? List.of(RequestType.CONDITIONAL, RequestType.SERIAL_READ)
+                : List.of(RequestType.CONDITIONAL, RequestType.COUNTER, RequestType.SERIAL_READ, RequestType.READ);
     }
 }

@@ -225,7 +225,7 @@ final class WorkloadClient extends AbstractBehavior<WorkloadClient.Command> {
 
     private void send(Active active, List<Attempt> attempts, Route route, Connection connection, Node.Command command) {
         var contact = route.coordinator();
-        var pending = setup.shared().observer().onRequest(contact.node(), command, isFinal());
+        var pending = setup.shared().handle().observer().onRequest(contact.node(), command, isFinal());
         sent.put(connection.number(), new Sent(active, attempts, route, connection, pending));
         contact.actor().tell(command);
         timers.startSingleTimer(new TimedOut(connection.number()), workload.timeout());
@@ -243,7 +243,7 @@ final class WorkloadClient extends AbstractBehavior<WorkloadClient.Command> {
         var nextPage = table.nextPage(request, outcome, open.connection().replyTo());
         if (nextPage.isPresent()) {
             // each page is read from the replicas in the coordinator's ring view at that time
-            var coordinator = setup.shared().contacts().get().stream()
+            var coordinator = setup.shared().handle().contacts().stream()
                     .filter(now -> now.actor().equals(open.route().coordinator().actor()))
                     .findFirst()
                     .orElse(open.route().coordinator());

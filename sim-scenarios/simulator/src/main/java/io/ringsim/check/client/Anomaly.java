@@ -1,57 +1,26 @@
-package io.ringsim.check.client;
-
-import io.ringsim.workload.History;
-import io.ringsim.workload.Attempt;
-import io.ringsim.verdict.Violation;
-import io.ringsim.verdict.ViolationKind;
-import java.time.Duration;
-import java.util.Optional;
-
 /**
- * A response that contradicts earlier responses or the requested consistency level. Immutable.
+ * A response that contradicts earlier responses, or its consistency level.
  *
- * @param violation the kind of the anomaly, its requests, and the nodes that responded
- * @param at the virtual time of the response
- * @param key the key's name, as in {@link History#keys}
- * @param toleranceReason the reason why the settings permit this anomaly; empty if they do not
- * @param missed the acknowledged write that a read should have seen, if there is one
+ * @param exemption why the anomaly does not fail the run; empty if it does
+ * @param isLoss whether no replica had the missed write any more. Otherwise the read was only stale.
  */
-public record Anomaly(Violation violation, Duration at, String key, String toleranceReason, Optional<Attempt> missed) {
-    /** Creates an anomaly that is not about one missed write. */
-    public Anomaly(Violation violation, Duration at, String key, String toleranceReason) {
-        this(violation, at, key, toleranceReason, Optional.empty());
+record Anomaly(Violation violation, Optional<Exemption> exemption, boolean isLoss) {
+    /** Returns an anomaly that no rule allows. */
+    static Anomaly of(Violation violation) {
+        return new Anomaly(violation, Optional.empty(), false);
     }
 
-    /** {@return what went wrong} */
-    public ViolationKind kind() {
-        return violation.kind();
+    /** Returns the anomaly of a read that has missed a write, which is a lost write if no replica has it. */
+    static Anomaly ofMiss(Violation violation, Optional<Exemption> exemption, boolean isLoss) {
+        boolean isLostWrite = isLoss && violation.kind() == ViolationKind.STALE_READ;
+        return new Anomaly(isLostWrite ? violation.withKind(ViolationKind.LOST_WRITE) : violation, exemption, isLoss);
     }
 
-    /** {@return a description of the requests involved: clients, values, times, coordinators and responding replicas} */
-    public String message() {
-        return violation.message();
-    }
-
-    /** {@return whether the anomaly is expected with the current settings and faults, and so is not a failure} */
-    public boolean isTolerated() {
-        return !toleranceReason.isEmpty();
-    }
-
-    /** {@return whether an acknowledged write or deletion was lost} */
-    public boolean isLoss() {
-        return switch (kind()) {
-            case STALE_READ,
-                    LOST_WRITE,
-                    DELETED_VALUE_RETURNED,
-                    INCREMENT_MISSED,
-                    INCREMENT_REPEATED,
-                    NOT_LINEARIZABLE -> true;
+    /** Returns whether a lost write can explain the anomaly. */
+    boolean isMiss() {
+        return switch (violation.kind()) {
+            case STALE_READ, LOST_WRITE, DELETED_VALUE_RETURNED, INCREMENT_MISSED, NOT_LINEARIZABLE -> true;
             default -> false;
         };
-    }
-
-    @Override
-    public String toString() {
-        return isTolerated() ? message() + " (" + toleranceReason + ")" : message();
     }
 }

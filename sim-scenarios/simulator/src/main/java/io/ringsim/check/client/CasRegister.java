@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class CasRegister {
     /** The value of the register before the first write. */
-    public static final long EMPTY = 0;
+    public static final long EMPTY = CompareAndSet.EMPTY;
 
     /** A serial read or a conditional write, from its start. */
     static final class Request {

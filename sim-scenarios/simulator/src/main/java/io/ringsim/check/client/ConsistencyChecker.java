@@ -1,156 +1,84 @@
 package io.ringsim.check.client;
 
-import io.ringsim.workload.History;
-import io.ringsim.workload.Workload;
-import io.ringsim.workload.MeasuredRequest;
-import io.ringsim.workload.ReplicaDisks;
-import io.ringsim.workload.Attempt;
-import io.ringsim.verdict.RequestRef;
-import io.ringsim.verdict.Violation;
-import io.ringsim.verdict.ViolationKind;
 import io.ringsim.workload.Attempt.Found;
-import io.ringsim.check.client.Register.Contradiction;
-import io.ringsim.check.client.Register.Floor;
-import io.ringsim.check.client.Register.Guaranteed;
 import io.ringsim.workload.WorkloadRequest.Read;
-import io.ringsim.workload.WorkloadRequest.Write;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Map;
-import java.util.Objects;
-import java.util.Optional;
-import java.util.TreeMap;
-import java.util.stream.Stream;
-
-/**
- * Records all attempts of a workload's clients, and finds reads that contradict earlier acknowledged writes or reads.
- */
-public final class ConsistencyChecker {
-    private static final Floor NO_FLOOR = new Floor(null, null);
+/** Finds the reads of a workload's main keys that contradict earlier acknowledged writes or reads. */
+final class ConsistencyChecker {
+    /** An anomaly, and the acknowledged write that its read should have seen, if there is one. */
+    record Finding(Anomaly anomaly, Optional<Attempt> missed) {}
 
     private final List<String> keys;
-    private final ReplicaOverlap overlap;
     private final List<Register> registers = new ArrayList<>();
-    private final Map<Long, Attempt> open = new TreeMap<>();
-    private final Map<Long, Floor> floors = new TreeMap<>();
 
-    /** The losses that have occurred during each open attempt. */
-    private final Map<Long, List<Register.Loss>> losses = new TreeMap<>();
+    /** The guarantees at the start of each open read. */
+    private final Map<Long, List<Register.Guaranteed>> floors = new TreeMap<>();
 
-    private final List<Attempt> attempts = new ArrayList<>();
-    private final List<Anomaly> anomalies = new ArrayList<>();
-    private final List<String> unread = new ArrayList<>();
-    private boolean readsLast;
-
-    public ConsistencyChecker(List<String> keys, ReplicaOverlap overlap) {
+    ConsistencyChecker(List<String> keys, ReplicaOverlap overlap, Register.Losses losses) {
         this.keys = List.copyOf(keys);
-        this.overlap = overlap;
-        keys.forEach(key -> registers.add(new Register()));
+        keys.forEach(key -> registers.add(new Register(overlap, losses)));
     }
 
     private Register register(Attempt attempt) {
         return registers.get(attempt.request().key());
     }
 
-    /** Records the start of an attempt. Each request has at most one open attempt. */
-    public void began(Attempt attempt) {
-        open.put(attempt.request().number(), attempt);
+    /** Notes the start of an attempt. Each request has at most one open attempt. */
+    void began(Attempt attempt) {
         if (attempt.request() instanceof Write write) {
-            register(attempt).write(write.version(), attempt, List.of());
+            register(attempt).write(write.version(), attempt);
         } else {
-            floors.put(attempt.request().number(), register(attempt).floor(attempt, overlap));
+            floors.put(attempt.request().number(), register(attempt).floor(attempt));
         }
     }
 
-    /** Records the end of an attempt, and returns the anomaly in its response, if any. */
-    public Optional<Anomaly> ended(Attempt attempt) {
-        open.remove(attempt.request().number());
-        attempts.add(attempt);
-        var lost = Objects.requireNonNullElse(losses.remove(attempt.request().number()), List.<Register.Loss>of());
+    /** Notes the end of an attempt, and returns the anomaly in its response, if any. */
+    Optional<Finding> ended(Attempt attempt, boolean isFinalRead) {
         if (attempt.request() instanceof Write write) {
-            register(attempt).write(write.version(), attempt, lost);
+            register(attempt).write(write.version(), attempt);
             return Optional.empty();
         }
-        var floor = Objects.requireNonNullElse(floors.remove(attempt.request().number()), NO_FLOOR);
+        var floor = requireNonNull(floors.remove(attempt.request().number()));
         if (!(attempt.result() instanceof Found found)) {
             return Optional.empty();
         }
-        var anomaly = register(attempt)
-                .read(attempt, found, floor, lost)
-                .map(contradiction -> anomaly(attempt, found, contradiction));
-        anomaly.ifPresent(anomalies::add);
-        return anomaly;
+        return register(attempt).read(attempt, found, floor).map(contradiction -> {
+            var proof = Optional.ofNullable(contradiction.missing()).map(Register.Guaranteed::proof);
+            var message = (isFinalRead ? "in the final read after the workload, " : "")
+                    + AnomalyMessages.of(attempt, found, keys.get(attempt.request().key()), contradiction);
+            var violation = Violation.of(contradiction.kind(), message, found.replicas())
+                    .withRequests(requests(attempt, proof.or(() -> Optional.ofNullable(contradiction.source()))));
+            return new Finding(
+                    Anomaly.ofMiss(violation, contradiction.exemption(), contradiction.isLoss()),
+                    proof.filter(missed -> missed.request() instanceof Write));
+        });
     }
 
     /**
      * Checks blocking read repair: after a single-key read, every contacted replica must have the value that was read.
      * Otherwise a later read could return an older value, although that is rarely observed.
+     *
+     * @param values returns the value that a replica has for the key now, or empty if that proves nothing
      */
-    public Optional<Anomaly> unrepaired(Attempt read, ReplicaDisks disks) {
+    Optional<Violation> unrepaired(Attempt read, Function<NodeId, OptionalLong> values) {
         if (!(read.request() instanceof Read request && read.result() instanceof Found found)
                 || request.from().isPresent()
                 || found.replicas().size() < 2) {
             return Optional.empty();
         }
-        var key = keys.get(request.key());
-        return found.replicas().stream()
-                .filter(replica -> disks.value(replica, request.key(), read.began()).stream()
-                        .anyMatch(held -> register(read).isBehind(held, found.value())))
-                .findFirst()
-                .map(replica -> Violation.of(
-                                ViolationKind.READ_NOT_REPAIRED,
-                                AnomalyMessages.unrepaired(read, found, key, replica),
-                                replica)
-                        .withRequests(requests(read, register(read).writeOf(found.value()))))
-                .map(violation -> new Anomaly(violation, read.ended(), key, ""));
+        for (var replica : found.replicas()) {
+            var held = values.apply(replica);
+            if (held.isPresent() && register(read).isBehind(held.getAsLong(), found.value())) {
+                var message = AnomalyMessages.unrepaired(read, found, keys.get(request.key()), replica);
+                return Optional.of(Violation.of(ViolationKind.READ_NOT_REPAIRED, message, replica)
+                        .withRequests(requests(read, register(read).writeOf(found.value()))));
+            }
+        }
+        return Optional.empty();
     }
 
     private static List<RequestRef> requests(Attempt read, Optional<Attempt> contradicted) {
         return Stream.concat(Stream.of(read), contradicted.stream())
                 .map(Attempt::ref)
                 .toList();
-    }
-
-    private Anomaly anomaly(Attempt read, Found found, Contradiction contradiction) {
-        var key = keys.get(read.request().key());
-        var proof = Optional.ofNullable(contradiction.missing()).map(Guaranteed::proof);
-        var message = (readsLast ? "in the final read after the workload, " : "")
-                + AnomalyMessages.of(read, found, key, contradiction);
-        var violation = Violation.of(contradiction.kind(), message, found.replicas())
-                .withRequests(requests(read, proof.or(() -> Optional.ofNullable(contradiction.source()))));
-        return new Anomaly(
-                violation,
-                read.ended(),
-                key,
-                contradiction.toleranceReason(),
-                proof.filter(attempt -> attempt.request() instanceof Write));
-    }
-
-    /** Records that the workload has ended, so that all further reads are final reads. */
-    public void finalReadsBegan() {
-        readsLast = true;
-    }
-
-    /** Records that the final read of a key failed. */
-    public void unread(int key) {
-        unread.add(keys.get(key));
-    }
-
-    /** Tolerates the loss of a key's writes. */
-    public void tolerateLoss(int key, Register.Loss loss) {
-        registers.get(key).tolerate(loss);
-        open.forEach((number, attempt) -> {
-            if (attempt.request().key() == key) {
-                floors.computeIfPresent(number, (any, floor) -> floor.after(loss));
-                losses.computeIfAbsent(number, any -> new ArrayList<>()).add(loss);
-            }
-        });
-    }
-
-    /** Returns a snapshot of the history so far. */
-    public History history(Workload workload, List<MeasuredRequest> requests) {
-        var all = new ArrayList<>(attempts);
-        all.addAll(open.values());
-        return new History(workload, requests, keys, all, anomalies, unread);
     }
 }

@@ -50,8 +50,8 @@ public final class ConsistencyLevelCheck {
         this.replication = replication;
     }
 
-    /** Checks a successful attempt against its coordinator's ring view, and returns the anomaly, if any. */
-    public Optional<Anomaly> check(Attempt attempt, Key key, RingView view) {
+    /** Checks a successful attempt against its coordinator's ring view, and returns the violation, if any. */
+    public Optional<Violation> check(Attempt attempt, Key key, RingView view) {
         if (view.ring().size() > TOKENS_MAX) {
             return Optional.empty();
         }
@@ -73,7 +73,7 @@ public final class ConsistencyLevelCheck {
                 : Optional.empty();
     }
 
-    private Optional<Anomaly> check(Attempt attempt, Key key, TokenRing ring, boolean afterwards) {
+    private Optional<Violation> check(Attempt attempt, Key key, TokenRing ring, boolean afterwards) {
         for (var replicas : replicaGroups(attempt, ring, replicas(ring, key))) {
             int required = required(attempt.request().level(), replicas.size());
             if (attempt.replicas().stream().filter(replicas::contains).count() < required) {
@@ -81,7 +81,7 @@ public final class ConsistencyLevelCheck {
                 var sentence = AnomalyMessages.tooFew(attempt, name, replicas, required, afterwards);
                 var violation = Violation.of(ViolationKind.TOO_FEW_REPLICAS, sentence, attempt.coordinator())
                         .withRequests(List.of(attempt.ref()));
-                return Optional.of(new Anomaly(violation, attempt.ended(), name, ""));
+                return Optional.of(violation);
             }
         }
         return Optional.empty();

@@ -11,8 +11,15 @@ import java.util.Optional;
  * acknowledged and the number of requested increments.
  */
 final class CounterModel {
+    private final ToLongFunction<Partition> valueOf;
+    private final List<Duration> acknowledgements = new ArrayList<>();
     private long counted;
     private long requested;
+
+    /** @param valueOf returns the value of the counter in a copy of its partition */
+    CounterModel(ToLongFunction<Partition> valueOf) {
+        this.valueOf = valueOf;
+    }
 
     /** Returns the number of acknowledged increments, the lower bound for a read that starts now. */
     long counted() {
@@ -31,8 +38,18 @@ final class CounterModel {
         requested++;
     }
 
-    void hasCounted() {
+    void hasCounted(Duration now) {
         counted++;
+        acknowledgements.add(now);
+    }
+
+    /** Returns the times at which the increments were acknowledged. */
+    List<Duration> acknowledgements() {
+        return acknowledgements;
+    }
+
+    long valueIn(Partition copy) {
+        return valueOf.applyAsLong(copy);
     }
 
     /** Continues from the value that the replicas hold, and returns the violation if they lack an increment. */

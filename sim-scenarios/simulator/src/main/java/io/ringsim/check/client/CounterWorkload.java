@@ -36,30 +36,25 @@ public final class CounterWorkload implements SideWorkload {
 
     private final Workload workload;
     private final Key key;
+    private final List<PartitionId> partitions;
+    private final SideChecks checks;
     private final Randomness random;
-    private final CounterModel counter = new CounterModel();
+    private final CounterModel counter = new CounterModel(CounterWorkload::sum);
     private final SerialWorkload register;
 
     /** The number of times that the model was restarted. The response to an earlier request no longer counts. */
     private int resumes;
 
-    public CounterWorkload(Workload workload, Partitioner partitioner, Randomness random, Supplier<List<Contact>> contacts) {
+    public CounterWorkload(Workload workload, Partitioner partitioner, Randomness random, Supplier<List<Contact>> contacts, SideChecks checks) {
         this.workload = workload;
-        this.key = key(workload, partitioner);
+        this.key = Key.of(partitioner, Bytes.utf8(workload.keyPrefix() + "number"));
+        this.partitions = List.of(new PartitionId(workload.table(), key));
+        this.checks = checks;
         this.random = random;
-        this.register = new SerialWorkload(workload.table(), key, random, contacts);
+        this.register = new SerialWorkload(partitions.get(0), random, contacts, checks);
     }
 
-    /** Returns the types of the requests. CQL sees no counter column in the workload's table. */
-    public static List<RequestType> types(Workload workload) {
-        return workload.transport() == Workload.Transport.CQL
-                ? List.of(RequestType.CONDITIONAL, RequestType.SERIAL_READ)
-                : List.of(RequestType.CONDITIONAL, RequestType.COUNTER, RequestType.SERIAL_READ, RequestType.READ);
-    }
 
-    public static Key key(Workload workload, Partitioner partitioner) {
-        return Key.of(partitioner, Bytes.utf8(workload.keyPrefix() + "number"));
-    }
 
     @Override
     public int clients() {
@@ -72,8 +67,18 @@ public final class CounterWorkload implements SideWorkload {
     }
 
     @Override
+    public Randomness random() {
+        return random;
+    }
+
+    @Override
+    public List<PartitionId> partitions() {
+        return partitions;
+    }
+
+    @Override
     public RequestType nextType() {
-        return random.pick(types(workload));
+        return random.pick(workload.addTypes());
     }
 
     @Override
@@ -83,6 +88,7 @@ public final class CounterWorkload implements SideWorkload {
 
     @Override
     public Ask next(RequestType type, Key partition, int client, NodeId coordinator, Duration now) {
+        checks.resume(partitions, this::resume);
         var level = SideWorkload.levelOf(type);
         var name = "counter client " + client + ", at " + level + " through " + coordinator + " at "
                 + Amounts.timestamp(now);
@@ -102,34 +108,35 @@ public final class CounterWorkload implements SideWorkload {
         counter.count();
         return new Ask(replyTo -> new ClientCommand.Count(increment, level, replyTo), written -> {
             if (resumes == resumesBefore) {
-                counter.hasCounted();
+                counter.hasCounted(checks.now());
             }
-            return Consistent.INSTANCE;
+            return Done.INSTANCE;
         });
     }
 
     private Ask readCounter(String name, RequestRef request, ConsistencyLevel level) {
         int resumesBefore = resumes;
-        long acknowledged = counter.counted();
+        long due = counter.counted();
         var query = PartitionQuery.named(workload.table(), key, List.of(COUNTER));
-        return new Ask(
-                replyTo -> new ClientCommand.Read(query, level, replyTo),
-                found -> counter.foundCount(sum(((ReadOutcome.Found) found).partition()), acknowledged)
-                        .filter(any -> resumes == resumesBefore)
-                        .<Step>map(violation -> new Inconsistent(
-                                key, violation.prefixed(name + ", ").withRequests(List.of(request))))
-                        .orElse(Consistent.INSTANCE));
+        return new Ask(replyTo -> new ClientCommand.Read(query, level, replyTo), outcome -> {
+            long found = sum(((ReadOutcome.Found) outcome).partition());
+            var violation = counter.foundCount(found, due);
+            if (violation.isPresent() && resumes == resumesBefore) {
+                var named = violation.get().prefixed(name + ", ").withRequests(List.of(request));
+                checks.reportCounter(partitions.get(0), named, counter, found, due, Optional.of(request));
+            }
+            return Done.INSTANCE;
+        });
     }
 
-    @Override
-    public Optional<Inconsistent> resume(Partition held, Duration now) {
-        if (!held.key().equals(key)) {
-            return Optional.empty();
-        }
+    private void resume(PartitionId partition, Partition held) {
         resumes++;
-        var name = "an inspection of the replicas of " + Clients.name(key) + " at " + Amounts.timestamp(now) + " ";
-        var lostCount = counter.resume(sum(held));
-        return register.resume(held).or(() -> lostCount).map(lost -> new Inconsistent(key, lost.prefixed(name)));
+        var name = checks.inspectionOf(partition);
+        long due = counter.counted();
+        register.resume(held).ifPresent(lost -> checks.reportRegister(partition, lost.prefixed(name), Optional.empty()));
+        counter.resume(sum(held))
+                .ifPresent(lost ->
+                        checks.reportCounter(partition, lost.prefixed(name), counter, sum(held), due, Optional.empty()));
     }
 
     /** Returns the sum of the counter's shards. */

@@ -16,20 +16,28 @@ import java.util.stream.Stream;
  * deleted once.
  */
 final class QueueRows {
+    /**
+     * An acknowledged insertion or deletion.
+     *
+     * @param timestamp the write timestamp, which no other write has
+     */
+    record Write(RequestRef request, Duration acknowledged, long timestamp) {}
+
     private final NavigableSet<Long> present = new TreeSet<>();
     private final NavigableSet<Long> taken = new TreeSet<>();
-    /** The last insertion or deletion of each row. */
-    private final Map<Long, RequestRef> writes = new TreeMap<>();
+
+    /** The last acknowledged insertion or deletion of each row. */
+    private final Map<Long, Write> writes = new TreeMap<>();
 
     private long last;
 
     /** Returns the number of the next row to insert. Until {@link #wasPut}, a read may or may not return the row. */
-    long put(RequestRef write) {
-        writes.put(++last, write);
-        return last;
+    long put() {
+        return ++last;
     }
 
-    void wasPut(long row) {
+    void wasPut(long row, Write write) {
+        writes.put(row, write);
         present.add(row);
     }
 
@@ -37,14 +45,14 @@ final class QueueRows {
      * Returns the oldest acknowledged row, which is about to be deleted. Until {@link #wasTaken}, a read may or may not
      * return the row.
      */
-    long take(RequestRef write) {
+    long take() {
         long row = present.first();
         present.remove(row);
-        writes.put(row, write);
         return row;
     }
 
-    void wasTaken(long row) {
+    void wasTaken(long row, Write write) {
+        writes.put(row, write);
         taken.add(row);
     }
 
@@ -54,7 +62,7 @@ final class QueueRows {
     }
 
     /** Continues from the rows that the replicas hold, and returns the violation if they lack a write. */
-    Optional<Violation> resume(List<Long> rows) {
+    Optional<Contradiction> resume(List<Long> rows) {
         var violation = read(rows);
         present.retainAll(rows);
         rows.forEach(taken::remove);
@@ -62,7 +70,7 @@ final class QueueRows {
     }
 
     /** Checks the rows from all pages of a read, and returns the violation, if any. */
-    Optional<Violation> read(List<Long> rows) {
+    Optional<Contradiction> read(List<Long> rows) {
         var seen = new TreeSet<Long>();
         for (long row : rows) {
             if (row < 1 || row > last || !seen.add(row)) {
@@ -86,8 +94,16 @@ final class QueueRows {
                         ViolationKind.STALE_READ, rows, row, "the write of row " + row + " had been acknowledged"));
     }
 
-    private Optional<Violation> violation(ViolationKind kind, List<Long> rows, long row, String reason) {
-        return Optional.of(Violation.of(kind, "found rows " + rows + ", but " + reason)
-                .withRequests(Stream.ofNullable(writes.get(row)).toList()));
+    private Optional<Contradiction> violation(ViolationKind kind, List<Long> rows, long row, String reason) {
+        var violation = Violation.of(kind, "found rows " + rows + ", but " + reason);
+        var write = writes.get(row);
+        if (write == null || kind == ViolationKind.UNWRITTEN_VALUE_READ) {
+            return Optional.of(Contradiction.of(violation));
+        }
+        var missed = new Contradiction.Missed(
+                write.request().sent(),
+                write.acknowledged(),
+                copy -> StoredValues.of(copy).timestamps().contains(write.timestamp()));
+        return Optional.of(new Contradiction(violation.withRequests(List.of(write.request())), List.of(missed)));
     }
 }

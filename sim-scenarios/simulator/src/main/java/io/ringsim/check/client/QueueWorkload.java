@@ -66,23 +66,23 @@ public final class QueueWorkload implements SideWorkload {
     private final Randomness random;
     private final Clock clock;
     private final List<Queue> queues;
+    private final List<PartitionId> partitions;
+    private final SideChecks checks;
     private long timestamp;
 
-    public QueueWorkload(Workload workload, Partitioner partitioner, Randomness random, Clock clock) {
+    public QueueWorkload(Workload workload, Partitioner partitioner, Randomness random, Clock clock, SideChecks checks) {
         this.workload = workload;
         this.partitioner = partitioner;
         this.random = random;
         this.clock = clock;
-        this.queues = keys(workload, partitioner).stream()
+        this.checks = checks;
+        this.queues = IntStream.rangeClosed(1, QUEUES)
+                .mapToObj(number -> Key.of(partitioner, Bytes.utf8(workload.keyPrefix() + "queue" + number)))
                 .map(key -> new Queue(key, new QueueRows()))
                 .toList();
+        this.partitions = queues.stream().map(queue -> new PartitionId(workload.table(), queue.key())).toList();
     }
 
-    public static List<Key> keys(Workload workload, Partitioner partitioner) {
-        return IntStream.rangeClosed(1, QUEUES)
-                .mapToObj(number -> Key.of(partitioner, Bytes.utf8(workload.keyPrefix() + "queue" + number)))
-                .toList();
-    }
 
     @Override
     public int clients() {
@@ -92,6 +92,16 @@ public final class QueueWorkload implements SideWorkload {
     @Override
     public double share() {
         return workload.mix().queues();
+    }
+
+    @Override
+    public Randomness random() {
+        return random;
+    }
+
+    @Override
+    public List<PartitionId> partitions() {
+        return partitions;
     }
 
     @Override
@@ -106,40 +116,39 @@ public final class QueueWorkload implements SideWorkload {
 
     @Override
     public Ask next(RequestType type, Key partition, int client, NodeId through, Duration now) {
-        var queue = queueOf(partition).orElseThrow();
+        checks.resume(partitions, this::resume);
+        var queue = queueOf(partition);
         return type.isRead() ? read(queue, through, now) : write(queue, new RequestRef(through, now));
     }
 
-    @Override
-    public Optional<Inconsistent> resume(Partition held, Duration now) {
-        return queueOf(held.key())
-                .flatMap(queue -> queue.rows().resume(numbers(held)))
-                .map(violation -> new Inconsistent(
-                        held.key(),
-                        violation.prefixed("an inspection of the replicas of " + Clients.name(held.key()) + " at "
-                                + Amounts.timestamp(now) + " ")));
+    private void resume(PartitionId partition, Partition held) {
+        var lost = queueOf(partition.key()).rows().resume(numbers(held));
+        lost.ifPresent(found ->
+                checks.report(partition, found.in(checks.inspectionOf(partition), Optional.empty()), Optional.empty()));
     }
 
-    private Optional<Queue> queueOf(Key key) {
-        return queues.stream().filter(queue -> queue.key().equals(key)).findFirst();
+    private Queue queueOf(Key key) {
+        return queues.stream().filter(queue -> queue.key().equals(key)).findFirst().orElseThrow();
     }
 
     private Ask write(Queue queue, RequestRef request) {
         timestamp = Math.max(timestamp + 1, ChronoUnit.MICROS.between(Instant.EPOCH, clock.instant()));
         var rows = queue.rows();
         boolean isPut = random.nextInt(2 * LENGTH) >= rows.size();
-        long number = isPut ? rows.put(request) : rows.take(request);
+        long number = isPut ? rows.put() : rows.take();
+        long own = timestamp;
         var row = isPut
                 ? Row.of(name(number), Cell.live(COLUMN, timestamp, Bytes.ofLong(number)))
                 : Row.deleted(name(number), new Deletion(timestamp, nowSeconds()));
         var mutation = Mutation.of(workload.table(), Partition.of(queue.key(), row));
         return new Ask(replyTo -> new ClientCommand.Write(mutation, ConsistencyLevel.QUORUM, replyTo), written -> {
+            var write = new QueueRows.Write(request, checks.now(), own);
             if (isPut) {
-                rows.wasPut(number);
+                rows.wasPut(number, write);
             } else {
-                rows.wasTaken(number);
+                rows.wasTaken(number, write);
             }
-            return Consistent.INSTANCE;
+            return Done.INSTANCE;
         });
     }
 
@@ -183,17 +192,15 @@ public final class QueueWorkload implements SideWorkload {
         });
     }
 
-    private static Step check(Reading reading) {
+    private Step check(Reading reading) {
         var key = reading.queue().key();
-        var violation = reading.queue().rows().read(reading.rows());
-        if (violation.isEmpty()) {
-            return Consistent.INSTANCE;
-        }
-        var requests = new ArrayList<>(violation.get().requests());
-        requests.add(0, new RequestRef(reading.through(), reading.began()));
-        var context = "a client read " + Clients.name(key) + " " + reading.description() + ", at QUORUM through "
-                + reading.through() + " at " + Amounts.timestamp(reading.began()) + ", and ";
-        return new Inconsistent(key, violation.get().prefixed(context).withRequests(requests));
+        reading.queue().rows().read(reading.rows()).ifPresent(found -> {
+            var read = Optional.of(new RequestRef(reading.through(), reading.began()));
+            var context = "a client read " + Clients.name(key) + " " + reading.description() + ", at QUORUM through "
+                    + reading.through() + " at " + Amounts.timestamp(reading.began()) + ", and ";
+            checks.report(new PartitionId(workload.table(), key), found.in(context, read), read);
+        });
+        return Done.INSTANCE;
     }
 
     private List<Long> numbers(Partition partition) {

@@ -26,68 +26,48 @@ import org.jspecify.annotations.Nullable;
  * contacted.
  */
 public final class Register {
-    public static final String STALE_VIEW = "%s had not yet learned that the replicas changed";
 
     /**
      * A version that the replicas of a successful attempt are known to have.
      *
      * @param proof the acknowledged write, or the read that returned the version
-     * @param possibleLosses the number of those replicas that may have lost the version since
-     * @param quorumLosses the number of those losses after which fewer than a quorum may have it
-     * @param toleranceReason the reason why they may have lost it
      */
-    record Guaranteed(Version version, Attempt proof, int possibleLosses, int quorumLosses, String toleranceReason) {
-        private Guaranteed withPossibleLoss(String reason) {
-            return new Guaranteed(version, proof, possibleLosses + 1, quorumLosses + 1, reason);
-        }
+    record Guaranteed(Version version, Attempt proof) {}
 
-        private Guaranteed after(Loss loss) {
-            int more = loss.sparesQuorums() ? 0 : 1;
-            return new Guaranteed(version, proof, possibleLosses + 1, quorumLosses + more, loss.reason());
-        }
+    /** What has happened to the replicas of the key. */
+    interface Losses {
+        /** Returns whether a replica that had the version may no longer have it. */
+        boolean mayHaveLostCopy(Guaranteed known);
+
+        /** Returns why a read that has just ended may miss the version. */
+        Optional<Exemption> mayMiss(Guaranteed known, Attempt read, ReadRules.Overlap overlap);
+
+        /** Returns whether any replica has the version, or a greater one, now. */
+        boolean isOnAnyReplica(Guaranteed known);
     }
 
-    /**
-     * An event that may cost one replica its copy of the key.
-     *
-     * @param isAffected tests the successful attempt that guarantees a version
-     * @param sparesQuorums whether a version that a quorum had is still on a quorum
-     */
-    public record Loss(Predicate<Attempt> isAffected, boolean sparesQuorums, String reason) {
-        /** After a loss that spared the quorums, the guarantee also rests on replicas that are not in its proof. */
-        private boolean affects(Guaranteed known) {
-            return isAffected.test(known.proof()) || known.possibleLosses() > known.quorumLosses();
-        }
 
-        private Guaranteed applyTo(Guaranteed known) {
-            return affects(known) ? known.after(this) : known;
-        }
-    }
-
-    /**
-     * The oldest version that a read may return.
-     *
-     * @param firm the version that is guaranteed even after tolerated losses
-     * @param weak the version that is guaranteed if no replica lost data
-     */
-    record Floor(@Nullable Guaranteed firm, @Nullable Guaranteed weak) {
-        /** Returns the floor of a read that is still open when a loss occurs. */
-        Floor after(Loss loss) {
-            return firm != null && weak != null && loss.affects(firm) ? new Floor(null, weak.after(loss)) : this;
-        }
-    }
 
     /**
      * A read result that contradicts the model.
      *
      * @param source the write whose value the read returned, if any
      * @param missing the version that the read should have seen
+     * @param isLoss whether no replica has that version
      */
     record Contradiction(
             ViolationKind kind,
             @Nullable Attempt source,
             @Nullable Guaranteed missing,
-            String toleranceReason) {}
+            Optional<Exemption> exemption,
+            boolean isLoss) {
+        private static Optional<Contradiction> of(ViolationKind kind, @Nullable Attempt source) {
+            return Optional.of(new Contradiction(kind, source, null, Optional.empty(), false));
+        }
+    }
+
+    /** A missing version that has been reported. */
+    private record Miss(Version version, boolean isExempt) {}
 
     /** A version and its most informative write attempt: the successful one, or else the last. */
     private static final class Written {
@@ -115,14 +95,18 @@ public final class Register {
     private final Map<Long, Written> written = new TreeMap<>();
     private final NavigableSet<Version> deletions = new TreeSet<>();
     private final Map<Reach, Guaranteed> guaranteed = new LinkedHashMap<>();
-    private final NavigableSet<Version> missed = new TreeSet<>();
+    private final Set<Miss> reported = new HashSet<>();
+    private final Set<Version> lost = new HashSet<>();
+    private final ReplicaOverlap overlap;
+    private final Losses losses;
 
-    /**
-     * Records the start or end of a write. Its value may be read as soon as the write has started.
-     *
-     * @param losses the losses that occurred while the attempt was open
-     */
-    void write(Version version, Attempt attempt, List<Loss> losses) {
+    Register(ReplicaOverlap overlap, Losses losses) {
+        this.overlap = overlap;
+        this.losses = losses;
+    }
+
+    /** Records the start or end of a write. Its value may be read as soon as the write has started. */
+    void write(Version version, Attempt attempt) {
         var all = written.computeIfAbsent(version.number(), any -> new Written(version, attempt));
         all.take(attempt);
         if (version.isDeletion() && all.mayBeRead()) {
@@ -131,20 +115,16 @@ public final class Register {
             deletions.remove(version);
         }
         if (attempt.result() instanceof Acknowledged) {
-            know(version, attempt, losses);
+            know(version, attempt);
         }
     }
 
-    /** A replica can respond and then lose its copy before the response reaches the client. */
-    private void know(Version version, Attempt proof, List<Loss> losses) {
+    /** A guarantee that a loss has weakened gives way to a new one, even of an older version. */
+    private void know(Version version, Attempt proof) {
         var reach = reach(proof);
         var before = guaranteed.get(reach);
-        if (before == null || before.possibleLosses() > 0 || version.compareTo(before.version()) > 0) {
-            var known = new Guaranteed(version, proof, 0, 0, "");
-            for (var loss : losses) {
-                known = loss.applyTo(known);
-            }
-            guaranteed.put(reach, known);
+        if (before == null || version.compareTo(before.version()) > 0 || losses.mayHaveLostCopy(before)) {
+            guaranteed.put(reach, new Guaranteed(version, proof));
         }
     }
 
@@ -153,81 +133,63 @@ public final class Register {
     }
 
     /** Returns the versions that are guaranteed for a read that starts now. */
-    Floor floor(Attempt read, ReplicaOverlap overlap) {
-        Guaranteed firm = null;
-        Guaranteed weak = null;
-        for (var entry : guaranteed.entrySet()) {
-            var known = entry.getValue();
-            int common = overlap.of(entry.getKey(), reach(read));
-            if (common > 0
-                    && (read.known().areOlderThan(known.proof().known())
-                            || read.known().lackOneOf(known.proof().known()))) {
-                weak = later(weak, known.withPossibleLoss(STALE_VIEW.formatted(read.coordinator())));
-            } else if (common > 0 && known.proof().known().lackOneOf(read.known())) {
-                weak = later(
-                        weak,
-                        known.withPossibleLoss(
-                                STALE_VIEW.formatted(known.proof().coordinator())));
-            } else if (common > 0 && missedPendingReplica(known, read)) {
-                weak = later(weak, known.withPossibleLoss("the write failed while the key moved to a new replica"));
-            } else if (common > 0) {
-                weak = later(weak, known);
-                boolean areQuorums = overlap.isQuorum(entry.getKey()) && overlap.isQuorum(reach(read));
-                firm = common > (areQuorums ? known.quorumLosses() : known.possibleLosses())
-                        ? later(firm, known)
-                        : firm;
+    List<Guaranteed> floor(Attempt read) {
+        var floor = new ArrayList<Guaranteed>();
+        guaranteed.forEach((reach, known) -> {
+            if (overlap.of(reach, reach(read)) > 0) {
+                floor.add(known);
             }
-        }
-        return new Floor(firm, weak);
+        });
+        return floor;
     }
 
-    /**
-     * Returns whether a version was only read, from the former replicas, and its write failed while a present replica was
-     * pending. Streaming may have preceded that write, and read repair does not reach a pending replica.
-     */
-    private boolean missedPendingReplica(Guaranteed known, Attempt read) {
-        var source = written.get(known.version().number());
-        return source != null
-                && !source.attempt.result().isSuccess()
-                && read.known().nodes().stream()
-                        .anyMatch(node -> source.attempt.wasKnownReplica(node)
-                                && !known.proof().wasKnownReplica(node));
-    }
 
-    private static Guaranteed later(@Nullable Guaranteed one, Guaranteed other) {
-        return one == null || other.version().compareTo(one.version()) > 0 ? other : one;
-    }
 
-    /** Tolerates the loss of the guaranteed versions whose proof is affected. */
-    void tolerate(Loss loss) {
-        guaranteed.replaceAll((reach, known) -> loss.applyTo(known));
-    }
 
-    /**
-     * Checks that a finished read returned its floor or a newer version. Each missing version is reported only once.
-     */
-    Optional<Contradiction> read(Attempt read, Found found, Floor floor, List<Loss> losses) {
+    /** Checks that a finished read returned no version below its floor. */
+    Optional<Contradiction> read(Attempt read, Found found, List<Guaranteed> floor) {
         var source = written.get(found.value());
         if (source == null && found.value() != Found.NOTHING) {
-            return Optional.of(new Contradiction(ViolationKind.UNWRITTEN_VALUE_READ, null, null, ""));
+            return Contradiction.of(ViolationKind.UNWRITTEN_VALUE_READ, null);
         }
         if (source != null && !source.mayBeRead()) {
-            return Optional.of(new Contradiction(ViolationKind.REJECTED_WRITE_READ, source.attempt, null, ""));
+            return Contradiction.of(ViolationKind.REJECTED_WRITE_READ, source.attempt);
         }
         var seen = source == null ? null : source.version;
         if (seen != null) {
-            know(seen, read, losses);
+            know(seen, read);
         }
-        boolean isFirm = isMissing(floor.firm(), seen);
-        var missing = isFirm ? floor.firm() : isMissing(floor.weak(), seen) ? floor.weak() : null;
-        if (missing == null || !missed.add(missing.version())) {
-            return Optional.empty();
-        }
-        return Optional.of(new Contradiction(
-                missing.version().isDeletion() ? ViolationKind.DELETED_VALUE_RETURNED : ViolationKind.STALE_READ,
-                source == null ? null : source.attempt,
-                missing,
-                isFirm ? "" : missing.toleranceReason()));
+        var missing = floor.stream()
+                .filter(known -> isOlder(seen, known.version()))
+                .sorted(Comparator.comparing(Guaranteed::version).reversed())
+                .toList();
+        return missing.isEmpty() ? Optional.empty() : miss(read, source == null ? null : source.attempt, missing);
+    }
+
+    /**
+     * Reports the newest missing version that no rule excuses, or else the newest. A version is reported again only if it
+     * has lost its exemption, or its last copy.
+     */
+    private Optional<Contradiction> miss(Attempt read, @Nullable Attempt source, List<Guaranteed> newestFirst) {
+        var missing = newestFirst.stream()
+                .filter(known -> exemption(known, read).isEmpty())
+                .findFirst()
+                .orElse(newestFirst.get(0));
+        var version = missing.version();
+        var exemption = exemption(missing, read);
+        boolean isNew = reported.add(new Miss(version, exemption.isPresent()));
+        boolean isNewLoss = !lost.contains(version) && !losses.isOnAnyReplica(missing) && lost.add(version);
+        var kind = version.isDeletion() ? ViolationKind.DELETED_VALUE_RETURNED : ViolationKind.STALE_READ;
+        return isNew || isNewLoss
+                ? Optional.of(new Contradiction(kind, source, missing, exemption, isNewLoss))
+                : Optional.empty();
+    }
+
+    private Optional<Exemption> exemption(Guaranteed known, Attempt read) {
+        var write = requireNonNull(written.get(known.version().number())).attempt;
+        return ReadRules.staleView(known.proof(), read)
+                .or(() -> ReadRules.failedWrite(write, known.proof(), read))
+                .or(() -> losses.mayMiss(known, read, overlap.between(reach(known.proof()), reach(read))));
     }
 
     /** Returns the write of a value, if there is one. */
@@ -242,9 +204,6 @@ public final class Register {
         return wanted != null && isOlder(stored == null ? null : stored.version, wanted.version);
     }
 
-    private boolean isMissing(@Nullable Guaranteed floor, @Nullable Version seen) {
-        return floor != null && isOlder(seen, floor.version());
-    }
 
     /**
      * Returns whether the seen version is older than the given one. An absent value is not older if a deletion at least

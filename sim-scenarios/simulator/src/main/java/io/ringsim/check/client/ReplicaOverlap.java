@@ -44,8 +44,19 @@ public final class ReplicaOverlap {
         return most;
     }
 
+    /** Returns the guarantee that two requests give. */
+    ReadRules.Overlap between(Reach one, Reach other) {
+        return new ReadRules.Overlap(of(one, other), isQuorum(one) && isQuorum(other));
+    }
+
+    /** Returns the guarantee that two requests at QUORUM give, in whichever datacenter. */
+    ReadRules.Overlap ofQuorums() {
+        var quorum = new Reach(ConsistencyLevel.QUORUM, "");
+        return between(quorum, quorum);
+    }
+
     /** Returns whether the request needs a majority, also of one datacenter, and more than one replica. */
-    boolean isQuorum(Reach reach) {
+    private boolean isQuorum(Reach reach) {
         return count(reach) > 1 && of(reach, reach) > 0;
     }
 

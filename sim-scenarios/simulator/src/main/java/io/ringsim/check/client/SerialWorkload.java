@@ -18,8 +18,7 @@ import io.ringsim.runtime.Randomness;
 import io.ringsim.verdict.RequestRef;
 import io.ringsim.verdict.Violation;
 import io.ringsim.workload.SideWorkload.Ask;
-import io.ringsim.workload.SideWorkload.Consistent;
-import io.ringsim.workload.SideWorkload.Inconsistent;
+import io.ringsim.workload.SideWorkload.Done;
 import io.ringsim.workload.SideWorkload.Step;
 import java.util.IntSummaryStatistics;
 import java.util.List;
@@ -31,22 +30,23 @@ import java.util.function.Supplier;
  * of data the history has no defined continuation, so the requests move to a new row of the same partition.
  */
 public final class SerialWorkload {
-    private static final Bytes COLUMN = Bytes.utf8("value");
 
     /** The fraction of writes that expect an outdated value, so that conditions also fail without contention. */
     private static final double OUTDATED = 0.1;
 
     private final TableId table;
     private final Key key;
+    private final SideChecks checks;
     private final Randomness random;
     private final Supplier<List<Contact>> contacts;
     private CasRegister register = new CasRegister();
     private int row = 1;
     private long writes;
 
-    SerialWorkload(TableId table, Key key, Randomness random, Supplier<List<Contact>> contacts) {
-        this.table = table;
-        this.key = key;
+    SerialWorkload(PartitionId partition, Randomness random, Supplier<List<Contact>> contacts, SideChecks checks) {
+        this.table = partition.table();
+        this.key = partition.key();
+        this.checks = checks;
         this.random = random;
         this.contacts = contacts;
     }
@@ -59,8 +59,7 @@ public final class SerialWorkload {
         return new Ask(
                 replyTo -> new ClientCommand.Read(query, ConsistencyLevel.SERIAL, replyTo),
                 outcome -> check(
-                        ownRow,
-                        name,
+                        ownRow, name, request,
                         () -> register.found(
                                 read,
                                 value(((ReadOutcome.Found) outcome).partition()),
@@ -81,8 +80,8 @@ public final class SerialWorkload {
         return new Ask(
                 replyTo -> new ClientCommand.WriteIf(
                         query, update, ConsistencyLevel.SERIAL, ConsistencyLevel.QUORUM, replyTo),
-                outcome -> check(ownRow, described, () -> onOutcome(write, outcome)),
-                outcome -> check(ownRow, described, () -> onOutcome(write, outcome)));
+                outcome -> check(ownRow, described, request, () -> onOutcome(write, outcome)),
+                outcome -> check(ownRow, described, request, () -> onOutcome(write, outcome)));
     }
 
     /** A coordinator reports every failure except a write timeout before it has proposed. */
@@ -102,13 +101,13 @@ public final class SerialWorkload {
                 : register.rejected(write);
     }
 
-    private Step check(int ownRow, String name, Supplier<Optional<Violation>> check) {
+    private Step check(int ownRow, String name, RequestRef request, Supplier<Optional<Violation>> check) {
         var contradiction = ownRow == row ? check.get() : Optional.<Violation>empty();
-        if (contradiction.isEmpty()) {
-            return Consistent.INSTANCE;
+        if (contradiction.isPresent()) {
+            startNewRow();
+            checks.reportRegister(new PartitionId(table, key), contradiction.get().prefixed(name + ", "), Optional.of(request));
         }
-        startNewRow();
-        return new Inconsistent(key, contradiction.get().prefixed(name + ", "));
+        return Done.INSTANCE;
     }
 
     /** Starts a new history after the replicas may have lost writes, and returns what their data lacks. */
@@ -137,15 +136,7 @@ public final class SerialWorkload {
     }
 
     private long value(Partition partition) {
-        return value(partition, clustering());
+        return CompareAndSet.value(partition, clustering());
     }
 
-    public static long value(Partition partition, Bytes clustering) {
-        return partition.rows().stream()
-                .filter(any -> any.clustering().equals(clustering))
-                .flatMap(found -> found.cell(COLUMN).stream())
-                .mapToLong(cell -> cell.value().longAt(0))
-                .findFirst()
-                .orElse(CasRegister.EMPTY);
-    }
 }

@@ -46,8 +46,6 @@ import java.util.stream.IntStream;
  */
 public final class StatementWorkload implements SideWorkload {
 
-    /** The types of the requests to rows. A type is repeated to make it more frequent. */
-    public static final List<RequestType> TYPES = List.of(WRITE, WRITE, WRITE, BATCH, COUNTER, READ, READ, SCAN, SCAN);
 
     private static final int PARTITIONS = 3;
     private static final int INDEXES = 2;
@@ -58,16 +56,18 @@ public final class StatementWorkload implements SideWorkload {
 
     private static final double COUNTER_READS = 0.25;
 
-    private final Clients.Setup setup;
+    private final Workload workload;
+    private final Partitioner partitioner;
+    private final SideChecks checks;
+    private final List<PartitionId> partitions = new ArrayList<>();
     private final Randomness random;
-    private final Supplier<Duration> clock;
     private final TableId rows;
     private final TableId counters;
     private final List<Key> keys;
     private final Key counterKey;
     private final RandomStatements statements;
     private final TableModel model;
-    private final CounterModel counter = new CounterModel();
+    private final CounterModel counter = new CounterModel(copy -> CounterModel.sum(copy.rows()));
 
     /** The schema changes that have yet to be acknowledged, in order. Each can be repeated. */
     private final Deque<String> tableChanges = new ArrayDeque<>();
@@ -75,31 +75,26 @@ public final class StatementWorkload implements SideWorkload {
     private final Deque<String> indexChanges = new ArrayDeque<>();
     private final List<String> indexed = new ArrayList<>(RandomStatements.INDEX_TARGETS);
 
-    public StatementWorkload(Clients.Setup setup, Randomness random, Supplier<Duration> clock) {
-        var workload = setup.workload();
-        var partitioner = setup.ring().partitioner();
-        this.setup = setup;
+    public StatementWorkload(Workload workload, Partitioner partitioner, Randomness random, TableModel model, SideChecks checks) {
+        this.workload = workload;
+        this.partitioner = partitioner;
         this.random = random;
-        this.clock = clock;
+        this.checks = checks;
         this.rows = table(workload, "indexed");
         this.counters = table(workload, "counted");
         this.keys = rowKeys(workload, partitioner);
-        this.counterKey = counterKey(workload, partitioner);
+        this.counterKey = Key.of(partitioner, Bytes.utf8(workload.keyPrefix() + "total"));
         this.statements = new RandomStatements(rows, random);
-        this.model = new TableModel(setup.wereClocksRightSince());
+        this.model = model;
+        keys.forEach(key -> partitions.add(new PartitionId(rows, key)));
+        partitions.add(new PartitionId(counters, counterKey));
+        Collections.sort(partitions);
         tableChanges.add("CREATE TABLE IF NOT EXISTS " + quoted(rows) + " " + RandomStatements.COLUMNS);
         tableChanges.add("CREATE TABLE IF NOT EXISTS " + quoted(counters) + " (key text PRIMARY KEY, total counter)");
         random.shuffle(indexed);
         IntStream.range(0, INDEXES).forEach(this::createIndex);
     }
 
-    /** Returns the keys of the workload, each with its table. */
-    public static SortedMap<Key, TableId> tablesByKey(Workload workload, Partitioner partitioner) {
-        var tables = new TreeMap<Key, TableId>();
-        rowKeys(workload, partitioner).forEach(key -> tables.put(key, table(workload, "indexed")));
-        tables.put(counterKey(workload, partitioner), table(workload, "counted"));
-        return tables;
-    }
 
     private static TableId table(Workload workload, String name) {
         return new TableId(workload.table().keyspace(), workload.keyPrefix().replace('-', '_') + name);
@@ -112,9 +107,6 @@ public final class StatementWorkload implements SideWorkload {
                 .toList();
     }
 
-    private static Key counterKey(Workload workload, Partitioner partitioner) {
-        return Key.of(partitioner, Bytes.utf8(workload.keyPrefix() + "total"));
-    }
 
     @Override
     public int clients() {
@@ -123,14 +115,24 @@ public final class StatementWorkload implements SideWorkload {
 
     @Override
     public double share() {
-        return setup.workload().mix().statements();
+        return workload.mix().statements();
+    }
+
+    @Override
+    public Randomness random() {
+        return random;
+    }
+
+    @Override
+    public List<PartitionId> partitions() {
+        return partitions;
     }
 
     @Override
     public RequestType nextType() {
         boolean changesSchema = !tableChanges.isEmpty()
                 || random.withProbability(indexChanges.isEmpty() ? INDEX_DROPS : INDEX_CREATIONS);
-        return changesSchema ? RequestType.SCHEMA : random.pick(TYPES);
+        return changesSchema ? RequestType.SCHEMA : random.pick(Workload.STATEMENT_TYPES);
     }
 
     @Override
@@ -140,6 +142,7 @@ public final class StatementWorkload implements SideWorkload {
 
     @Override
     public Ask next(RequestType type, Key key, int client, NodeId coordinator, Duration now) {
+        checks.resume(partitions, this::resume);
         var origin = new RequestRef(coordinator, now);
         return switch (type) {
             case SCHEMA -> changeSchema();
@@ -154,15 +157,16 @@ public final class StatementWorkload implements SideWorkload {
         };
     }
 
-    @Override
-    public Optional<Inconsistent> resume(Partition held, Duration now) {
-        if (held.key().equals(counterKey)) {
-            var name = "an inspection of the replicas at " + Amounts.timestamp(now) + " ";
-            return counter.resume(CounterModel.sum(held.rows()))
-                    .map(lost -> new Inconsistent(counterKey, lost.prefixed(name)));
+    private void resume(PartitionId partition, Partition held) {
+        if (partition.table().equals(rows)) {
+            model.resume(held);
+            return;
         }
-        model.resume(held);
-        return Optional.empty();
+        long due = counter.counted();
+        long found = counter.valueIn(held);
+        counter.resume(found)
+                .ifPresent(lost -> checks.reportCounter(
+                        partition, lost.prefixed(checks.inspectionOf(partition)), counter, found, due, Optional.empty()));
     }
 
     private Ask changeSchema() {
@@ -187,12 +191,12 @@ public final class StatementWorkload implements SideWorkload {
     private Ask write(Write write) {
         model.sent(write);
         var request = request(write.cql(), WRITE, rows, List.of(write.key()));
-        var ask = ask(request, () -> model.acknowledged(write, clock.get()));
+        var ask = ask(request, () -> model.acknowledged(write, checks.now()));
         return new Ask(ask.request(), ask.then(), failure -> {
             if (failure instanceof TransportFailure known && !known.mayHaveEffect()) {
                 model.rejected(write);
             }
-            return Consistent.INSTANCE;
+            return Done.INSTANCE;
         });
     }
 
@@ -201,13 +205,13 @@ public final class StatementWorkload implements SideWorkload {
         var begin = random.nextBoolean() ? "BEGIN BATCH " : "BEGIN UNLOGGED BATCH ";
         var cql = writes.stream().map(Write::cql).collect(Collectors.joining("; ", begin, "; APPLY BATCH"));
         var request = request(cql, BATCH, rows, writes.stream().map(Write::key).toList());
-        return ask(request, () -> writes.forEach(write -> model.acknowledged(write, clock.get())));
+        return ask(request, () -> writes.forEach(write -> model.acknowledged(write, checks.now())));
     }
 
     private Ask count() {
         counter.count();
         var cql = "UPDATE " + quoted(counters) + " SET total = total + 1 WHERE key = " + literal(counterKey);
-        return ask(request(cql, COUNTER, counters, List.of(counterKey)), counter::hasCounted);
+        return ask(request(cql, COUNTER, counters, List.of(counterKey)), () -> counter.hasCounted(checks.now()));
     }
 
     private static String describe(RequestRef read) {
@@ -217,13 +221,13 @@ public final class StatementWorkload implements SideWorkload {
     private Ask readCounter(RequestRef origin) {
         var cql = "SELECT total FROM " + quoted(counters) + " WHERE key = " + literal(counterKey);
         return query(request(cql, READ, counters, List.of(counterKey)), page -> {
-            long total = page.rows().isEmpty() ? 0 : page.rows().get(0).get(0).longAt(0);
-            return counter.foundCount(total, counter.counted())
-                    .<Step>map(found -> new Inconsistent(
-                            counterKey,
-                            found.prefixed("a counter read" + describe(origin) + ", ")
-                                    .withRequests(List.of(origin))))
-                    .orElse(Consistent.INSTANCE);
+            long found = page.rows().isEmpty() ? 0 : page.rows().get(0).get(0).longAt(0);
+            long due = counter.counted();
+            counter.foundCount(found, due).ifPresent(violation -> {
+                var named = violation.prefixed("a counter read" + describe(origin) + ", ").withRequests(List.of(origin));
+                checks.reportCounter(new PartitionId(counters, counterKey), named, counter, found, due, Optional.of(origin));
+            });
+            return Done.INSTANCE;
         });
     }
 
@@ -233,7 +237,7 @@ public final class StatementWorkload implements SideWorkload {
         private final RequestType type;
         private final RequestRef origin;
         private final int pageSize = random.nextBoolean() ? 2 : statements.limit();
-        private final Duration began = clock.get();
+        private final Duration began = checks.now();
         private final List<ResultRow> found = new ArrayList<>();
 
         Reading(RandomStatements.Select select, RequestType type, RequestRef origin) {
@@ -252,16 +256,14 @@ public final class StatementWorkload implements SideWorkload {
         }
 
         private Step check() {
-            return model.check(select.query(), found, began, clock.get())
-                    .<Step>map(problem -> new Inconsistent(
-                            problem.key(),
-                            problem.violation()
-                                    .prefixed("a query" + describe(origin) + " returned a wrong result (" + select.cql()
-                                            + (pageSize == Integer.MAX_VALUE ? "" : ", in pages of " + pageSize)
-                                            + ": rows "
-                                            + found + "): ")
-                                    .withRequests(List.of(origin))))
-                    .orElse(Consistent.INSTANCE);
+            model.check(select.query(), found, began, checks.now()).ifPresent(problem -> {
+                var paging = pageSize == Integer.MAX_VALUE ? "" : ", in pages of " + pageSize;
+                var context = "a query" + describe(origin) + " returned a wrong result (" + select.cql() + paging
+                        + ": rows " + found + "): ";
+                var read = Optional.of(origin);
+                checks.report(new PartitionId(rows, problem.key()), problem.contradiction().in(context, read), read);
+            });
+            return Done.INSTANCE;
         }
     }
 
@@ -272,7 +274,7 @@ public final class StatementWorkload implements SideWorkload {
                         value.isEmpty() ? TableModel.NULL : value.toBuffer().getInt())
                 .toList();
         return new ResultRow(
-                Key.of(setup.ring().partitioner(), row.get(0)), numbers.get(0), numbers.subList(1, numbers.size()));
+                Key.of(partitioner, row.get(0)), numbers.get(0), numbers.subList(1, numbers.size()));
     }
 
     private static CqlRequest request(String cql, RequestType type, TableId table, List<Key> partitions) {
@@ -281,15 +283,15 @@ public final class StatementWorkload implements SideWorkload {
 
     private static Ask query(CqlRequest request, Function<CqlRequest.Page, Step> then) {
         return new Ask(
-                (setup, contact, replyTo) -> setup.statements().send(contact.node(), request, replyTo),
+                SideWorkload.cql(request),
                 page -> then.apply((CqlRequest.Page) page),
-                failure -> Consistent.INSTANCE);
+                failure -> Done.INSTANCE);
     }
 
     private static Ask ask(CqlRequest request, Runnable onSuccess) {
         return query(request, page -> {
             onSuccess.run();
-            return Consistent.INSTANCE;
+            return Done.INSTANCE;
         });
     }
 }

@@ -6,7 +6,6 @@ import io.ringsim.data.Key;
 import io.ringsim.data.Partition;
 import io.ringsim.verdict.Violation;
 import io.ringsim.verdict.ViolationKind;
-import io.ringsim.workload.SideWorkload.Inconsistent;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Comparator;
@@ -96,6 +95,9 @@ final class TableModel {
         }
     }
 
+    /** A contradiction in one partition. */
+    record Problem(Key key, Contradiction contradiction) {}
+
     /** A TTL counts in whole seconds, so a value can expire this much earlier. */
     private static final Duration TTL_RESOLUTION = Duration.ofSeconds(1);
 
@@ -138,7 +140,7 @@ final class TableModel {
     }
 
     /** Returns the first contradiction in all pages of a query that ran between the given times. */
-    Optional<Inconsistent> check(Query query, List<ResultRow> rows, Duration began, Duration ended) {
+    Optional<Problem> check(Query query, List<ResultRow> rows, Duration began, Duration ended) {
         var read = new Read(query, began, ended);
         var unchecked = new ArrayDeque<>(rows);
         for (var key : query.keys()) {
@@ -177,13 +179,13 @@ final class TableModel {
             this.ended = ended;
         }
 
-        Optional<Inconsistent> checkRow(ResultRow row) {
+        Optional<Problem> checkRow(ResultRow row) {
             for (var column : row.id() == STATIC_ROW ? List.of(Column.OWNER) : Column.SELECTED) {
                 var cell = new Cell(row.key(), row.id(), column);
                 int value = row.get(column);
                 if (!possible(cell).contains(value)) {
                     var kind = isCertain(cell, NULL) ? ViolationKind.DELETED_VALUE_RETURNED : ViolationKind.STALE_READ;
-                    return violation(kind, "row " + row + " has " + column + " = " + text(value), cell);
+                    return violation(kind, "row " + row + " has " + column + " = " + text(value), cell, List.of(cell));
                 }
             }
             if (query.filter()
@@ -193,17 +195,17 @@ final class TableModel {
             }
             var cells = cells(row.key(), row.id());
             return cells.stream().allMatch(cell -> isCertain(cell, NULL))
-                    ? violation(ViolationKind.DELETED_VALUE_RETURNED, "row " + row + " exists", cells.get(0))
+                    ? violation(ViolationKind.DELETED_VALUE_RETURNED, "row " + row + " exists", cells.get(0), cells)
                     : Optional.empty();
         }
 
-        Optional<Inconsistent> checkAbsent(Key key, int id) {
+        Optional<Problem> checkAbsent(Key key, int id) {
             var live = cells(key, id).stream()
                     .filter(cell -> !possible(cell).contains(NULL))
                     .findFirst();
             var proof = live.flatMap(any -> query.filter().isEmpty() ? live : matching(key, id));
             return proof.flatMap(cell -> violation(
-                    ViolationKind.STALE_READ, "row " + new ResultRow(key, id, List.of()) + " is missing", cell));
+                    ViolationKind.STALE_READ, "row " + new ResultRow(key, id, List.of()) + " is missing", cell, withStatic(key, id)));
         }
 
         /** Returns the filtered cell of a row if it is certain to match. */
@@ -243,22 +245,44 @@ final class TableModel {
             return values;
         }
 
-        private Optional<Inconsistent> violation(ViolationKind kind, String actual, Cell cell) {
+        private Optional<Problem> violation(ViolationKind kind, String actual, Cell cell, List<Cell> suspects) {
             var expected = possible(cell).stream().map(TableModel::text).collect(Collectors.joining(" or "));
             var cause = writesTo(cell).values().stream()
                     .filter(write -> acknowledged.containsKey(write.timestamp()))
                     .findFirst()
                     .map(write -> write.cql() + ", sent at " + Amounts.timestamp(write.sent()) + ", was acknowledged")
                     .orElse("no write to it was acknowledged");
-            return Optional.of(new Inconsistent(
-                    cell.key(),
-                    Violation.of(
-                            kind, actual + ", but " + cell.column() + " must be " + expected + " (" + cause + ")")));
+            var violation = Violation.of(
+                    kind, actual + ", but " + cell.column() + " must be " + expected + " (" + cause + ")");
+            var missed = suspects.stream().flatMap(each -> lastAcknowledged(each).stream()).toList();
+            return Optional.of(new Problem(cell.key(), new Contradiction(violation, missed)));
+        }
+
+        /** Returns the newest acknowledged write to a cell. A copy that has a newer write to that cell need not show it. */
+        private Optional<Contradiction.Missed> lastAcknowledged(Cell cell) {
+            var timestamps = new ArrayList<Long>();
+            for (var write : writesTo(cell).values()) {
+                timestamps.add(write.timestamp());
+                timestamps.add(write.timestamp() - 1); // of the deletion that overwrites a map
+                var response = acknowledged.get(write.timestamp());
+                if (response != null) {
+                    return Optional.of(new Contradiction.Missed(
+                            write.sent(),
+                            response,
+                            copy -> !Collections.disjoint(StoredValues.of(copy).timestamps(), timestamps)));
+                }
+            }
+            return Optional.empty();
+        }
+
+        /** Returns the cells on which it depends whether a query returns a row. */
+        private List<Cell> withStatic(Key key, int id) {
+            return Stream.concat(cells(key, id).stream(), cells(key, STATIC_ROW).stream()).toList();
         }
     }
 
-    private static Inconsistent unwritten(ResultRow row, String message) {
-        return new Inconsistent(row.key(), Violation.of(ViolationKind.UNWRITTEN_VALUE_READ, message));
+    private static Problem unwritten(ResultRow row, String message) {
+        return new Problem(row.key(), Contradiction.of(Violation.of(ViolationKind.UNWRITTEN_VALUE_READ, message)));
     }
 
     private static String text(int value) {

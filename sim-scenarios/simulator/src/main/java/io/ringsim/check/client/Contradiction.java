@@ -1,0 +1,24 @@
+/**
+ * A response that the model of a side workload excludes.
+ *
+ * @param missed the acknowledged writes whose absence would explain the response; empty if none would
+ */
+record Contradiction(Violation violation, List<Missed> missed) {
+    /**
+     * A write at QUORUM.
+     *
+     * @param isIn tests whether a copy of the partition has the write
+     */
+    record Missed(Duration began, Duration acknowledged, Predicate<Partition> isIn) {}
+
+    static Contradiction of(Violation violation) {
+        return new Contradiction(violation, List.of());
+    }
+
+    /** Returns a copy whose message starts with the given text, and that names a read as the request that went wrong. */
+    Contradiction in(String context, Optional<RequestRef> read) {
+        var requests = new ArrayList<>(violation.requests());
+        read.ifPresent(first -> requests.add(0, first));
+        return new Contradiction(violation.prefixed(context).withRequests(requests), missed);
+    }
+}

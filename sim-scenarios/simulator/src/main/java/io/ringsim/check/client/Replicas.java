@@ -1,0 +1,53 @@
+/** Reads the copies of a partition from the disks of its current replicas, without changing the run. */
+record Replicas(RunningRing ring, RingHistory rings, ReplicationStrategy replication) {
+    List<NodeId> of(Key key) {
+        return rings.replicas(rings.latest(), replication, key);
+    }
+
+    /** Returns whether any replica, running or not, has a copy that passes the test. */
+    boolean anyHas(PartitionId partition, Predicate<Partition> test) {
+        for (var replica : of(partition.key())) {
+            if (disk(replica).contents(partition).filter(test).isPresent()) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Returns the merged copies of all replicas, running or not. */
+    Partition merged(PartitionId partition) {
+        var merged = Partition.empty(partition.key());
+        var table = of(partition.key()).stream()
+                .flatMap(replica -> disk(replica).table(partition.table()).stream())
+                .findFirst();
+        for (var replica : of(partition.key())) {
+            var copy = disk(replica).contents(partition);
+            if (copy.isPresent() && table.isPresent()) {
+                merged = merged.merge(copy.get(), table.get());
+            }
+        }
+        return merged;
+    }
+
+    /** Returns the merged copies if every quorum read is certain to find that data, because a quorum has all of it. */
+    Optional<Partition> agreed(PartitionId partition) {
+        var copies = new ArrayList<Partition>();
+        for (var replica : of(partition.key())) {
+            var copy = ring.node(replica).isServing() ? disk(replica).served(partition) : Optional.<Partition>empty();
+            if (copy.isEmpty()) {
+                return Optional.empty();
+            }
+            copies.add(copy.get());
+        }
+        var merged = merged(partition);
+        var newest = ReplicaComparison.liveData(ring, merged);
+        long behind = copies.stream()
+                .filter(copy -> !ReplicaComparison.liveData(ring, copy).equals(newest))
+                .count();
+        return 2 * behind < copies.size() ? Optional.of(merged) : Optional.empty();
+    }
+
+    RowsNodeDisk disk(NodeId node) {
+        return (RowsNodeDisk) ring.node(node).disk();
+    }
+}

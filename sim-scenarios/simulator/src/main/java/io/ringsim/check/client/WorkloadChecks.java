@@ -1,0 +1,244 @@
+/**
+ * The checks of one workload's responses. Each response is checked when it arrives, because the rules and the difference
+ * between a stale read and a lost write depend on the disks at that time. Not thread-safe.
+ */
+public final class WorkloadChecks implements AttemptObserver {
+    private final RunningRing ring;
+    private final RunHistory history;
+    private final RunningWorkload clients;
+    private final TableRequests table;
+    private final ReadRules rules;
+    private final Replicas replicas;
+    private final RegisterWrites writes;
+    private final ConsistencyChecker registers;
+    private final ConsistencyLevelCheck levels;
+    private final List<Anomaly> anomalies = new ArrayList<>();
+    private final Runnable onAnomaly;
+    private final int tokens;
+    private int reportedAnomalies;
+    private long reportedResponses;
+
+    /**
+     * Starts a workload with its checks.
+     *
+     * @param joining the tokens of the nodes that will join, on which keys may also lie
+     * @param onAnomaly is called after each anomaly, and must not run the ring
+     * @throws IllegalArgumentException if the ring cannot run the workload
+     */
+    public WorkloadChecks(RunHistory history, Workloads workloads, Workload workload, List<Token> joining, Runnable onAnomaly) {
+        this.onAnomaly = onAnomaly;
+        this.ring = history.ring();
+        this.history = history;
+        this.clients = workloads.prepare(workload, joining);
+        this.table = clients.table();
+        this.tokens = ring.design().ring().size() + joining.size();
+        this.rules = new ReadRules(history);
+        this.replicas = new Replicas(ring, history.rings(), table.replication());
+        this.writes = new RegisterWrites(table, workload.clients());
+        var overlap = new ReplicaOverlap(table.replication(), ring.design().ring());
+        var names = table.keys().stream().map(DataLocation::name).toList();
+        this.registers = new ConsistencyChecker(names, overlap, new RegisterLosses());
+        this.levels = new ConsistencyLevelCheck(
+                table.replication(), ring.settings().operations().isTopologyLogged());
+        var sides = sideWorkloads(new SideChecks(
+                rules, replicas, overlap, (partition, anomaly) -> add(partition, anomaly, Optional.empty())));
+        history.rings().watch();
+        clients.start(this, sides);
+        history.add(clients);
+    }
+
+    private List<SideWorkload> sideWorkloads(SideChecks checks) {
+        var workload = clients.workload();
+        var partitioner = ring.design().partitioner();
+        var random = clients.random();
+        var sides = new ArrayList<SideWorkload>();
+        if (workload.mix().adds() > 0) {
+            sides.add(new CounterWorkload(workload, partitioner, random.fork("adders"), clients::contacts, checks));
+        }
+        if (workload.mix().queues() > 0) {
+            var clock = ring.simulation().clock();
+            sides.add(new QueueWorkload(workload, partitioner, random.fork("queues"), clock, checks));
+        }
+        if (workload.mix().statements() > 0) {
+            var model = new TableModel(since -> ring.nodes().stream().allMatch(node -> node.hadRightClockSince(since)));
+            sides.add(new StatementWorkload(workload, partitioner, random.fork("statements"), model, checks));
+        }
+        return sides;
+    }
+
+    public RunningWorkload clients() {
+        return clients;
+    }
+
+    /** Returns the checks of what the replicas' disks hold now. */
+    public ReplicaData replicaData() {
+        return new ReplicaData(history, clients, writes);
+    }
+
+    @Override
+    public void began(Attempt attempt) {
+        registers.began(attempt);
+    }
+
+    @Override
+    public void ended(Attempt attempt, RingView view) {
+        var partition = writes.partition(attempt.request().key());
+        registers
+                .ended(attempt, clients.isFinalRead(attempt))
+                .ifPresent(found -> add(partition, found.anomaly(), found.missed()));
+        registers
+                .unrepaired(attempt, replica -> valueOn(replica, attempt))
+                .ifPresent(violation -> add(partition, Anomaly.of(violation), Optional.empty()));
+        tooFewReplicas(attempt, partition.key(), view)
+                .ifPresent(violation -> add(partition, Anomaly.of(violation), Optional.empty()));
+    }
+
+    /** A coordinator plans a request again when the metadata log changes the ring, so any of its views may apply. */
+    private Optional<Violation> tooFewReplicas(Attempt attempt, Key key, RingView first) {
+        var violation = levels.check(attempt, key, first);
+        if (violation.isPresent()) {
+            for (var state : history.rings().timelines().statesSince(attempt.coordinator(), attempt.began())) {
+                var knowledge = state.knowledge();
+                if (knowledge.topology().isPresent()
+                        && levels.check(attempt, key, knowledge.view()).isEmpty()) {
+                    return Optional.empty();
+                }
+            }
+        }
+        return violation;
+    }
+
+    /** Returns the value that a replica has for the key of a read, unless it may have lost or deleted the key since. */
+    private OptionalLong valueOn(NodeId replica, Attempt read) {
+        int key = read.request().key();
+        var since = read.began();
+        boolean mayHaveDeleted = ring.node(replica)
+                .discards()
+                .discardedSince(since, table.table().keyspace(), table.keys().get(key).token());
+        for (var operation : ring.operations()) {
+            mayHaveDeleted |= operation.is(Cleanup.class)
+                    && operation.isBegun()
+                    && operation.node().equals(replica)
+                    && operation.ended().orElseGet(ring::now).compareTo(since) >= 0;
+        }
+        if (mayHaveDeleted || !history.processes().wasResponsive(replica, since, ring.now())) {
+            return OptionalLong.empty();
+        }
+        long now = ring.simulation().clock().instant().getEpochSecond();
+        return replicas.disk(replica).read(table.values(key)).stream()
+                .mapToLong(partition -> table.number(partition, now))
+                .findFirst();
+    }
+
+    /**
+     * Records an anomaly with the location of its key.
+     *
+     * @param missed the write that a read should have seen, if it is known
+     */
+    private void add(PartitionId partition, Anomaly anomaly, Optional<Attempt> missed) {
+        var locator = new DataLocator(ring, history.rings().latest(), table.replication(), partition.table());
+        var location = locator.of(partition.key());
+        for (var replica : location.replicas()) {
+            // The message already says which replicas the coordinator did not reach.
+            if (missed.isEmpty() || !locator.isDueFromCoordinator(missed.get(), replica)) {
+                var sources = ring.streams().sources(table.table().keyspace(), partition.key().token(), replica);
+                location = location.sentBy(sources, replica);
+            }
+        }
+        anomalies.add(new Anomaly(anomaly.violation().at(location), anomaly.exemption(), anomaly.isLoss()));
+        onAnomaly.run();
+    }
+
+    /** Returns whether an anomaly has been found since the previous call of {@link #report}. */
+    public boolean hasFindings() {
+        return anomalies.size() > reportedAnomalies;
+    }
+
+    /**
+     * Reports the responses that were checked and the anomalies that were found since the previous call.
+     *
+     * @param expectsLosses whether the scenario expects lost writes
+     */
+    public void report(InvariantChecks invariants, boolean expectsLosses) {
+        var reads = new CheckTally().examined(clients.successes() - reportedResponses);
+        var serial = new CheckTally();
+        if (tokens > ConsistencyLevelCheck.TOKENS_MAX) {
+            reads.skip("responding replicas are not counted in a ring of more than " + ConsistencyLevelCheck.TOKENS_MAX
+                    + " tokens");
+        }
+        for (var anomaly : anomalies.subList(reportedAnomalies, anomalies.size())) {
+            var exemption = anomaly.exemption();
+            if (exemption.isEmpty() && expectsLosses && anomaly.isMiss()) {
+                exemption = Optional.of(ReadRules.EXPECTED_LOSS);
+            }
+            var tally = anomaly.violation().kind() == ViolationKind.NOT_LINEARIZABLE ? serial : reads;
+            tally.add(anomaly.violation(), exemption);
+        }
+        reportedResponses = clients.successes();
+        reportedAnomalies = anomalies.size();
+        invariants.reportAlways(Check.READS_ARE_CONSISTENT, reads.result());
+        invariants.reportAlways(Check.CONDITIONAL_WRITES_ARE_LINEARIZABLE, serial.result());
+    }
+
+    /** Returns one violation for each acknowledged write that a read missed and no replica had, even if a rule allows it. */
+    public List<Violation> lostWrites() {
+        var lost = new ArrayList<Violation>();
+        for (var anomaly : anomalies) {
+            if (anomaly.isLoss()) {
+                var reason = anomaly.exemption().map(allowed -> " (" + allowed + ")");
+                lost.add(anomaly.violation().withMessage(anomaly.violation().message() + reason.orElse("")));
+            }
+        }
+        return lost;
+    }
+
+    /** Checks that each request got a response, unless its coordinator stopped or its client gave up first. */
+    public CheckResult responses() {
+        var attempts = clients.history().attempts();
+        var tally = new CheckTally().examined(attempts.size());
+        if (!clients.isDone()) {
+            tally.violation(Violation.of(ViolationKind.REQUEST_UNANSWERED, "the final reads did not finish"));
+        }
+        for (var attempt : attempts) {
+            var coordinator = attempt.coordinator();
+            if (attempt.result() == Attempt.ClientTimeout.INSTANCE
+                    && history.processes().wasResponsive(coordinator, attempt.began(), attempt.ended())
+                    && attempt.ended().minus(attempt.began()).compareTo(longestTimeout(attempt)) > 0) {
+                var message = coordinator + " never responded to the request that client " + attempt.client()
+                        + " sent at " + Amounts.timestamp(attempt.began());
+                tally.violation(Violation.of(ViolationKind.REQUEST_UNANSWERED, message, coordinator)
+                        .withRequests(List.of(attempt.ref())));
+            }
+        }
+        return tally.result();
+    }
+
+    private Duration longestTimeout(Attempt attempt) {
+        return ring.node(attempt.coordinator()).tunings(attempt.began(), attempt.ended()).values().stream()
+                .map(Tuning::requests)
+                .flatMap(limits -> Stream.of(
+                        limits.writeRequestTimeout(), limits.readRequestTimeout(), limits.rangeRequestTimeout()))
+                .max(Comparator.naturalOrder())
+                .orElseThrow();
+    }
+
+    /** Answers the questions of the registers from the rules and the disks. */
+    private final class RegisterLosses implements Register.Losses {
+        @Override
+        public boolean mayHaveLostCopy(Register.Guaranteed known) {
+            return rules.mayHaveLostCopy(writes.visible(known.version(), known.proof()));
+        }
+
+        @Override
+        public Optional<Exemption> mayMiss(Register.Guaranteed known, Attempt read, ReadRules.Overlap overlap) {
+            var write = writes.visible(known.version(), known.proof());
+            return rules.mayMiss(write, overlap, Duration.ZERO, read.began(), read.ended());
+        }
+
+        @Override
+        public boolean isOnAnyReplica(Register.Guaranteed known) {
+            var write = writes.visible(known.version(), known.proof());
+            return replicas.anyHas(write.partition(), write.isIn());
+        }
+    }
+}

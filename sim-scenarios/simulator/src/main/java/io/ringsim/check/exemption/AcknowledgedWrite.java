@@ -1,0 +1,47 @@
+/**
+ * A write or deletion that a client knows to be stored, in the form in which the rules judge it. Workloads and CQL steps
+ * all use this form. For a value that a client has only read, the times and replicas are those of that read.
+ *
+ * @param coordinator the coordinator, which only {@link ReplicaRules} needs
+ * @param acknowledgedBy the replicas that are known to have stored the write; empty if the client cannot tell
+ * @param sentTo the current and pending replicas in the view of the coordinator; empty if the client cannot tell
+ * @param isIn tests whether a copy of the partition has the write, or data that supersedes it
+ */
+public record AcknowledgedWrite(
+        PartitionId partition,
+        ReplicationStrategy replication,
+        ConsistencyLevel level,
+        Optional<NodeId> coordinator,
+        Duration began,
+        Duration ended,
+        List<NodeId> acknowledgedBy,
+        List<NodeId> sentTo,
+        Predicate<Partition> isIn) {
+
+    /** Returns a write of which a client knows only the times. */
+    public static AcknowledgedWrite atQuorum(
+            PartitionId partition, ReplicationStrategy replication, Duration began, Duration ended, Predicate<Partition> isIn) {
+        return new AcknowledgedWrite(
+                partition, replication, ConsistencyLevel.QUORUM, Optional.empty(), began, ended, List.of(), List.of(), isIn);
+    }
+
+    boolean isOnQuorum() {
+        return level == ConsistencyLevel.QUORUM
+                || level == ConsistencyLevel.EACH_QUORUM
+                || level == ConsistencyLevel.ALL;
+    }
+
+    /** Returns whether the write began after a time. */
+    boolean isAfter(Duration time) {
+        return began.compareTo(time) > 0;
+    }
+
+    /** Returns whether a hint carries this write. */
+    boolean isIn(StoredHint hint) {
+        if (!hint.mutation().key().equals(partition.key())) {
+            return false;
+        }
+        return hint.mutation().updates().stream()
+                .anyMatch(update -> update.table().named().equals(partition.table()) && isIn.test(update.partition()));
+    }
+}

@@ -1,0 +1,161 @@
+/**
+ * Decides whether a read may miss an acknowledged write. It is the only judge of that question, for registers, counters,
+ * queues, conditional writes and CQL statements. Not thread-safe.
+ *
+ * <p>The levels of a write and a read guarantee that they have some replicas in common. Each {@linkplain GapRules gap} since the write
+ * takes the write from one of them, and the read may miss the write once none is left.
+ */
+public final class ReadRules {
+    /**
+     * The guarantee that the consistency levels of a write and a read give.
+     *
+     * @param replicas the number of replicas that both requests must have in common
+     * @param areQuorums whether both requests need a majority
+     */
+    public record Overlap(int replicas, boolean areQuorums) {}
+
+
+    /** A scenario that expects lost writes bounds their number itself. */
+    public static final Exemption EXPECTED_LOSS = Rule.EXPECTED_LOSS.because("the scenario expects acknowledged_writes_lost");
+
+    private final RunningRing ring;
+    private final RunHistory history;
+    private final RingHistory rings;
+    private final Map<PartitionId, Gaps> gaps = new HashMap<>();
+
+    /** The number of recorded events from which {@link #gaps} was derived. */
+    private int events;
+
+    public ReadRules(RunHistory history) {
+        this.ring = history.ring();
+        this.history = history;
+        this.rings = history.rings();
+    }
+
+    /**
+     * Returns why a read may miss a write.
+     *
+     * @param since the time at which a quorum was last seen to have the newest data of the partition, or zero
+     * @param began the start of the read
+     * @param ended the end of the read
+     */
+    public Optional<Exemption> mayMiss(
+            AcknowledgedWrite write, Overlap overlap, Duration since, Duration began, Duration ended) {
+        var open = gapsOf(write.partition(), write.replication()).between(since, ended).affecting(write, overlap.areQuorums());
+        if (open.size() < overlap.replicas() || (open.size() == 1 && isRepaired(write, open.get(0), began))) {
+            return Optional.empty();
+        }
+        return Optional.of(open.get(open.size() - 1).exemption());
+    }
+
+    /** Returns whether a replica that had a write may no longer have it. */
+    public boolean mayHaveLostCopy(AcknowledgedWrite write) {
+        return !gapsOf(write.partition(), write.replication()).affecting(write, false).isEmpty();
+    }
+
+    /**
+     * Returns why a counter may lack increments: no more than were destroyed before their fsync, unless a whole copy is
+     * gone.
+     *
+     * @param missing the number of acknowledged increments that a read has missed
+     * @param acknowledged the times at which the increments were acknowledged
+     * @param valueOf returns the value of the counter in a copy of the partition
+     */
+    public Optional<Exemption> mayMissIncrements(
+            PartitionId partition,
+            ReplicationStrategy replication,
+            Duration since,
+            long missing,
+            List<Duration> acknowledged,
+            ToLongFunction<Partition> valueOf) {
+        return gapsOf(partition, replication).between(since, ring.now()).losing(missing, acknowledged, valueOf).map(Gaps.Gap::exemption);
+    }
+
+    /** Returns why the conditional writes of a partition need not be linearizable. */
+    public Optional<Exemption> mayContradict(PartitionId partition, ReplicationStrategy replication, Duration since) {
+        return gapsOf(partition, replication).between(since, ring.now()).all().stream()
+                .filter(gap -> !gap.sparesPaxos())
+                .findFirst()
+                .map(gap -> Rule.PAXOS_STATE_LOST.because(gap.exemption().evidence()));
+    }
+
+    /** Returns whether quorum reads or conditional writes of a partition may have lost data after a time. */
+    public boolean hasGapAfter(PartitionId partition, ReplicationStrategy replication, Duration time) {
+        for (var gap : gapsOf(partition, replication).all()) {
+            if (gap.at().compareTo(time) > 0 && !(gap.sparesQuorums() && gap.sparesPaxos())) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /**
+     * Returns why a read may miss a write because of what their coordinators knew. With gossip, a coordinator can use
+     * replicas that the other has replaced, or ignore a member that it has quarantined.
+     */
+    public static Optional<Exemption> staleView(Attempt write, Attempt read) {
+        if (read.known().areOlderThan(write.known()) || read.known().lackOneOf(write.known())) {
+            return Optional.of(staleView(read.coordinator()));
+        }
+        return write.known().lackOneOf(read.known()) ? Optional.of(staleView(write.coordinator())) : Optional.empty();
+    }
+
+    /** Returns why a read may miss any write: with gossip, its coordinator still used a former replica. */
+    public Optional<Exemption> staleView(RequestRef read, ReplicationStrategy replication, Key key) {
+        var states = rings.timelines().statesSince(read.coordinator(), read.sent());
+        if (ring.settings().operations().isTopologyLogged() || states.isEmpty()) {
+            return Optional.empty();
+        }
+        var known = states.get(states.size() - 1).knowledge().view().ring();
+        var used = NaiveReplicas.of(replication, known, key.token());
+        boolean isCurrent = rings.replicas(rings.latest(), replication, key).containsAll(used);
+        return isCurrent ? Optional.empty() : Optional.of(staleView(read.coordinator()));
+    }
+
+    private static Exemption staleView(NodeId coordinator) {
+        return Rule.STALE_VIEW.because(coordinator + " had not yet learned that the replicas changed");
+    }
+
+    /**
+     * Returns why a read may miss a value that an earlier read has returned. The write failed while a present replica was
+     * pending: streaming may have preceded it, and read repair does not reach a pending replica.
+     */
+    public static Optional<Exemption> failedWrite(Attempt write, Attempt earlierRead, Attempt read) {
+        boolean wasPending = read.known().nodes().stream()
+                .anyMatch(node -> write.wasKnownReplica(node) && !earlierRead.wasKnownReplica(node));
+        return wasPending && !write.result().isSuccess()
+                ? Optional.of(Rule.FAILED_WRITE.because("the write failed while the key moved to a new replica"))
+                : Optional.empty();
+    }
+
+
+    /** A write of a quorum survives one gap on another replica, from which a repair of all members restores it. */
+    private boolean isRepaired(AcknowledgedWrite write, Gaps.Gap gap, Duration by) {
+        var unrepaired = new TreeSet<>(rings.latest().nodes());
+        for (var operation : history.operations()) {
+            if (operation.hasRepaired()
+                    && operation.started().compareTo(gap.at()) >= 0
+                    && operation.ended().orElseThrow().compareTo(by) <= 0) {
+                unrepaired.remove(operation.node());
+            }
+        }
+        return unrepaired.isEmpty() && write.isOnQuorum() && write.replication().replicationFactor(rings.latest()) > 1;
+    }
+
+
+
+    private Gaps gapsOf(PartitionId partition, ReplicationStrategy replication) {
+        int recorded = history.losses().all().size()
+                + rings.changes().size()
+                + rings.reports().size()
+                + rings.refills().size();
+        if (recorded != events) {
+            events = recorded;
+            gaps.clear();
+        }
+        return gaps.computeIfAbsent(partition, any -> new GapRules(history, partition, replication).find());
+    }
+
+
+
+}

@@ -1,0 +1,411 @@
+/**
+ * Decides whether one replica may lack an acknowledged write on its disk. It is the only judge of that question. Each
+ * public method lists the rules that apply to one check, and returns empty if the replica must have the write. An
+ * instance is valid until the ring runs again. Not thread-safe.
+ */
+public final class ReplicaRules {
+    /** The time beyond the write timeout within which a coordinator has stored the hints of a write. */
+    private static final Duration HINTING = Duration.ofSeconds(3);
+
+    private static final Duration NEVER = Duration.ofNanos(-1);
+
+    private final RunningRing ring;
+    private final RunHistory history;
+    private final RingHistory rings;
+    private final List<RingOperation> operations;
+
+    /** Whether a coordinator can complete a write on an obsolete ring, and hints stay with their first replica. */
+    private final boolean isRingFromGossip;
+
+    private final Map<NodeId, List<StoredHint>> hintsOnDisk = new HashMap<>();
+
+    public ReplicaRules(RunHistory history) {
+        this.ring = history.ring();
+        this.history = history;
+        this.rings = history.rings();
+        this.operations = history.operations();
+        this.isRingFromGossip = !ring.settings().operations().isTopologyLogged();
+    }
+
+    /** Returns why a replica may have lost a write that it acknowledged. */
+    public Optional<Exemption> mayHaveLost(AcknowledgedWrite write, NodeId replica) {
+        return unsyncedWrite(write, replica).or(() -> lostDisk(write, replica)).or(() -> formerReplica(write, replica));
+    }
+
+    /** Returns why neither the write itself, nor a hint, nor streaming need have reached a replica. */
+    public Optional<Exemption> mayHaveMissed(AcknowledgedWrite write, NodeId replica) {
+        return unsyncedWrite(write, replica)
+                .or(() -> rejectedWrite(write, replica))
+                .or(() -> hintsDisabled(write, replica))
+                .or(() -> expiredHint(write, replica))
+                .or(() -> lostHint(write, replica))
+                .or(() -> strandedHint(write, replica))
+                .or(() -> staleView(write, replica))
+                .or(() -> hasStreamed(write, replica) ? mayBeMissingAtSource(write, replica) : Optional.empty());
+    }
+
+    private Optional<Exemption> mayBeMissingAtSource(AcknowledgedWrite write, NodeId replica) {
+        return lossAtSource(write)
+                .or(() -> deadReplica(write))
+                .or(() -> reportedMissing(write))
+                .or(() -> notStreamed(write, replica))
+                .or(() -> hintForFormerReplica(write, replica));
+    }
+
+    /** Returns why a repair that began after a write need not have brought the write to a replica. */
+    public Optional<Exemption> mayBeUnrepaired(AcknowledgedWrite write, NodeId replica, RingOperation repair) {
+        return movedDuringRepair(write, repair)
+                .or(() -> unsyncedWrite(write, replica, repair.started(), repair.ended().orElseThrow()))
+                .or(() -> noSurvivingCopy(write));
+    }
+
+    /** Returns why the batchlog need not have completed a batch with these writes. */
+    public Optional<Exemption> mayBeTorn(List<AcknowledgedWrite> parts) {
+        var batch = parts.get(0);
+        for (var node : ring.nodes()) {
+            if (hadHintsDisabled(node, batch.began(), ring.now())) {
+                return Optional.of(Rule.HINTS_DISABLED.because("hinted handoff was disabled on " + node));
+            }
+            for (var part : parts) {
+                var lost = unsyncedWrite(part, node.id(), part.began(), ring.now());
+                if (lost.isPresent()) {
+                    return lost;
+                }
+            }
+        }
+        return lostBatchlog(batch);
+    }
+
+    // Durability
+
+    /** A replica that did not acknowledge the write may have received it at any later time. */
+    private Optional<Exemption> unsyncedWrite(AcknowledgedWrite write, NodeId node) {
+        var received = write.acknowledgedBy().contains(node) ? write.ended() : ring.now();
+        return unsyncedWrite(write, node, write.began(), received);
+    }
+
+    /** A power loss has destroyed the node's copy, which it received between two times and need not have fsynced yet. */
+    private Optional<Exemption> unsyncedWrite(AcknowledgedWrite write, NodeId node, Duration from, Duration until) {
+        for (var loss : history.losses().of(node, Loss.Kind.POWER_LOSS, from)) {
+            if (loss.volatileSince().compareTo(until) <= 0 && loss.hasDestroyed(write.partition(), write.isIn())) {
+                return Optional.of(unsyncedWrite(loss));
+            }
+        }
+        return Optional.empty();
+    }
+
+    static Exemption unsyncedWrite(Loss loss) {
+        return Rule.UNSYNCED_WRITE.because(loss + ", before the periodic sync of its commit log");
+    }
+
+    private Optional<Exemption> lostDisk(AcknowledgedWrite write, NodeId node) {
+        return history.losses().of(node, Loss.Kind.DISK_LOSS, write.began()).stream()
+                .findFirst()
+                .map(loss -> Rule.LOST_DISK.because(loss.toString()));
+    }
+
+    /** A node may delete a key while it is no replica, and gets the key by streaming when it becomes one again. */
+    private Optional<Exemption> formerReplica(AcknowledgedWrite write, NodeId node) {
+        var partition = write.partition();
+        var cleaned = lastEnd(operation -> operation.is(Cleanup.class) && operation.node().equals(node));
+        boolean isDiscarded = ring.node(node)
+                .discards()
+                .discardedSince(write.began(), partition.table().keyspace(), partition.key().token());
+        boolean mayBeDeleted = isDiscarded || !write.isAfter(cleaned);
+        return when(
+                mayBeDeleted && !wasReplica(write, node, Duration.ZERO),
+                Rule.FORMER_REPLICA,
+                node + " was cleaned up, and was not a replica of the key throughout");
+    }
+
+    // Hints
+
+    /** Cassandra stores no hint for a replica that responds with an error. */
+    private Optional<Exemption> rejectedWrite(AcknowledgedWrite write, NodeId replica) {
+        var faults = ((RowsNodeDisk) ring.node(replica).disk()).faultHistory();
+        boolean wasFull = faults.wasFull(ring.now().minus(write.began()), ring.now().minus(hintedAt(write)));
+        return when(
+                wasFull && !ring.settings().requests().hints().coversRejections(),
+                Rule.REJECTED_WRITE,
+                "the disk of " + replica + " was full, and a rejected write gets no hint");
+    }
+
+    /** Without a fault, a write needs no hint. The hints of a coordinator that has left passed to any other node. */
+    private Optional<Exemption> hintsDisabled(AcknowledgedWrite write, NodeId replica) {
+        var coordinator = ring.node(write.coordinator().orElseThrow());
+        boolean wereDisabled = coordinator.isPresent()
+                ? hadHintsDisabled(coordinator, write.began(), hintedAt(write))
+                : ring.nodes().stream().anyMatch(node -> hadHintsDisabled(node, write.began(), ring.now()));
+        return when(
+                wereDisabled && history.hadFault(hintedAt(write)) && !write.acknowledgedBy().contains(replica),
+                Rule.HINTS_DISABLED,
+                "hinted handoff was disabled");
+    }
+
+    private static boolean hadHintsDisabled(RingNode node, Duration from, Duration until) {
+        return node.tunings(from, until).values().stream()
+                .anyMatch(tuning -> tuning.requests().hints().window().isZero());
+    }
+
+    /** Expired hints need a repair. If that repair failed, the run reports its failure, and not the gap as well. */
+    private Optional<Exemption> expiredHint(AcknowledgedWrite write, NodeId replica) {
+        if (ring.requests().expiredHints() == 0 || history.processes().wasResponsive(replica, Duration.ZERO, ring.now())) {
+            return Optional.empty();
+        }
+        return RefillRules.unfinishedRepair(ring, everReplicas(write), write.began());
+    }
+
+    /**
+     * The hint that a replica was owed has been destroyed. The coordinator's own hint is exempt only if the coordinator
+     * stopped before it had to be durable. A copy or a transferred hint can be stored at any later time.
+     */
+    private Optional<Exemption> lostHint(AcknowledgedWrite write, NodeId replica) {
+        var isOwed = owedTo(write, replica);
+        for (var loss : history.losses().all()) {
+            if (write.isAfter(loss.at())) {
+                continue;
+            }
+            boolean isCoordinator = loss.node().equals(write.coordinator().orElseThrow());
+            boolean wasNotDurableYet = isCoordinator
+                    && loss.volatileSince().compareTo(hintedAt(write)) <= 0
+                    && loss.keptHints().stream().noneMatch(isOwed)
+                    && (!write.acknowledgedBy().contains(replica) || hasStreamed(write, replica));
+            boolean mayBeRecent = !isCoordinator || hasStreamed(write, replica);
+            boolean mayDestroyHints =
+                    loss.kind() == Loss.Kind.DISK_LOSS || (loss.kind() == Loss.Kind.POWER_LOSS && mayBeRecent);
+            if (loss.kind() != Loss.Kind.DISK_LOSS && wasNotDurableYet) {
+                return Optional.of(Rule.LOST_HINT.because(loss + ", before the hint was durable"));
+            }
+            if (mayDestroyHints && loss.lostHints().stream().anyMatch(isOwed)) {
+                return Optional.of(Rule.LOST_HINT.because(loss + ", and with it the hint"));
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** The hint is still on the disk of a node that is down or evicted. A node that leaves must transfer its hints. */
+    private Optional<Exemption> strandedHint(AcknowledgedWrite write, NodeId replica) {
+        for (var node : ring.nodes()) {
+            boolean hasLeft = node.mode() == Mode.DECOMMISSIONED;
+            boolean cannotDeliver =
+                    hasLeft ? !node.isRunning() && wasCrashed(node.id()) : !node.isRunning() || !node.isPresent();
+            if (cannotDeliver
+                    && hintsOnDisk.computeIfAbsent(node.id(), history.losses()::hintsOn).stream()
+                            .anyMatch(owedTo(write, replica))) {
+                return Optional.of(Rule.STRANDED_HINT.because("the hint is on " + node + ", which is down or evicted"));
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** Returns whether a fault has stopped a node since its decommission began. */
+    private boolean wasCrashed(NodeId node) {
+        var began = operations.stream()
+                .filter(operation -> operation.is(Decommission.class) && operation.node().equals(node))
+                .map(RingOperation::started)
+                .reduce(Duration.ZERO, (earlier, later) -> later);
+        return history.faults().all().stream()
+                .anyMatch(fault -> fault.impact() == Impact.STOPPED
+                        && fault.target().nodes().contains(node)
+                        && fault.started().compareTo(began) >= 0);
+    }
+
+    /** Selects the hints that would bring a write to a replica. A new replica also depends on those of its sources. */
+    private Predicate<StoredHint> owedTo(AcknowledgedWrite write, NodeId replica) {
+        boolean isNewReplica = hasStreamed(write, replica);
+        return hint -> (isNewReplica || hint.replica().equals(replica)) && write.isIn(hint);
+    }
+
+    /** Returns the time by which the coordinator has stored the hints of a write, unless a fault holds it up. */
+    private Duration hintedAt(AcknowledgedWrite write) {
+        var coordinator = ring.node(write.coordinator().orElseThrow());
+        var timeout = coordinator.tuningAt(write.began()).requests().writeRequestTimeout();
+        return write.ended().plus(timeout).plus(HINTING);
+    }
+
+    /** The batchlog is on any two peers of the coordinator, and the client cannot tell on which. */
+    private Optional<Exemption> lostBatchlog(AcknowledgedWrite batch) {
+        if (!batch.isAfter(lastMove(batch, move -> move.dead().isPresent() || move.is(Decommission.class)))) {
+            return Optional.of(
+                    Rule.LOST_BATCHLOG.because("a node that may have held the batchlog left the ring or was replaced"));
+        }
+        for (var node : ring.nodes()) {
+            for (var loss : history.losses().of(node.id(), Loss.Kind.POWER_LOSS, batch.began())) {
+                if (loss.volatileSince().compareTo(hintedAt(batch)) <= 0) {
+                    return Optional.of(Rule.LOST_BATCHLOG.because(loss + ", before its batchlog was fsynced"));
+                }
+            }
+            boolean mayHaveReceived = rings.latest().isMember(node.id())
+                    || history.losses().all().stream()
+                            .anyMatch(stop -> stop.node().equals(node.id()) && !batch.isAfter(stop.at()));
+            if (!node.isRunning() && !node.id().equals(batch.coordinator().orElseThrow()) && mayHaveReceived) {
+                return Optional.of(Rule.LOST_BATCHLOG.because(node + " may hold the batchlog, and is down"));
+            }
+        }
+        return Optional.empty();
+    }
+
+    // Range movements
+
+    /**
+     * With gossip, the first node to learn of a removal streams at once, and a fault can keep a change from a coordinator
+     * even after that change has ended.
+     */
+    private Optional<Exemption> staleView(AcknowledgedWrite write, NodeId replica) {
+        if (!isRingFromGossip || write.sentTo().contains(replica)) {
+            return Optional.empty();
+        }
+        boolean isDuringMove = !write.isAfter(lastMove(write, move -> move.started().compareTo(write.ended()) <= 0));
+        boolean hadNotLearned = write.isAfter(lastMove(write, any -> true))
+                && history.hadFault(hintedAt(write))
+                && !write.isAfter(rings.lastLearned(write.coordinator().orElseThrow()));
+        return when(
+                isDuringMove || hadNotLearned,
+                Rule.STALE_VIEW,
+                write.coordinator().orElseThrow() + " had not yet learned that " + replica + " is a replica");
+    }
+
+    /** A new replica cannot stream what its source has lost. */
+    private Optional<Exemption> lossAtSource(AcknowledgedWrite write) {
+        for (var source : everReplicas(write)) {
+            var lost = unsyncedWrite(write, source);
+            if (lost.isPresent()) {
+                return Optional.of(Rule.LOSS_AT_SOURCE.because(lost.get().evidence()));
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** A replacement streams from enough replicas to find each write of a quorum, and no more. */
+    private Optional<Exemption> deadReplica(AcknowledgedWrite write) {
+        for (var source : everReplicas(write)) {
+            boolean isReplaced = !write.isAfter(lastEnd(
+                    operation -> operation.is(Replace.class) && operation.dead().equals(Optional.of(source))));
+            if (!write.isOnQuorum() && (isReplaced || lostDisk(write, source).isPresent())) {
+                return Optional.of(Rule.DEAD_REPLICA.because(source + " was replaced, and no quorum had the write"));
+            }
+        }
+        return Optional.empty();
+    }
+
+    private Optional<Exemption> reportedMissing(AcknowledgedWrite write) {
+        for (var report : rings.reports()) {
+            if (!write.isAfter(report.at()) && covers(report, write.partition()) && wasMoveDisturbed(write)) {
+                return Optional.of(reportedMissing(report));
+            }
+        }
+        return Optional.empty();
+    }
+
+    static boolean covers(RingHistory.Report report, PartitionId partition) {
+        return report.missing().keyspace().equals(partition.table().keyspace())
+                && report.missing().ranges().stream()
+                        .anyMatch(range -> range.contains(partition.key().token()));
+    }
+
+    static Exemption reportedMissing(RingHistory.Report report) {
+        return Rule.REPORTED_MISSING.because(report.missing().replica()
+                + " was reported to be missing the key's range: " + report.missing().reason());
+    }
+
+    /** A rebuild copies from one replica, which a fault may have left behind. */
+    private Optional<Exemption> notStreamed(AcknowledgedWrite write, NodeId replica) {
+        return when(
+                !write.isAfter(lastMove(write, move -> move.has(Effect.SKIPS_STREAMING))) && wasMoveDisturbed(write),
+                Rule.NOT_STREAMED,
+                replica + " gained the key without streaming it from enough replicas");
+    }
+
+    /** In Cassandra a hint stays with its replica, so a node that streams from that replica earlier never gets it. */
+    private Optional<Exemption> hintForFormerReplica(AcknowledgedWrite write, NodeId replica) {
+        boolean hasOwnHint = write.sentTo().contains(replica)
+                && write.isAfter(lastMove(write, move -> !move.is(Decommission.class)));
+        return when(
+                isRingFromGossip && wasMoveDisturbed(write) && !hasOwnHint,
+                Rule.HINT_FOR_FORMER_REPLICA,
+                replica + " streamed the key from a replica that may have missed writes");
+    }
+
+    /** Returns whether a fault may have kept a write from a replica, and a later move may have streamed from it. */
+    private boolean wasMoveDisturbed(AcknowledgedWrite write) {
+        var lastMove = lastMove(write, any -> true);
+        return !write.isAfter(lastMove) && history.hadFault(hintedAt(write)) && history.hadTemporaryFault(lastMove);
+    }
+
+    /** Returns whether a replica depends on streaming for a write, because it has gained the key since. */
+    private boolean hasStreamed(AcknowledgedWrite write, NodeId replica) {
+        return !write.sentTo().contains(replica) || !wasReplica(write, replica, write.began());
+    }
+
+    // Repair
+
+    /** A repair compares the replicas that its coordinator knew when it began. */
+    private Optional<Exemption> movedDuringRepair(AcknowledgedWrite write, RingOperation repair) {
+        boolean hasMoved = !everReplicas(write).stream().allMatch(node -> wasReplica(write, node, Duration.ZERO));
+        boolean beganEarly = repair.started().compareTo(lastMove(write, any -> true)) <= 0
+                || (isRingFromGossip && repair.started().compareTo(rings.lastLearned(repair.node())) <= 0);
+        return when(
+                hasMoved && beganEarly,
+                Rule.MOVED_DURING_REPAIR,
+                "the replicas of the key changed after the repair began");
+    }
+
+    /** A repair can only spread what some replica still has. */
+    private Optional<Exemption> noSurvivingCopy(AcknowledgedWrite write) {
+        var holders = write.acknowledgedBy().isEmpty() ? write.sentTo() : write.acknowledgedBy();
+        if (!holders.isEmpty() && holders.stream().allMatch(node -> hasDiedSince(write, node))) {
+            return Optional.of(Rule.DEAD_REPLICA.because("every replica that acknowledged the write died for good"));
+        }
+        Optional<Exemption> lost = Optional.empty();
+        for (var node : holders) {
+            var own = unsyncedWrite(write, node);
+            if (own.isEmpty() && write.acknowledgedBy().contains(node) && wasReplica(write, node, Duration.ZERO)) {
+                return Optional.empty();
+            }
+            lost = lost.or(() -> own);
+        }
+        return lost;
+    }
+
+    private boolean hasDiedSince(AcknowledgedWrite write, NodeId node) {
+        return !write.isAfter(lastEnd(operation -> operation.dead().equals(Optional.of(node))));
+    }
+
+    // The history of a key
+
+    /** Returns whether a node has replicated the write's key from a time until now, on the same disk. */
+    private boolean wasReplica(AcknowledgedWrite write, NodeId node, Duration since) {
+        return history.losses().of(node, Loss.Kind.DISK_LOSS, since).isEmpty()
+                && rings.replicasSince(since, write.replication(), write.partition().key()).stream()
+                        .allMatch(replicas -> replicas.contains(node));
+    }
+
+    /** Returns the nodes that have replicated the write's key at any time of the run. */
+    private List<NodeId> everReplicas(AcknowledgedWrite write) {
+        return rings.replicasSince(Duration.ZERO, write.replication(), write.partition().key()).stream()
+                .flatMap(List::stream)
+                .distinct()
+                .toList();
+    }
+
+    /** Like {@link #lastEnd}, for the operations that move ranges of the write's keyspace. */
+    private Duration lastMove(AcknowledgedWrite write, Predicate<RingOperation> filter) {
+        var keyspace = write.partition().table().keyspace();
+        return lastEnd(operation -> operation.movesRanges() && operation.concerns(keyspace) && filter.test(operation));
+    }
+
+    /** Returns the time at which the last matching operation ended, or a negative time if there is none. */
+    private Duration lastEnd(Predicate<RingOperation> filter) {
+        var last = NEVER;
+        for (var operation : operations) {
+            if (filter.test(operation)) {
+                last = Collections.max(List.of(last, operation.ended().orElseGet(ring::now)));
+            }
+        }
+        return last;
+    }
+
+    private static Optional<Exemption> when(boolean applies, Rule rule, String evidence) {
+        return applies ? Optional.of(rule.because(evidence)) : Optional.empty();
+    }
+}

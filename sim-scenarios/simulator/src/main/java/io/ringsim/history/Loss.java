@@ -1,0 +1,64 @@
+/**
+ * What the end of a process, or the loss of a disk, has destroyed on one node. The simulator reads the node's data
+ * immediately before and after the event. A loss is a fact, and excuses nothing by itself. Immutable.
+ *
+ * @param volatileSince the time from which the node may not have made its work durable: at most 1.5 periods ago after
+ *     {@link Kind#POWER_LOSS}, and earlier if a disk fault or a pause has held up the disk
+ * @param copies the clients' partitions that a {@link Kind#POWER_LOSS} has changed
+ * @param hasLostPaxosState whether a {@link Kind#POWER_LOSS} has changed the Paxos table
+ * @param lostHints the hints that were in the hints table before the event, and not after it
+ * @param keptHints the hints that were in the hints table after the event
+ */
+public record Loss(
+        NodeId node,
+        Kind kind,
+        Duration at,
+        Duration volatileSince,
+        SortedMap<PartitionId, Copy> copies,
+        boolean hasLostPaxosState,
+        List<StoredHint> lostHints,
+        List<StoredHint> keptHints) {
+
+    public enum Kind {
+        /** The process ended, and everything that its store had acknowledged must be on the disk. */
+        STOP,
+
+        /** The machine lost power under periodic commit log sync. */
+        POWER_LOSS,
+
+        /** The disk was replaced with an empty one. */
+        DISK_LOSS
+    }
+
+    /**
+     * A node's copy of a partition, before and after a power loss. Either is empty if the table was unreadable.
+     *
+     * @param isOnAllOthers whether the other replicas were a quorum, and each had everything that this copy had
+     */
+    public record Copy(Optional<Partition> before, Optional<Partition> after, boolean isOnAllOthers) {
+        /** Returns whether the copy had a write, and no longer has it. An unreadable copy may have lost any write. */
+        public boolean hasLost(Predicate<Partition> hasWrite) {
+            boolean had = before.isEmpty() || hasWrite.test(before.get());
+            boolean has = after.isPresent() && hasWrite.test(after.get());
+            return had && !has;
+        }
+    }
+
+    /** Returns whether a power loss has removed a write from the node's copy of a partition. */
+    public boolean hasDestroyed(PartitionId partition, Predicate<Partition> hasWrite) {
+        var copy = copies.get(partition);
+        return copy != null && copy.hasLost(hasWrite);
+    }
+
+    /** Describes the event: {@code n2 lost power at 1m5s}. */
+    @Override
+    public String toString() {
+        var event =
+                switch (kind) {
+                    case STOP -> " stopped";
+                    case POWER_LOSS -> " lost power";
+                    case DISK_LOSS -> " lost its disk";
+                };
+        return node + event + " at " + Amounts.timestamp(at);
+    }
+}

@@ -1,0 +1,104 @@
+/** Records what each stop of a process and each lost disk has destroyed, once clients have begun. Not thread-safe. */
+public final class LossHistory {
+    private final RunningRing ring;
+    private final RingHistory rings;
+    private final List<Loss> losses = new ArrayList<>();
+
+    /** The partitions that clients write, with the replication of their keyspaces. */
+    private final SortedMap<PartitionId, ReplicationStrategy> partitions = new TreeMap<>();
+
+    LossHistory(RunningRing ring, RingHistory rings) {
+        this.ring = ring;
+        this.rings = rings;
+    }
+
+    /** Includes a partition in all later losses. Its table is identified by name. */
+    public void track(PartitionId partition, ReplicationStrategy replication) {
+        partitions.put(partition, replication);
+    }
+
+    /** Returns an unmodifiable view of the losses, oldest first. */
+    public List<Loss> all() {
+        return Collections.unmodifiableList(losses);
+    }
+
+    /** Returns the losses of one kind that a node has had at or after a time, oldest first. */
+    public List<Loss> of(NodeId node, Loss.Kind kind, Duration since) {
+        return losses.stream()
+                .filter(loss -> loss.node().equals(node) && loss.kind() == kind && loss.at().compareTo(since) >= 0)
+                .toList();
+    }
+
+    /** Returns the hints that are in a node's hints table now. */
+    public List<StoredHint> hintsOn(NodeId node) {
+        return ring.node(node).disk() instanceof RowsNodeDisk disk
+                ? disk.contents(List.of()).hints()
+                : List.of();
+    }
+
+    /** Reads a disk whose process is about to end, and returns the action that records the loss after the end. */
+    Runnable beforeStop(RingNode node, Shutdown shutdown) {
+        if (partitions.isEmpty() || !(node.disk() instanceof RowsNodeDisk disk)) {
+            return () -> {};
+        }
+        if (shutdown == Shutdown.POWER_LOSS && ring.settings().engine().sync() instanceof SyncMode.Periodic periodic) {
+            var before = disk.contents(partitions.keySet());
+            // A periodic fsync is late by at most half a period.
+            var syncTime = periodic.period().plus(periodic.period().dividedBy(2));
+            var unsyncedSince = ring.now().minus(disk.faultHistory().oldestUnsynced(syncTime));
+            var since = Collections.min(List.of(unsyncedSince, blockedSince(disk)));
+            return () -> record(node, Loss.Kind.POWER_LOSS, since, before, disk.contents(partitions.keySet()));
+        }
+        var before = disk.contents(List.of());
+        var since = blockedSince(disk);
+        boolean mayLoseHints = shutdown == Shutdown.POWER_LOSS && !before.hints().isEmpty();
+        return () -> record(node, Loss.Kind.STOP, since, before, mayLoseHints ? disk.contents(List.of()) : before);
+    }
+
+    /** Returns the start of the disk faults and pauses whose backlog a node may still have, or else the current time. */
+    private Duration blockedSince(RowsNodeDisk disk) {
+        // A hint that the disk has rejected is written again one period later.
+        var retry = ring.settings().requests().hints().period();
+        return ring.now().minus(disk.faultHistory().oldestUnsynced(retry).minus(retry));
+    }
+
+    /** Records the loss of a node's disk, before that disk is replaced. */
+    void beforeDiskLoss(RingNode node) {
+        var hints = partitions.isEmpty() ? List.<StoredHint>of() : hintsOn(node.id());
+        losses.add(new Loss(
+                node.id(), Loss.Kind.DISK_LOSS, ring.now(), Duration.ZERO, new TreeMap<>(), true, hints, List.of()));
+    }
+
+    private void record(RingNode node, Loss.Kind kind, Duration since, DiskContents before, DiskContents after) {
+        var copies = new TreeMap<PartitionId, Loss.Copy>();
+        before.partitions().forEach((partition, had) -> {
+            var has = after.partitions().getOrDefault(partition, Optional.empty());
+            if (had.isEmpty() || !had.equals(has)) {
+                boolean isOnAllOthers = had.isPresent() && isOnAllOthers(node, partition, had.get());
+                copies.put(partition, new Loss.Copy(had, has, isOnAllOthers));
+            }
+        });
+        var lostHints = new LinkedHashSet<>(before.hints());
+        after.hints().forEach(lostHints::remove);
+        boolean hasLostPaxosState = !before.paxos().equals(after.paxos());
+        losses.add(new Loss(
+                node.id(), kind, ring.now(), since, copies, hasLostPaxosState, List.copyOf(lostHints), after.hints()));
+    }
+
+    /** Returns whether the other replicas are a quorum in other processes, and each has everything that a node had. */
+    private boolean isOnAllOthers(RingNode node, PartitionId partition, Partition own) {
+        var others = new ArrayList<>(
+                rings.replicas(rings.latest(), requireNonNull(partitions.get(partition)), partition.key()));
+        others.remove(node.id());
+        int inDatacenter = 0;
+        for (var id : others) {
+            var other = ring.node(id);
+            if (node.sharingProcess().contains(other) || !((RowsNodeDisk) other.disk()).serves(partition, own)) {
+                return false;
+            }
+            inDatacenter += other.location().datacenter().equals(node.location().datacenter()) ? 1 : 0;
+        }
+        // A single other replica is no quorum, of the ring or of the datacenter.
+        return others.size() > 1 && inDatacenter != 1;
+    }
+}

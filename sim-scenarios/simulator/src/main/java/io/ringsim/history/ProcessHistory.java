@@ -1,0 +1,59 @@
+/** The periods in which the process of each node was stopped or paused. Not thread-safe. */
+public final class ProcessHistory {
+    private static final Duration ONGOING = Duration.ofNanos(Long.MAX_VALUE);
+
+    private enum State {
+        RUNNING,
+        PAUSED,
+        STOPPED
+    }
+
+    private record Outage(State state, Duration from, Duration until) {
+        boolean isOngoing() {
+            return until.equals(ONGOING);
+        }
+    }
+
+    private final SortedMap<NodeId, List<Outage>> outages = new TreeMap<>();
+
+    /** Records the state that a node's process has now. */
+    void record(Duration now, RingNode node) {
+        var state = !node.isRunning() ? State.STOPPED : node.isPaused() ? State.PAUSED : State.RUNNING;
+        var own = outages.computeIfAbsent(node.id(), any -> new ArrayList<>());
+        if (!own.isEmpty() && own.get(own.size() - 1).isOngoing()) {
+            var last = own.get(own.size() - 1);
+            if (last.state() == state) {
+                return;
+            }
+            own.set(own.size() - 1, new Outage(last.state(), last.from(), now));
+            if (last.state() == State.PAUSED && node.disk() instanceof RowsNodeDisk disk) {
+                disk.faultHistory().add(DiskFaultHistory.Cause.PAUSED, now.minus(last.from()), Duration.ZERO);
+            }
+        }
+        if (state != State.RUNNING) {
+            own.add(new Outage(state, now, ONGOING));
+        }
+    }
+
+    /** Returns whether the node was neither stopped nor paused between two times, both inclusive. */
+    public boolean wasResponsive(NodeId node, Duration from, Duration until) {
+        for (var outage : outages.getOrDefault(node, List.of())) {
+            if (outage.until().compareTo(from) >= 0 && outage.from().compareTo(until) <= 0) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /** Returns whether any node was stopped or paused at or before a time. */
+    boolean hadOutage(Duration until) {
+        return outages.keySet().stream().anyMatch(node -> !wasResponsive(node, Duration.ZERO, until));
+    }
+
+    /** Returns whether a node has returned from an outage that began at or before a time. */
+    boolean hadTemporaryOutage(Duration until) {
+        return outages.values().stream()
+                .flatMap(List::stream)
+                .anyMatch(outage -> !outage.isOngoing() && outage.from().compareTo(until) <= 0);
+    }
+}

@@ -1,0 +1,11 @@
+/** The views of the ring that the nodes have reported, from which clients learn the topology. */
+public interface RingViews {
+    /** Returns the newest token ring that any node has seen. */
+    TokenRing latest();
+
+    /** Returns the last view that a node has reported while it served clients, or else the initial ring. */
+    RingView viewOf(NodeId node);
+
+    /** Returns the number of changes of the token ring that {@link #viewOf} includes. */
+    int changesSeenBy(NodeId node);
+}
