@@ -786,27 +786,6 @@
             <exclude>io/ringsim/runtime/junit/AgentLoader.java</exclude>
             <exclude>io/ringsim/runtime/junit/SeededTests.java</exclude>
             <exclude>io/ringsim/runtime/junit/Seeds.java</exclude>
-            <exclude>io/ringsim/sim/CqlClient.java</exclude>
-            <exclude>io/ringsim/sim/CqlReply.java</exclude>
-            <exclude>io/ringsim/sim/DiskObserver.java</exclude>
-            <exclude>io/ringsim/sim/EvenTokens.java</exclude>
-            <exclude>io/ringsim/sim/HostConfigs.java</exclude>
-            <exclude>io/ringsim/sim/HostLayout.java</exclude>
-            <exclude>io/ringsim/sim/LibraryConfig.java</exclude>
-            <exclude>io/ringsim/sim/MembershipKind.java</exclude>
-            <exclude>io/ringsim/sim/NodeBacklog.java</exclude>
-            <exclude>io/ringsim/sim/NodeDisk.java</exclude>
-            <exclude>io/ringsim/sim/NodeResource.java</exclude>
-            <exclude>io/ringsim/sim/RingDesign.java</exclude>
-            <exclude>io/ringsim/sim/RingDriver.java</exclude>
-            <exclude>io/ringsim/sim/RingSettings.java</exclude>
-            <exclude>io/ringsim/sim/ServiceCosts.java</exclude>
-            <exclude>io/ringsim/sim/Shutdown.java</exclude>
-            <exclude>io/ringsim/sim/SimulatedHost.java</exclude>
-            <exclude>io/ringsim/sim/StreamLedger.java</exclude>
-            <exclude>io/ringsim/sim/TableTraffic.java</exclude>
-            <exclude>io/ringsim/sim/TokenAllocation.java</exclude>
-            <exclude>io/ringsim/sim/UnreadableDisk.java</exclude>
           </sourceFileExcludes>
           <!-- Javadoc finds the excluded types in the module's own jar. -->
           <additionalDependencies>

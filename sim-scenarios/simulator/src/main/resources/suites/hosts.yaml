@@ -2,11 +2,12 @@
 ringsim: 1
 name: hosts
 description: Whole hosts with CQL clients found a ring, under random faults, operations and schema changes.
-hosts:
-  count: 5
-  seeds: 4
-  nodes: 2
-  num_tokens: 4
+membership: akka-cluster
+ring:
+  founding: true
+  nodes_per_host: 2
+  # Each host has a rack to itself, including those that join, so that no host has two replicas of a row.
+  datacenters: { dc1: { nodes: 8, racks: [r1, r2, r3, r4, r5, r6, r7, r8], num_tokens: 4 } }
 keyspaces:
   shop:
     replication: { class: NetworkTopologyStrategy, dc1: 3 }
@@ -27,7 +28,7 @@ workload:
 operations: { mix: [all, schema, snapshot], from: 15s, until: 2m }
 faults: { mix: all, from: 15s, until: 2m30s }
 timeline:
-  - { at: 40s, fault: disk-full, node: host2, for: 20s } # random ones rarely meet a schema change
+  - { at: 40s, fault: disk-full, node: [n3, n4], for: 20s } # random ones rarely meet a schema change
 expect:
   - { settles_within: 10m }
 limits: { virtual: 1h, events: 50M }

@@ -13,6 +13,6 @@ class StandaloneRingTest {
             ring.add("n6").bootstrap().await();
             ring.settle();
             ring.expect(Invariant.viewsAgree(), Invariant.replicasHoldTheirRanges());
-        }
+        } // the run ends, and all invariants are checked
     }
 }

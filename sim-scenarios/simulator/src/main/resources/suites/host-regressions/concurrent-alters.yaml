@@ -3,18 +3,22 @@
 ringsim: 1
 name: concurrent-alters
 description: Concurrent ALTER statements through two hosts all take effect.
-hosts: { count: 3, num_tokens: 4 }
+membership: akka-cluster
+ring:
+  founding: true
+  nodes_per_host: 2
+  datacenters: { dc1: { nodes: 6, racks: [r1, r2, r3], num_tokens: 4 } }
+keyspaces: { shop: { replication: { class: NetworkTopologyStrategy, dc1: 3 }, tables: {} } }
 model: { token_allocator: random, ring_delay: 10s, commitlog_sync: batch }
 timeline:
-  - { at: 0s, do: start, node: [host1, host2, host3] }
-  - { at: 30s, do: create, table: t, node: host1 }
-  - { at: 35s, do: alter, table: t, node: host1 }
-  - { at: 35s, do: alter, table: t, node: host2 }
-  - { at: 36s, do: alter, table: t, node: host1 }
-  - { at: 36s, do: alter, table: t, node: host2 }
-  - { at: 37s, do: alter, table: t, node: host1 }
-  - { at: 37s, do: alter, table: t, node: host2 }
-  - { at: 38s, do: alter, table: t, node: host1 }
-  - { at: 38s, do: alter, table: t, node: host2 }
-  - { at: 39s, do: alter, table: t, node: host1 }
-  - { at: 39s, do: alter, table: t, node: host2 }
+  - { at: 30s, do: create, table: t, node: n1 }
+  - { at: 35s, do: alter, table: t, node: n1 }
+  - { at: 35s, do: alter, table: t, node: n3 }
+  - { at: 36s, do: alter, table: t, node: n1 }
+  - { at: 36s, do: alter, table: t, node: n3 }
+  - { at: 37s, do: alter, table: t, node: n1 }
+  - { at: 37s, do: alter, table: t, node: n3 }
+  - { at: 38s, do: alter, table: t, node: n1 }
+  - { at: 38s, do: alter, table: t, node: n3 }
+  - { at: 39s, do: alter, table: t, node: n1 }
+  - { at: 39s, do: alter, table: t, node: n3 }

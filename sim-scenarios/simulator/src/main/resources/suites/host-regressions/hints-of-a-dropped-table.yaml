@@ -2,13 +2,17 @@
 ringsim: 1
 name: hints-of-a-dropped-table
 description: "Hints of a dropped table are not delivered into its successor."
-hosts: { count: 3, num_tokens: 4 }
+membership: akka-cluster
+ring:
+  founding: true
+  nodes_per_host: 2
+  datacenters: { dc1: { nodes: 6, racks: [r1, r2, r3], num_tokens: 4 } }
+keyspaces: { shop: { replication: { class: NetworkTopologyStrategy, dc1: 3 }, tables: {} } }
 model: { token_allocator: random, ring_delay: 10s, commitlog_sync: batch }
 timeline:
-  - { at: 0s, do: start, node: [host1, host2, host3] }
-  - { at: 30s, do: create, table: t, node: host1 }
-  - { at: 35s, fault: kill, node: host3 }
-  - { at: 45s, do: write, table: t, node: host1, rows: 100 }
-  - { at: 50s, do: drop, table: t, node: host1 }
-  - { at: 52s, do: create, table: t, node: host1 }
-  - { at: 55s, do: start, node: host3 }
+  - { at: 30s, do: create, table: t, node: n1 }
+  - { at: 35s, fault: kill, node: n5 }
+  - { at: 45s, do: write, table: t, node: n1, rows: 100 }
+  - { at: 50s, do: drop, table: t, node: n1 }
+  - { at: 52s, do: create, table: t, node: n1 }
+  - { at: 55s, do: start, node: n5 }

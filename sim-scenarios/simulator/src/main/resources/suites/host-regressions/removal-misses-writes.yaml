@@ -1,15 +1,18 @@
-# host1 misses some writes, and their hints are lost with host3. The new replicas streamed each range from one
+# n1 misses some writes, and their hints are lost with n3. The new replicas streamed each range from one
 # survivor, which left some acknowledged writes on a single replica.
 ringsim: 1
 name: removal-misses-writes
 description: After a removal, the new replicas have the writes that only one of the survivors had.
-hosts: { count: 4, seeds: 4, nodes: 1, num_tokens: 8 }
+membership: akka-cluster
+ring:
+  founding: true
+  datacenters: { dc1: { nodes: 4, racks: [r1, r2, r3, r4], num_tokens: 8 } }
+keyspaces: { shop: { replication: { class: NetworkTopologyStrategy, dc1: 3 }, tables: {} } }
 model: { token_allocator: random, ring_delay: 2s, commitlog_sync: batch }
 timeline:
-  - { at: 0s, do: start, node: [host1, host2, host3, host4] }
-  - { at: 40s, do: create, table: t, node: host1 }
-  - { at: 45s, fault: kill, node: host1 }
-  - { at: 46s, do: write, table: t, node: host3, rows: 100 }
-  - { at: 50s, fault: kill, node: host3 }
-  - { at: 51s, do: start, node: host1 }
-  - { at: 1m30s, do: remove, node: host3, retry: 5s }
+  - { at: 40s, do: create, table: t, node: n1 }
+  - { at: 45s, fault: kill, node: n1 }
+  - { at: 46s, do: write, table: t, node: n3, rows: 100 }
+  - { at: 50s, fault: kill, node: n3 }
+  - { at: 51s, do: start, node: n1 }
+  - { at: 1m30s, do: remove, node: n3, retry: 5s }

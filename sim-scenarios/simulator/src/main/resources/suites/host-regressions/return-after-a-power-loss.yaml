@@ -3,11 +3,10 @@
 ringsim: 1
 name: return-after-a-power-loss
 description: The return of a host after a power loss leaves the other hosts available.
-hosts:
-  count: 4
-  seeds: 4
-  nodes: 1
-  num_tokens: 4
+membership: akka-cluster
+ring:
+  founding: true
+  datacenters: { dc1: { nodes: 4, racks: [r1, r2, r3, r4], num_tokens: 4 } }
 keyspaces:
   shop:
     replication: { class: NetworkTopologyStrategy, dc1: 3 }
@@ -16,8 +15,8 @@ keyspaces:
 model: { commitlog_sync: batch }
 workload: { transport: cql, clients: 2, rate: 4/s, for: 1m30s, routing: random, application_retries: 1 }
 timeline:
-  - { at: 15s, do: create, table: t, node: host1, name: formed }
-  - { at: 20s, fault: crash, node: host3, restart_after: 28s }
-  - { at: 21s, do: alter, table: t, node: host1, repeat: 30, every: 1s } # keeps the old connection in use
+  - { at: 15s, do: create, table: t, node: n1, name: formed }
+  - { at: 20s, fault: crash, node: n3, restart_after: 28s }
+  - { at: 21s, do: alter, table: t, node: n1, repeat: 30, every: 1s } # keeps the old connection in use
 expect:
   - { failed_requests: 0, type: write, after: formed }

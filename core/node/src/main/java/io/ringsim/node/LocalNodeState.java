@@ -21,12 +21,13 @@ import java.util.Optional;
  * A node's mode, saved state and view of the ring. Writes the saved state to the store, and notifies subscribers of
  * changes.
  */
-final class LocalNodeState {
+final class LocalNodeState implements ExposedState {
     private final NodeId node;
     private final int startGeneration;
     private final ActorRef<LocalStore.Command> store;
     private final ActorRef<? super Node.Event> watcher;
     private final List<ActorRef<? super Node.State>> watchers = new ArrayList<>();
+    private final List<Runnable> observers = new ArrayList<>();
     private NodeRecord record;
     /** Volatile, because the streamer of a host checks the ranges of each session against it. */
     private volatile RingKnowledge knowledge;
@@ -79,6 +80,16 @@ final class LocalNodeState {
         return new Node.State(node, mode, knowledge, record, schema);
     }
 
+    @Override
+    public Node.State get() {
+        return state();
+    }
+
+    @Override
+    public void onChange(Runnable observer) {
+        observers.add(observer);
+    }
+
     void watch(ActorRef<? super Node.State> subscriber) {
         watchers.add(subscriber);
         subscriber.tell(state());
@@ -90,6 +101,7 @@ final class LocalNodeState {
 
     void notifyWatchers() {
         watchers.forEach(each -> each.tell(state()));
+        observers.forEach(Runnable::run);
     }
 
     /** Changes the mode. Returns false if the node is already in that mode. */

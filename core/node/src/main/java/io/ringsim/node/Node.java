@@ -346,7 +346,7 @@ public final class Node extends AbstractBehavior<Node.Command> {
                 .map(byLoad -> context.spawn(BootstrapTokenService.create(node, network, store), "halving-tokens"));
         bootstrapTokens.ifPresent(context::watch);
         startup.messagingStarted();
-        subsystems.expose(node, localState::state);
+        subsystems.expose(node, localState);
         start(record);
     }
 

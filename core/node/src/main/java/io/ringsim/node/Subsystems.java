@@ -43,7 +43,7 @@ public interface Subsystems {
     }
 
     /** Offers direct access to the state of a node that has loaded it. On other threads, only its knowledge is current. */
-    default void expose(NodeId self, Supplier<Node.State> state) {}
+    default void expose(NodeId self, ExposedState state) {}
 
     /** Reports a step of a node's metadata log, on the node's actor. */
     default void onMetadata(NodeId self, MetadataStep step, SavedMetadata state) {}

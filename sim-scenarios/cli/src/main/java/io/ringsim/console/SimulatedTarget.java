@@ -21,19 +21,23 @@ import io.ringsim.deployment.ClientRequest;
 import io.ringsim.deployment.RingNode;
 import io.ringsim.deployment.RingOperation;
 import io.ringsim.deployment.RunningRing;
+import io.ringsim.host.Profile;
 import io.ringsim.input.MalformedText;
 import io.ringsim.input.Units;
 import io.ringsim.network.simulated.LinkSet;
+import io.ringsim.node.Launch;
 import io.ringsim.node.Node;
 import io.ringsim.operation.FlushMemtables;
 import io.ringsim.operation.Operation;
 import io.ringsim.ring.Keyspace;
+import io.ringsim.ring.Location;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.ReplicationStrategy;
 import io.ringsim.runtime.SimulationSettings;
 import io.ringsim.scenario.Scenario;
 import io.ringsim.scenario.generate.ScenarioRing;
 import io.ringsim.setup.RingDesign;
+import io.ringsim.setup.TokenAllocation;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -50,6 +54,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -83,6 +88,9 @@ public final class SimulatedTarget implements Target {
             "NODES                       shows which nodes the coordinator sees as up or down",
             "REPLICAS KEY                shows the replicas of a key in the current keyspace");
 
+    /** The number of racks over which nodes without a location are spread. */
+    private static final int RACKS = 3;
+
     private final RunningRing ring;
     private final TimestampGenerator timestamps;
     private NodeId coordinator;
@@ -107,7 +115,10 @@ public final class SimulatedTarget implements Target {
                 RunningRing.start(
                         withRows(start.design()),
                         start.settings(),
-                        SimulationSettings.defaults().seed(seed)),
+                        SimulationSettings.defaults().seed(seed),
+                        start.layout(scenario),
+                        UnaryOperator.identity(),
+                        empty -> {}),
                 start.design().tables().isEmpty()
                         ? ""
                         : "; size-only tables are left out because they have no rows, so start with CREATE TABLE");
@@ -283,7 +294,7 @@ public final class SimulatedTarget implements Target {
                             String.join(" ", rest) + " | all other nodes; failure detection takes a few seconds");
                 }
                 case "HEAL" -> {
-                    ring.heal();
+                    ring.network().heal();
                     yield Optional.of("All partitions are healed");
                 }
                 case "FLUSH" -> Optional.of(flush(rest));
@@ -354,7 +365,14 @@ public final class SimulatedTarget implements Target {
             return node;
         }
         try {
-            return arguments.size() == 1 ? ring.add(name) : ring.add(name, arguments.get(1), arguments.get(2));
+            var id = new NodeId(name);
+            var location = arguments.size() == 1
+                    ? new Location("dc1", "r" + (ring.nodes().size() % RACKS + 1))
+                    : new Location(arguments.get(1), arguments.get(2));
+            var allocator = TokenAllocation.defaultOf(Profile.RINGSIM);
+            int count = ring.design().members().get(0).tokens().size();
+            ring.newTokens().setOrigin(id, Launch.TokenOrigin.ALLOCATED);
+            return ring.add(id, location, ring.newTokens().allocate(allocator, id, location, count, List.of(), any -> false));
         } catch (IllegalArgumentException invalid) {
             throw new CommandException(String.valueOf(invalid.getMessage()));
         }

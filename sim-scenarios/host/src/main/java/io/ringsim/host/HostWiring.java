@@ -2,6 +2,7 @@ package io.ringsim.host;
 
 import static java.util.Objects.requireNonNull;
 
+import io.ringsim.node.ExposedState;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.javadsl.ActorContext;
@@ -107,7 +108,7 @@ final class HostWiring implements Subsystems {
     }
 
     @Override
-    public void expose(NodeId self, Supplier<Node.State> state) {
+    public void expose(NodeId self, ExposedState state) {
         states.put(self, state);
         parts.nodes().expose(self, state);
     }

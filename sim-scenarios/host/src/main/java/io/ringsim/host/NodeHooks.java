@@ -1,5 +1,6 @@
 package io.ringsim.host;
 
+import io.ringsim.node.ExposedState;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.ActorContext;
@@ -41,7 +42,7 @@ public interface NodeHooks {
     }
 
     /** See {@link Subsystems#expose}. */
-    default void expose(NodeId node, Supplier<Node.State> state) {}
+    default void expose(NodeId node, ExposedState state) {}
 
     /** See {@link Subsystems#onMetadata}. */
     default void onMetadata(NodeId node, MetadataStep step, SavedMetadata state) {}

@@ -29,7 +29,7 @@ import java.util.function.Predicate;
 /**
  * Checks that streaming and cleanup neither lose nor invent bytes of size-only tables. All data descends from the
  * initial replicas, so the bytes that a node has in a range must be a sum of whole copies of that range. A range that
- * is missing altogether is left to {@link Invariant#replicasHoldTheirRanges}.
+ * is missing altogether is left to {@link RingInvariants#replicasHoldTheirRanges}.
  */
 final class ByteConservation {
     /** With more copies than this, almost any size is a sum of copies. */
@@ -142,7 +142,7 @@ final class ByteConservation {
     private Predicate<Token> partlyCleaned(NodeId node, String keyspace) {
         boolean isCutShort = ring.operations().stream()
                 .anyMatch(any ->
-                        any.is(Cleanup.class) && any.node().equals(node) && any.isBegun() && !any.hasCompleted());
+                        any.is(Cleanup.class) && any.node().equals(node) && any.isBegun() && !any.isCompleted());
         var current = ring.keyspaces().stream()
                 .filter(any -> any.name().equals(keyspace))
                 .toList();

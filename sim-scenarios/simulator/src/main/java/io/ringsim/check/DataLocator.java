@@ -77,7 +77,7 @@ public record DataLocator(RunningRing ring, TokenRing members, ReplicationStrate
 
     /** Returns the violation for the initial data that a node lacks in its ranges, if there is any. */
     public Optional<Violation> missing(NodeId node, Coverage owned) {
-        return ring.node(node).disk().missingData(table, owned).map(finding -> {
+        return DiskContents.missing(ring.node(node).disk(), table, owned).map(finding -> {
             var token = finding.key()
                     .map(Key::token)
                     .orElseGet(() -> widest(finding).get(0).right());
@@ -88,11 +88,8 @@ public record DataLocator(RunningRing ring, TokenRing members, ReplicationStrate
 
     /** Returns the violation for the data that a node has outside its ranges, if there is any. */
     Optional<Violation> foreign(NodeId node, Coverage owned) {
-        return ring.node(node)
-                .disk()
-                .foreignData(table, owned)
-                .map(finding -> Violation.of(ViolationKind.FOREIGN_DATA, describe(node, finding), node)
-                        .at(of(finding)));
+        return DiskContents.foreign(ring.node(node).disk(), table, owned)
+                .map(finding -> Violation.of(ViolationKind.FOREIGN_DATA, describe(node, finding), node).at(of(finding)));
     }
 
     private DataLocation of(DataLocation.Finding finding) {

@@ -48,14 +48,14 @@ public record DiskChecks(Model model, RunningRing ring, RunLog log, InvariantChe
                             start -> (isSettledAt(start, lastMove, faultFreeSince) ? settled : early).add(node.id()));
         }
         if (!settled.isEmpty()) {
-            invariants.check(Invariant.onlyReplicasHoldData(settled));
+            invariants.report(Check.ONLY_REPLICAS_HOLD_DATA, RingInvariants.onlyReplicasHoldData(ring, settled::contains));
         }
         if (!early.isEmpty()) {
             var reason =
                     "a cleanup ran while hints or " + (isRingFromGossip() ? "outdated ring views" : "writes in flight")
                             + " could still bring data of former ranges";
             var tally = new CheckTally().skip(reason);
-            Invariant.onlyReplicasHoldData(early).violations(ring).forEach(found -> tally.tolerate(found, reason));
+            RingInvariants.problems(RingInvariants.onlyReplicasHoldData(ring, early::contains)).forEach(found -> tally.tolerate(found, reason));
             invariants.report(Check.ONLY_REPLICAS_HOLD_DATA, tally.result());
         }
     }
@@ -89,7 +89,7 @@ public record DiskChecks(Model model, RunningRing ring, RunLog log, InvariantChe
         if (!ring.storesRows()) {
             return;
         }
-        var corrupted = log.faults().stream()
+        var corrupted = log.faults().all().stream()
                 .filter(fault -> fault.impact() == Impact.FILES)
                 .flatMap(fault -> fault.target().nodes().stream())
                 .toList();
@@ -123,7 +123,7 @@ public record DiskChecks(Model model, RunningRing ring, RunLog log, InvariantChe
                 if (!table.indexes().isEmpty()) {
                     var id = table.metadata().id();
                     var tally = new CheckTally().examined(1);
-                    node.disk().unindexedData(id).ifPresent(gap -> {
+                    DiskContents.unindexed(node.disk(), id, ring.design().partitioner()).ifPresent(gap -> {
                         var key = gap.key().orElseThrow();
                         var replicas = keyspace.keyspace().replication().replicas(members, key.token());
                         tally.violation(

@@ -1,10 +1,12 @@
 package io.ringsim.check;
 
+import io.ringsim.history.FaultHistory;
 import io.ringsim.data.Amounts;
 import io.ringsim.deployment.RingNode;
 import io.ringsim.deployment.RingObserver;
 import io.ringsim.deployment.RunningRing;
 import io.ringsim.deployment.SimulatedHost;
+import io.ringsim.deployment.WrongDirectories;
 import io.ringsim.history.RunLog;
 import io.ringsim.history.RunResult;
 import io.ringsim.metadata.MetadataStep;
@@ -122,7 +124,7 @@ public final class HostChecks implements RingObserver {
         boolean mustRejoin =
                 mayHaveTwoClusters() || node.sharingProcess().stream().allMatch(this::mayBeOutsideRing);
         boolean hasCause = !scenario.model().isLossless()
-                || log.faults().stream().anyMatch(fault -> mayEndHosts(fault, mustRejoin, since, now))
+                || log.faults().any(fault -> mayEndHosts(fault, mustRejoin, since, now))
                 || ring.operations().stream()
                         .anyMatch(operation -> operation.isRestart()
                                 && operation.ended().orElse(now).compareTo(since) >= 0);
@@ -143,7 +145,7 @@ public final class HostChecks implements RingObserver {
 
     /** Returns whether a host has started while it may have been unable to reach the others. */
     private boolean mayHaveTwoClusters() {
-        return log.faults().stream()
+        return log.faults().all().stream()
                 .filter(fault -> SEPARATING.contains(fault.impact()))
                 .anyMatch(
                         fault -> !startups.subSet(fault.started(), fault.ended().plus(JOIN_TIME))
@@ -162,7 +164,7 @@ public final class HostChecks implements RingObserver {
      *
      * @param mustRejoin whether the host may find, once it is reachable again, that it is not in the cluster of the others
      */
-    private static boolean mayEndHosts(RunResult.FaultRun fault, boolean mustRejoin, Duration since, Duration now) {
+    private static boolean mayEndHosts(FaultHistory.Period fault, boolean mustRejoin, Duration since, Duration now) {
         boolean isRecent = fault.ended().compareTo(since) >= 0;
         return switch (fault.impact()) {
             case FILES -> true;
@@ -185,12 +187,7 @@ public final class HostChecks implements RingObserver {
                 .distinct()
                 .flatMap(host -> host.wrongDirectoryStarts().stream())
                 .forEach(start -> invariants.reportAlways(
-                        Check.DIRECTORIES_ARE_CHECKED,
-                        CheckResult.of(
-                                1,
-                                start.stream()
-                                        .map(problem -> Violation.of(ViolationKind.WRONG_DIRECTORY, problem))
-                                        .toList())));
+                        Check.DIRECTORIES_ARE_CHECKED, checkRefusal(start)));
         var hosts = ring.nodes().stream()
                 .filter(node -> ring.hasHosts()
                         && node.isPresent()
@@ -223,7 +220,7 @@ public final class HostChecks implements RingObserver {
                                 .noneMatch(join -> join.node().equals(node.id())))
                 .toList();
         if (!isFaultFree
-                || log.faults().stream().anyMatch(fault -> fault.impact() == Impact.FILES)
+                || log.faults().any(fault -> fault.impact() == Impact.FILES)
                 || members.stream()
                         .anyMatch(node -> (!node.isRunning() && !node.startsAgain())
                                 || node.mode().hasLeft()
@@ -245,5 +242,11 @@ public final class HostChecks implements RingObserver {
                                                 node.id()))
                                         .stream())
                                 .toList()));
+    }
+
+    private static CheckResult checkRefusal(WrongDirectories.Start start) {
+        var problem = "the host of " + start.node() + " starts with " + start.directory() + " in place of the "
+                + (start.isOfNode() ? "node's" : "host's") + " directory";
+        return CheckResult.of(1, start.isRefused() ? List.of() : List.of(Violation.of(ViolationKind.WRONG_DIRECTORY, problem, start.node())));
     }
 }

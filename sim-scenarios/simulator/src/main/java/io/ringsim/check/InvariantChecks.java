@@ -5,6 +5,8 @@ import io.ringsim.history.RunLog;
 import io.ringsim.history.RunResult;
 import io.ringsim.scenario.CustomInvariant;
 import io.ringsim.scenario.Scenario;
+import io.ringsim.sim.Invariant;
+import io.ringsim.sim.SimulatedRing;
 import io.ringsim.verdict.Check;
 import io.ringsim.verdict.CheckResult;
 import io.ringsim.verdict.CheckTally;
@@ -16,6 +18,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** Collects the results of all checks of a run. A check may report any number of times, and its results add up. */
@@ -40,26 +43,23 @@ public final class InvariantChecks {
     }
 
     /** Evaluates a built-in invariant, if it applies to the scenario. */
-    public void check(Invariant invariant) {
-        var check = Check.titled(invariant.name()).orElseThrow();
+    public void check(Check check, Supplier<CheckResult> invariant) {
         if (applies(check)) {
-            report(check, invariant.check(ring));
+            report(check, invariant.get());
         }
     }
 
     /** Evaluates a built-in invariant that must hold at all times. A violation ends the run. */
-    public void checkAlways(Invariant invariant) {
-        var check = Check.titled(invariant.name()).orElseThrow();
+    public void checkAlways(Check check, Supplier<CheckResult> invariant) {
         if (applies(check)) {
-            reportAlways(check, invariant.check(ring));
+            reportAlways(check, invariant.get());
         }
     }
 
-    /** Evaluates an invariant ahead of its check at the end of the run. Only a violation is recorded, and it ends the run. */
-    public void checkEarly(Invariant invariant) {
-        var result = invariant.check(ring);
+    /** Takes a result from ahead of the check at the end of the run. Only a violation is recorded, and it ends the run. */
+    public void reportEarly(Check check, CheckResult result) {
         if (!result.violations().isEmpty()) {
-            reportAlways(Check.titled(invariant.name()).orElseThrow(), result);
+            reportAlways(check, result);
         }
     }
 
@@ -78,15 +78,13 @@ public final class InvariantChecks {
     }
 
     /** Evaluates a custom invariant, unless it has already failed. A violation fails the run, which continues. */
-    public void check(CustomInvariant entry) {
+    public void check(CustomInvariant entry, SimulatedRing readOnly) {
         var tally = customTallies.computeIfAbsent(entry.name(), any -> new CheckTally());
         if (tally.result().violations().isEmpty()) {
             var result = CheckResult.of(
                     1,
-                    custom.computeIfAbsent(entry, any -> entry.plugin().get()).violations(ring).stream()
-                            .map(message -> Violation.of(ViolationKind.CUSTOM_INVARIANT, message)
-                                    .withSubject(entry.name()))
-                            .toList());
+                    custom.computeIfAbsent(entry, any -> entry.plugin().get()).violations(readOnly).stream()
+.map(message -> Violation.of(ViolationKind.CUSTOM_INVARIANT, message).withSubject(entry.name())).toList());
             tally.add(result);
             logViolations(ring.now(), entry.name(), result);
         }

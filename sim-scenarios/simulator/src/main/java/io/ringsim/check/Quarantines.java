@@ -43,9 +43,7 @@ public final class Quarantines implements RingObserver {
      */
     private boolean wasDownBeforeItJoined(NodeId node) {
         return ring.node(node).disk().stage() != NodeRecord.Stage.COMPLETED
-                && log.faults().stream()
-                        .filter(fault -> fault.had(Impact.STOPPED, node))
-                        .anyMatch(fault -> isRecent(fault.ended()));
+                && log.faults().any(fault -> fault.had(Impact.STOPPED, node) && isRecent(fault.ended()));
     }
 
     private boolean isRecent(Duration time) {

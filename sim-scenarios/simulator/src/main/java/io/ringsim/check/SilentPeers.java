@@ -1,5 +1,6 @@
 package io.ringsim.check;
 
+import io.ringsim.history.FaultHistory;
 import io.ringsim.data.Amounts;
 import io.ringsim.history.RunResult.FaultRun;
 import io.ringsim.history.SessionLog.Silence;
@@ -23,12 +24,12 @@ final class SilentPeers {
      *
      * @param timeout the socket timeout, or zero if it is disabled
      */
-    static List<Violation> tooLong(List<Silence> silences, List<FaultRun> faults, Duration timeout) {
+    static List<Violation> tooLong(List<Silence> silences, FaultHistory faults, Duration timeout) {
         var limit = Duration.ofMillis((long) (DETECTION_FACTOR * timeout.toMillis()))
                 .plus(DELAY);
         return silences.stream()
                 .filter(silence -> !timeout.isZero() && silence.duration().compareTo(limit) > 0)
-                .filter(silence -> faults.stream().noneMatch(fault -> explains(fault, silence)))
+                .filter(silence -> !faults.any(fault -> explains(fault, silence)))
                 .map(silence -> Violation.of(
                         ViolationKind.STREAM_HUNG,
                         silence.node() + " received nothing from " + silence.peer() + " for "
@@ -40,9 +41,7 @@ final class SilentPeers {
                 .toList();
     }
 
-    private static boolean explains(FaultRun fault, Silence silence) {
-        return fault.had(Impact.PAUSED, silence.node())
-                && fault.started().compareTo(silence.until()) <= 0
-                && fault.ended().compareTo(silence.from()) >= 0;
+    private static boolean explains(FaultHistory.Period fault, Silence silence) {
+        return fault.had(Impact.PAUSED, silence.node()) && fault.overlaps(silence.from(), silence.until());
     }
 }

@@ -1,5 +1,12 @@
 package io.ringsim.check;
 
+import io.ringsim.verdict.ViolationKind;
+import io.ringsim.verdict.Violation;
+import io.ringsim.deployment.RingNode;
+import io.ringsim.check.exemption.StreamRules;
+import io.ringsim.history.StreamHistory;
+import io.ringsim.verdict.CheckTally;
+import io.ringsim.data.Amounts;
 import io.ringsim.deployment.RunningRing;
 import io.ringsim.history.RunLog;
 import io.ringsim.history.RunResult;
@@ -17,28 +24,11 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /** Checks the streaming invariants at the end of a run. */
-public record StreamChecks(Scenario scenario, RunningRing ring, RunLog log, InvariantChecks invariants) {
+public record StreamChecks(Scenario scenario, RunningRing ring, RunLog log, StreamHistory streams, InvariantChecks invariants) {
     public void check(SendingRates rates) {
         var settings = scenario.model().streaming();
         var ended = log.endedSessions();
-        var causes = new ArrayList<>(log.faults());
-        causes.addAll(log.exits());
-        ring.operations().stream()
-                .filter(operation -> operation.isRestart() && operation.isBegun())
-                .forEach(restart -> causes.add(new RunResult.FaultRun(
-                        restart.name(),
-                        restart.node().value(),
-                        restart.started(),
-                        restart.ended().orElseGet(ring::now),
-                        FaultTarget.of(restart.node()),
-                        Impact.STOPPED,
-                        Fault.Injection.LASTING)));
-        if (!scenario.model().tuning().engine().streamsSurviveSchemaChanges()) {
-            causes.addAll(tableChanges());
-        }
-        invariants.report(
-                Check.STREAMS_FAIL_ONLY_AFTER_FAULTS,
-                CheckResult.of(ended.size(), FailedStreams.withoutCause(failures(), ended, causes)));
+        invariants.report(Check.STREAMS_FAIL_ONLY_AFTER_FAULTS, checkFailures(ended));
         invariants.report(
                 Check.STREAMS_TIME_OUT,
                 settings.socketTimeout().isZero()
@@ -54,47 +44,46 @@ public record StreamChecks(Scenario scenario, RunningRing ring, RunLog log, Inva
                         : CheckResult.of(ended.size(), rates.violations(ended)));
     }
 
-    /** Returns the steps that create, drop or truncate a table. In Cassandra, a session fails if one end lacks its table. */
-    private List<RunResult.FaultRun> tableChanges() {
-        var changes = new ArrayList<RunResult.FaultRun>();
-        for (var step : scenario.timeline()) {
-            if (step.action() instanceof Statement statement
-                    && List.of(Statement.Kind.CREATE, Statement.Kind.DROP, Statement.Kind.TRUNCATE)
-                            .contains(statement.kind())) {
-                var at = step.start().earliest();
-                ring.nodes()
-                        .forEach(node -> changes.add(new RunResult.FaultRun(
-                                statement.name(),
-                                node.id().value(),
-                                at,
-                                at,
-                                FaultTarget.of(node.id()),
-                                Impact.DISK,
-                                Fault.Injection.INSTANT)));
+    /** Checks that a rule covers each failed session. A retry of the operation would otherwise hide such failures. */
+    private CheckResult checkFailures(List<RunResult.SessionRun> sessions) {
+        var tuning = scenario.model().tuning();
+        var rules = new StreamRules(
+                log.faults(),
+                sessions,
+                operations(),
+                ring.deployment().usesDataChannels(),
+                !tuning.operations().isTopologyLogged(),
+                tuning.engine().streamsSurviveSchemaChanges());
+        var tally = new CheckTally().examined(sessions.size());
+        for (var session : sessions) {
+            if (session.failure().isEmpty()) {
+                continue;
+            }
+            var failed = "the stream session of " + session.node() + " with " + session.peer() + " failed at "
+                    + Amounts.timestamp(session.ended());
+            var failure = streams.failureOf(session);
+            var exemption = rules.of(failure);
+            if (exemption.isPresent()) {
+                tally.tolerate(failed + ": " + session.failure(), exemption.get().toString());
+            } else {
+                var message = failed + ", but no fault affected it: " + session.failure();
+                tally.violation(Violation.of(ViolationKind.STREAM_FAILED, message, session.node(), session.peer()).withCause(failure.causes().toString()));
             }
         }
-        return changes;
+        return tally.result();
     }
 
-    private List<FailedStreams.Failure> failures() {
-        return log.endedSessions().stream()
-                .filter(session -> !session.failure().isEmpty())
-                .map(session -> new FailedStreams.Failure(
-                        session,
-                        causes(session),
-                        ring.hasHosts(),
-                        !scenario.model().tuning().operations().isTopologyLogged()))
-                .toList();
-    }
-
-    /** Returns the causes that the two ends of a session reported. */
-    private Set<FailureCause> causes(RunResult.SessionRun session) {
-        var ends = List.of(session.node(), session.peer());
-        return ring.streams().entries().stream()
-                .filter(end -> end.plan().equals(session.plan())
-                        && ends.contains(end.node())
-                        && ends.contains(end.result().peer()))
-                .map(end -> end.result().cause())
-                .collect(Collectors.toSet());
+    private List<StreamRules.Operation> operations() {
+        var begun = new ArrayList<StreamRules.Operation>();
+        for (var operation : ring.operations()) {
+            if (operation.isBegun()) {
+                var restarted = operation.isRestart() ? ring.node(operation.node()).sharingProcess() : List.<RingNode>of();
+                begun.add(new StreamRules.Operation(
+                        operation.started(),
+                        operation.ended().orElseGet(ring::now),
+                        restarted.stream().map(RingNode::id).toList()));
+            }
+        }
+        return begun;
     }
 }

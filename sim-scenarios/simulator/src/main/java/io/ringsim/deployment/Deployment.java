@@ -7,11 +7,12 @@ import io.ringsim.gossip.GossipState;
 import io.ringsim.network.WireMessage;
 import io.ringsim.node.Node;
 import io.ringsim.ring.NodeId;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
 /**
- * The processes that run the nodes of a {@link RunningRing}: one actor system for all nodes, or a whole host for each.
+ * The processes that run the nodes of a {@link RunningRing}: one actor system for all nodes, or whole hosts.
  * Everything above this interface, such as steps, faults, checks and reports, is the same for both.
  */
 public sealed interface Deployment permits SharedSystem, WholeHosts {
@@ -55,4 +56,50 @@ public sealed interface Deployment permits SharedSystem, WholeHosts {
     default List<GossipState> gossipStates(NodeId node) {
         return List.of();
     }
+
+    /**
+     * Returns whether a process makes its nodes members by itself, and retries until that succeeds. Otherwise each attempt
+     * to join needs a request, or in the Cassandra profiles a start of the node.
+     */
+    default boolean joinsAutomatically() {
+        return false;
+    }
+
+    /** Returns whether an orderly stop drains the nodes. Otherwise the caller must drain them first. */
+    default boolean drainsOnStop() {
+        return false;
+    }
+
+    /** Returns whether a process exits when the cluster evicts it, and stops a node that the ring has removed. */
+    default boolean obeysEviction() {
+        return false;
+    }
+
+    /** Returns whether clients can connect over the native protocol. */
+    default boolean servesCql() {
+        return false;
+    }
+
+    /** Returns whether stream sessions have their own TCP connections, which take time to notice a reset. */
+    default boolean usesDataChannels() {
+        return false;
+    }
+
+    /** Returns the time after a connection reset for which messages can still be lost. */
+    default Duration reconnectionTime() {
+        return Duration.ZERO;
+    }
+
+    /** Returns whether the actor with this path belongs to Akka, which handles its exceptions. */
+    default boolean isRestartedByAkka(String actor) {
+        return false;
+    }
+
+    /** Returns whether the process of a node has been stopped in order, and has not ended yet. */
+    default boolean isShuttingDown(RingNode node) {
+        return false;
+    }
+
+    /** Runs the start-up check of a node's process, if it has one, on a directory that is empty, old or foreign. */
+    default void tryWrongDirectory(RingNode node) {}
 }

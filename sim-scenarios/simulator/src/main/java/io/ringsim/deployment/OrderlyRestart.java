@@ -50,11 +50,11 @@ final class OrderlyRestart {
     }
 
     private void drain() {
-        if (node.mode() == Mode.DRAINED || ring.hasHosts()) { // a host drains its nodes when it is stopped
+        if (node.mode() == Mode.DRAINED || ring.deployment().drainsOnStop()) {
             stop();
             return;
         }
-        ring.send(
+        ring.operationTracker().send(
                 node,
                 new Drain(node.id()),
                 outcome -> after(Duration.ZERO, () -> {
@@ -74,7 +74,7 @@ final class OrderlyRestart {
         report("stopped for " + Amounts.duration(downtime));
         if (node.isRunning()) { // unless the restart of another node of its host came first
             ring.stopProcess(node, Shutdown.ORDERLY);
-            ring.failOperations(node, "was stopped for a restart of its host", other -> !other.isRestart());
+            ring.operationTracker().interrupt(node, "was stopped for a restart of its host", other -> !other.isRestart());
         }
         int starts = node.starts();
         after(downtime, () -> {
@@ -90,19 +90,19 @@ final class OrderlyRestart {
         if (!node.isPresent()) {
             fail(node + " was removed from the ring while it was down");
         } else if (node.isUp()) {
-            ring.end(operation, new Operation.Completed(List.of()));
+            ring.operationTracker().end(operation, new Operation.Completed(List.of()));
         } else {
             after(POLL_INTERVAL, this::awaitUp);
         }
     }
 
     private void fail(String reason) {
-        ring.end(operation, new Operation.Failed(reason, List.of()));
+        ring.operationTracker().end(operation, new Operation.Failed(reason, List.of()));
     }
 
     private void report(String text) {
         operation.onEvent(ring.now(), new Operation.Step(text));
-        ring.onRestartStep(operation);
+        ring.operationTracker().onRestartStep(operation);
     }
 
     /** Schedules the next step. A crash of the node ends the operation, and so cancels the step. */

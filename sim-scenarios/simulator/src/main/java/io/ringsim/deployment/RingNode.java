@@ -7,7 +7,6 @@ import akka.actor.typed.Behavior;
 import io.ringsim.client.ConsistencyLevel;
 import io.ringsim.client.ReadOutcome;
 import io.ringsim.client.WriteOutcome;
-import io.ringsim.data.Amounts;
 import io.ringsim.data.Mutation;
 import io.ringsim.data.PartitionQuery;
 import io.ringsim.hardware.NodeBacklog;
@@ -15,10 +14,8 @@ import io.ringsim.hardware.NodeCpu;
 import io.ringsim.hardware.NodeDisk;
 import io.ringsim.hardware.NodeResource;
 import io.ringsim.hardware.RowsNodeDisk;
-import io.ringsim.hardware.SizedNodeDisk;
 import io.ringsim.host.HostSettings.Tuning;
 import io.ringsim.host.SettingTable;
-import io.ringsim.input.Units;
 import io.ringsim.node.ClientCommand;
 import io.ringsim.node.Launch;
 import io.ringsim.node.Mode;
@@ -26,8 +23,6 @@ import io.ringsim.node.Node;
 import io.ringsim.operation.Bootstrap;
 import io.ringsim.operation.Decommission;
 import io.ringsim.operation.RemoveNode;
-import io.ringsim.operation.Repair;
-import io.ringsim.operation.RepairOptions;
 import io.ringsim.operation.Replace;
 import io.ringsim.operation.Request;
 import io.ringsim.ring.Location;
@@ -44,7 +39,6 @@ import io.ringsim.workload.CqlClient;
 import io.ringsim.workload.CqlSocket;
 import io.ringsim.workload.DirectCqlClient;
 import io.ringsim.workload.NodeTimelines;
-import io.ringsim.yaml.YamlText;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -56,7 +50,6 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -145,14 +138,8 @@ public final class RingNode {
     }
 
     /** {@return the node's current disk} */
-    @API(status = API.Status.INTERNAL)
     public NodeDisk disk() {
         return disk;
-    }
-
-    /** {@return the bytes of data on the node's disk} */
-    public long diskBytes() {
-        return disk().bytes();
     }
 
     /** {@return the last operation mode that the node reported, even if it has crashed since} */
@@ -166,7 +153,6 @@ public final class RingNode {
     }
 
     /** {@return whether the node's process terminated by itself and is about to be restarted automatically} */
-    @API(status = API.Status.INTERNAL)
     public boolean startsAgain() {
         return startsAgain;
     }
@@ -182,7 +168,6 @@ public final class RingNode {
      * @throws IllegalStateException if the node is not running
      */
     public RingOperation bootstrap() {
-        replaced = null;
         return operate(new Bootstrap(id, location, tokens));
     }
 
@@ -195,23 +180,15 @@ public final class RingNode {
      * @throws IllegalStateException if this node is not running
      */
     public RingOperation replace(String dead) {
-        replaced = new NodeId(dead);
-        tokens = ring.node(replaced).tokens();
-        return operate(new Replace(id, replaced, location));
+        return operate(new Replace(id, ring.node(dead).id(), location));
     }
 
-    /**
-     * Resumes the last bootstrap, replacement or decommission where it stopped. Profiles 0.6 and 2.1 stream all ranges
-     * again, and profile 5.0 refuses to resume a join. If a restart has already repeated the join, this method returns
-     * that attempt.
-     *
-     * @throws IllegalStateException if the node is not running
-     */
-    public RingOperation resumeOperation() {
+    /** Returns the request that resumes the last bootstrap, replacement or decommission. */
+    public Request resumption() {
         if (mode == Mode.LEAVING) {
-            return decommission();
+            return new Decommission(id, false);
         }
-        return replaced == null ? bootstrap() : replace(replaced.value());
+        return replaced == null ? new Bootstrap(id, location, tokens) : new Replace(id, replaced, location);
     }
 
     /**
@@ -220,17 +197,7 @@ public final class RingNode {
      * @throws IllegalStateException if the node is not running
      */
     public RingOperation decommission() {
-        return decommission(false);
-    }
-
-    /**
-     * Starts a decommission, optionally forced.
-     *
-     * @param force whether to leave even if fewer nodes than the replication factor remain
-     * @throws IllegalStateException if the node is not running
-     */
-    public RingOperation decommission(boolean force) {
-        return operate(new Decommission(id, force));
+        return operate(new Decommission(id, false));
     }
 
     /**
@@ -244,32 +211,18 @@ public final class RingNode {
     }
 
     /**
-     * Starts removing a dead member, as {@link #remove(NodeId)} does.
-     *
-     * @param dead the name of the member to remove
-     * @throws IllegalArgumentException if the ring has no node with that name
-     * @throws IllegalStateException if this node is not running
-     */
-    public RingOperation remove(String dead) {
-        return remove(ring.node(dead).id());
-    }
-
-    /**
-     * Starts a full repair of all ranges of the node, as {@code nodetool repair -full} does.
-     *
-     * @throws IllegalStateException if the node is not running
-     */
-    public RingOperation repair() {
-        return operate(new Repair(id, RepairOptions.ALL));
-    }
-
-    /**
-     * Starts any operation on this node.
+     * Starts any operation on this node. A replacement takes over the tokens of the dead node.
      *
      * @throws IllegalStateException if the node is not running
      */
     public RingOperation operate(Request request) {
-        return ring.route(run -> run.operate(this, request), () -> ring.operate(this, request));
+        if (request instanceof Replace replace) {
+            replaced = replace.replaced();
+            ring.find(replaced).ifPresent(dead -> tokens = dead.tokens());
+        } else if (request instanceof Bootstrap) {
+            replaced = null;
+        }
+        return ring.operationTracker().start(this, request);
     }
 
     /**
@@ -279,11 +232,7 @@ public final class RingNode {
      * @throws IllegalStateException if the node is not running
      */
     public void forceRemoval() {
-        var running = process();
-        var dead = operation().map(RingOperation::node).orElse(id);
-        ring.perform(
-                run -> run.step("do: remove, force: true, node: " + YamlText.quoted(dead.value())),
-                () -> running.tell(new Node.ForceRemoval()));
+        process().tell(new Node.ForceRemoval());
     }
 
     /**
@@ -291,7 +240,6 @@ public final class RingNode {
      *
      * @throws IllegalStateException if the node is not running
      */
-    @API(status = API.Status.INTERNAL)
     public ClientRequest<WriteOutcome> write(Mutation mutation, ConsistencyLevel level) {
         return ring.request(this, WriteOutcome.class, replyTo -> new ClientCommand.Write(mutation, level, replyTo));
     }
@@ -302,7 +250,6 @@ public final class RingNode {
      * @param query the partition to read
      * @throws IllegalStateException if the node is not running
      */
-    @API(status = API.Status.INTERNAL)
     public ClientRequest<ReadOutcome> read(PartitionQuery query, ConsistencyLevel level) {
         return ring.request(this, ReadOutcome.class, replyTo -> new ClientCommand.Read(query, level, replyTo));
     }
@@ -318,36 +265,17 @@ public final class RingNode {
     }
 
     /**
-     * Deletes the data of ranges that the node no longer replicates, as {@code nodetool cleanup} does. Runs the
-     * simulation until the cleanup ends, for at most one day of virtual time.
-     *
-     * @throws IllegalStateException if the node is not running, or the cleanup does not complete
-     */
-    public void cleanUp() {
-        ring.cleanUp(this);
-    }
-
-    /**
      * Pauses the process, as a long GC pause does, until {@link #resume} or {@link #crash}. Messages to and from the
      * node are held back.
      *
-     * @return the fault, whose end resumes the node
      * @throws IllegalStateException if the node is already paused, or is not running
      */
-    public InjectedFault pause() {
+    public void pause() {
         process();
         if (pause != null) {
             throw new IllegalStateException(id + " is already paused");
         }
-        return ring.route(run -> run.step(fault("pause")), () -> {
-            var own = ring.pause(this);
-            setPause(own);
-            return ring.endingWith(() -> {
-                if (own.equals(pause)) {
-                    resume();
-                }
-            });
-        });
+        setPause(ring.pause(this));
     }
 
     /** {@return whether the node is paused} */
@@ -357,10 +285,6 @@ public final class RingNode {
 
     /** Resumes a paused node, and delivers the messages that were held back. Does nothing if the node is not paused. */
     public void resume() {
-        ring.perform(run -> run.clear("pause", id), this::endPause);
-    }
-
-    private void endPause() {
         if (pause != null) {
             pause.run();
             setPause(null);
@@ -380,19 +304,6 @@ public final class RingNode {
      * @param ahead the offset from the simulation's clock; negative if the node is behind, zero to clear the skew
      */
     public void setClock(Duration ahead) {
-        ring.perform(
-                run -> {
-                    run.clear("wrong-clock", id);
-                    if (!ahead.isZero()) {
-                        run.step(fault("wrong-clock")
-                                + (ahead.isNegative() ? ", behind: " : ", ahead: ")
-                                + Units.formatDuration(ahead.abs()));
-                    }
-                },
-                () -> skewClock(ahead));
-    }
-
-    private void skewClock(Duration ahead) {
         for (var node : sharingProcess()) {
             node.clockAhead = ahead;
             node.clockSetAt = Optional.of(ring.now());
@@ -416,46 +327,31 @@ public final class RingNode {
      * Kills the process immediately, as a power loss does. Data that was not fsynced is lost, and the node's running
      * operations fail.
      *
-     * @return the fault, whose end restarts the node
      * @throws IllegalStateException if the node is not running
      */
-    public InjectedFault crash() {
+    public void crash() {
         process();
-        return ring.route(run -> run.step(fault("crash")), () -> stop(Shutdown.POWER_LOSS));
+        stop(Shutdown.POWER_LOSS);
     }
 
-    /**
-     * Ends the process of a running node.
-     *
-     * @return the fault, whose end restarts the node
-     */
-    @API(status = API.Status.INTERNAL)
-    public InjectedFault stop(Shutdown shutdown) {
+    /** Ends the process of a running node. */
+    public void stop(Shutdown shutdown) {
         startsAgain = false;
         resume();
         ring.crash(this, shutdown);
-        int crashed = starts;
-        return ring.endingWith(() -> {
-            if (starts == crashed) {
-                ring.spawn(this);
-            }
-        });
     }
 
     /** {@return the nodes of this node's process, including this node} They start, pause and stop together. */
-    @API(status = API.Status.INTERNAL)
     public List<RingNode> sharingProcess() {
         return ring.deployment().sharingProcess(this);
     }
 
     /** {@return the whole host that runs the node, or empty if the ring has no hosts} */
-    @API(status = API.Status.INTERNAL)
     public Optional<SimulatedHost> host() {
         return ring.deployment() instanceof WholeHosts hosts ? Optional.of(hosts.hostOf(this)) : Optional.empty();
     }
 
     /** {@return an open connection for CQL statements} On a host it uses the native protocol. */
-    @API(status = API.Status.INTERNAL)
     public CqlClient cql() {
         if (cql == null || cql.isClosed()) {
             cql = host().<CqlClient>map(host -> new CqlSocket(ring.system(), host.cqlAddress(this)))
@@ -479,10 +375,10 @@ public final class RingNode {
             throw new IllegalStateException(id + " is running; crash it first");
         }
         ring.deployment().erase(this);
-        ring.directly(() -> sharingProcess().forEach(node -> {
+        for (var node : sharingProcess()) {
             node.disk = ring.emptyDisk(node.id, node.location);
             node.hasLostDisk = true;
-        }));
+        }
     }
 
     /** Returns whether the node has lost its disk, and has not become a serving member since. */
@@ -491,7 +387,6 @@ public final class RingNode {
     }
 
     /** Returns whether the node's disk holds a complete snapshot of that name. */
-    @API(status = API.Status.INTERNAL)
     public boolean hasSnapshot(String name) {
         return disk instanceof RowsNodeDisk rows && rows.snapshot(name).isPresent();
     }
@@ -505,7 +400,7 @@ public final class RingNode {
         if (isRunning()) {
             throw new IllegalStateException(id + " is already running");
         }
-        ring.perform(run -> run.step("do: start, node: " + YamlText.quoted(id.value())), () -> ring.start(this));
+        ring.start(this);
     }
 
     /**
@@ -514,16 +409,11 @@ public final class RingNode {
      *
      * @param downtime the virtual time between the stop and the start of the process
      * @return the running operation
-     * @throws IllegalArgumentException if the downtime is negative
      * @throws IllegalStateException if the node is not running
      */
     public RingOperation drainAndRestart(Duration downtime) {
-        if (downtime.isNegative()) {
-            throw new IllegalArgumentException(
-                    "the downtime must not be negative, but is " + Amounts.duration(downtime));
-        }
         process();
-        return ring.route(run -> run.restart(this, downtime), () -> ring.restart(this, downtime));
+        return ring.operationTracker().restart(this, downtime);
     }
 
     /** {@return the node's current or most recent operation, or empty if it has had none} */
@@ -536,7 +426,6 @@ public final class RingNode {
      *
      * @throws IllegalStateException if the node is not running
      */
-    @API(status = API.Status.INTERNAL)
     public void reconfigure(Tuning changed) {
         var throttles = new Streamer.SetThroughput(changed.streaming().throughput());
         process()
@@ -555,13 +444,11 @@ public final class RingNode {
     }
 
     /** {@return the settings that applied at a time of the run} */
-    @API(status = API.Status.INTERNAL)
     public Tuning tuningAt(Duration time) {
         return requireNonNull(tunings.floorEntry(time)).getValue();
     }
 
     /** {@return the settings that applied during a period, each by the time from which it applied} */
-    @API(status = API.Status.INTERNAL)
     public NavigableMap<Duration, Tuning> tunings(Duration from, Duration until) {
         return Collections.unmodifiableNavigableMap(tunings.subMap(tunings.floorKey(from), true, until, true));
     }
@@ -591,11 +478,10 @@ public final class RingNode {
     }
 
     public SizedDisk sizedDisk() {
-        return (disk instanceof RowsNodeDisk rows ? rows.sized() : (SizedNodeDisk) disk).disk();
+        return disk.sized().disk();
     }
 
     /** {@return the nanoseconds during which the running process had work pending on its CPU, plus those on its disk} */
-    @API(status = API.Status.INTERNAL)
     public long busyNanos() {
         return cpu.busyNanos() + disk.busyNanos();
     }
@@ -604,7 +490,6 @@ public final class RingNode {
      * {@return the cumulative service time that was asked of a resource, in nanoseconds} It grows faster than the clock
      * under overload.
      */
-    @API(status = API.Status.INTERNAL)
     public long demandNanos(NodeResource resource) {
         long now = ring.simulation().clock().nanos();
         return switch (resource) {
@@ -616,7 +501,6 @@ public final class RingNode {
     }
 
     /** {@return the size of a backlog, or 0 while the node is not running} */
-    @API(status = API.Status.INTERNAL)
     public long backlog(NodeBacklog backlog) {
         if (!isRunning()) {
             return 0;
@@ -659,7 +543,7 @@ public final class RingNode {
     }
 
     Launch.TokenOrigin tokenOrigin() {
-        return ring.tokenOrigin(id);
+        return ring.newTokens().origin(id);
     }
 
     private void reportClientServer(String detail) {
@@ -744,7 +628,6 @@ public final class RingNode {
      *
      * @param ignored the members whose marks do not count; if no member remains, the node must have stopped
      */
-    @API(status = API.Status.INTERNAL)
     public boolean isDown(Collection<NodeId> ignored) {
         return !anyObserver(peer -> peer.peersUp.contains(id) && !ignored.contains(peer.id))
                 && (!isRunning() || anyObserver(peer -> !ignored.contains(peer.id)));
@@ -761,25 +644,21 @@ public final class RingNode {
     }
 
     /** {@return whether the node has not been decommissioned, removed or replaced} */
-    @API(status = API.Status.INTERNAL)
     public boolean isPresent() {
         return !isEvicted && mode != Mode.DECOMMISSIONED;
     }
 
     /** {@return whether the node has joined and not left, even if it is down or drained} */
-    @API(status = API.Status.INTERNAL)
     public boolean ownsTokens() {
         return hasJoined && isPresent();
     }
 
     /** Records the tokens that the node owns or will bootstrap with. */
-    @API(status = API.Status.INTERNAL)
     public void setTokens(List<Token> own) {
         tokens = List.copyOf(own);
     }
 
     /** {@return whether the node's attempt to join has ended, and no peer sees its tokens any more} */
-    @API(status = API.Status.INTERNAL)
     public boolean hasAbandonedJoin() {
         return !hasJoined
                 && operation().filter(RingOperation::isDone).isPresent()
@@ -796,10 +675,6 @@ public final class RingNode {
         isEvicted = true;
     }
 
-    private String fault(String kind) {
-        return "fault: " + kind + ", node: " + YamlText.quoted(id.value());
-    }
-
     void operating(RingOperation next) {
         operation = next;
     }
@@ -809,13 +684,11 @@ public final class RingNode {
     }
 
     /** {@return the bootstrap or replacement that the node has been started for, until the node has completed it} */
-    @API(status = API.Status.INTERNAL)
     public Optional<Request> unfinishedJoin() {
         return Optional.ofNullable(unfinishedJoin);
     }
 
     /** Sets {@code cassandra.reset_bootstrap_progress} for all later starts of the node. */
-    @API(status = API.Status.INTERNAL)
     public void setResetBootstrapProgress(boolean reset) {
         resetBootstrapProgress = Optional.of(reset);
     }
@@ -825,7 +698,6 @@ public final class RingNode {
     }
 
     /** {@return whether a cleanup is rewriting an SSTable of a size-only table} */
-    @API(status = API.Status.INTERNAL)
     public boolean isCleaning() {
         return sizedDisk().isCleaning();
     }

@@ -7,7 +7,6 @@ import io.ringsim.ring.NodeId;
 import io.ringsim.spi.Membership;
 import io.ringsim.spi.StartupLog;
 import java.time.Duration;
-import org.apiguardian.api.API;
 
 /**
  * Receives the events of a simulated ring's nodes as they occur, on the thread that runs the ring. A listener may
@@ -28,7 +27,6 @@ public interface RingObserver {
      * @param now the ring's virtual time
      * @param node the node that received the event
      */
-    @API(status = API.Status.INTERNAL)
     default void onMembershipEvent(Duration now, NodeId node, Membership.Event event) {}
 
     /**
@@ -36,7 +34,6 @@ public interface RingObserver {
      *
      * @param now the ring's virtual time
      */
-    @API(status = API.Status.INTERNAL)
     default void onProcessChanged(Duration now, RingNode node) {}
 
     /**
@@ -44,7 +41,6 @@ public interface RingObserver {
      *
      * @param step the step, whose time is that of the simulation's clock
      */
-    @API(status = API.Status.INTERNAL)
     default void onStartupStep(StartupLog.Entry step) {}
 
     /**
@@ -52,22 +48,17 @@ public interface RingObserver {
      *
      * @param now the virtual time
      */
-    @API(status = API.Status.INTERNAL)
     default void onRestartStep(Duration now, RingOperation restart) {}
 
     /** Called when a node begins an attempt to join that no caller has requested. */
-    @API(status = API.Status.INTERNAL)
     default void onAutomaticOperation(Duration now, RingOperation operation) {}
 
     /** Called before the process of a node ends by itself. It is started again. */
-    @API(status = API.Status.INTERNAL)
     default void onProcessExit(Duration now, RingNode node, String reason) {}
 
     /** Called when a coordinator stops waiting for a replica that has not responded to a read request. */
-    @API(status = API.Status.INTERNAL)
     default void onReadExpired(NodeId coordinator, NodeId replica, Duration waited) {}
 
     /** Called when a node has loaded, learned or fsynced an entry of the metadata log. */
-    @API(status = API.Status.INTERNAL)
     default void onMetadata(Duration now, NodeId node, MetadataStep step, SavedMetadata state) {}
 }

@@ -13,33 +13,25 @@ import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Status;
 import java.time.Duration;
 import java.util.Optional;
-import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A handle to an operation requested from a node. It is updated as the simulation runs, and remains valid after the
  * operation has ended. Not thread-safe.
- *
- * <p>In a {@code @RingTest}, an operation that does not complete fails the test, unless the test has seen that outcome
- * through {@link #awaitFailure}, {@link #outcome}, {@link #isCompleted}, or an error of {@link #await} that it caught.
  */
 public final class RingOperation {
-    private final RunningRing ring;
     private final String name;
     private final Optional<Request> request;
     private final NodeId node;
     private final Duration started;
     private final StreamProgress progress = new StreamProgress();
     private boolean wasInterrupted;
-    private boolean wasInspected;
     private boolean isAutomatic;
-    private Optional<Throwable> thrown = Optional.empty();
     private String step = "";
     private Duration ended = Duration.ZERO;
     private @Nullable Outcome outcome;
 
     private RingOperation(RunningRing ring, String name, NodeId node, Optional<Request> request) {
-        this.ring = ring;
         this.name = name;
         this.node = node;
         this.request = request;
@@ -58,7 +50,6 @@ public final class RingOperation {
 
     /** {@return whether the node has begun the operation by itself} A host retries a join until it succeeds, and a
      * Cassandra node repeats an unfinished join at each start. */
-    @API(status = API.Status.INTERNAL)
     public boolean isAutomatic() {
         return isAutomatic;
     }
@@ -68,7 +59,6 @@ public final class RingOperation {
     }
 
     /** {@return whether this is an orderly restart} */
-    @API(status = API.Status.INTERNAL)
     public boolean isRestart() {
         return name.equals(OrderlyRestart.NAME);
     }
@@ -78,96 +68,10 @@ public final class RingOperation {
      *
      * @return an operation that is already done
      */
-    @API(status = API.Status.INTERNAL)
     public static RingOperation refused(String name, NodeId node, RunningRing ring, String reason) {
         var operation = new RingOperation(ring, name, node, Optional.empty());
         operation.end(new Refused(reason), ring.now());
         return operation;
-    }
-
-    /**
-     * Runs the simulation until the operation has completed. A scenario waits as long as the operation makes progress, and
-     * a standalone ring for one virtual day.
-     *
-     * @throws AssertionError if the operation fails, is refused, leaves data missing, or hangs
-     */
-    public void await() {
-        ring.waitFor(this + " to complete", this::isDone, Optional.empty());
-        requireSuccess();
-    }
-
-    /**
-     * Runs the simulation until the operation has completed.
-     *
-     * @param within the timeout, in virtual time from now
-     * @throws AssertionError if the operation fails, is refused, leaves data missing, or does not end in time
-     */
-    public void await(Duration within) {
-        ring.await(this + " to complete", this::isDone, within);
-        requireSuccess();
-    }
-
-    /**
-     * Runs the simulation until the operation has streamed at least a share of the bytes of its prepared sessions.
-     *
-     * @param percent the share, from 1 to 100
-     * @throws AssertionError if the operation fails, hangs, or completes without streaming
-     * @throws IllegalArgumentException if the share is out of range
-     */
-    public void awaitPercent(int percent) {
-        if (percent < 1 || percent > 100) {
-            throw new IllegalArgumentException("percent must be from 1 to 100, but is " + percent);
-        }
-        ring.waitFor(
-                this + " to stream " + percent + "%", () -> isDone() || progress.hasReached(percent), Optional.empty());
-        if (isDone()) {
-            requireSuccess();
-            if (progress.bytes() == 0) {
-                throw ring.failure(this + " completed without streaming, so it never reached " + percent + "%");
-            }
-        }
-    }
-
-    /**
-     * Runs the simulation until the operation has failed, has been refused, or has ended with data missing.
-     *
-     * @return the reason
-     * @throws AssertionError if the operation completes with all its data, or hangs
-     */
-    public String awaitFailure() {
-        ring.waitFor(this + " to fail", this::isDone, Optional.empty());
-        if (hasSucceeded()) {
-            throw ring.failure(this + " completed, but was expected to fail");
-        }
-        return outcome().orElseThrow().reason();
-    }
-
-    private boolean hasSucceeded() {
-        return outcome instanceof Completed completed && completed.missing().isEmpty();
-    }
-
-    private void requireSuccess() {
-        if (!hasSucceeded()) {
-            var summary = hasCompleted() ? " left data missing: " : isBegun() ? " failed: " : " was refused: ";
-            var error = ring.failure(this + summary + outcome().orElseThrow().reason());
-            thrown = Optional.of(error);
-            throw error;
-        }
-    }
-
-    /**
-     * {@return whether the test has seen the outcome, and did not fail by awaiting it}
-     *
-     * @param testFailure the exception that ended the test, if any
-     */
-    @API(status = API.Status.INTERNAL)
-    public boolean wasHandled(Optional<Throwable> testFailure) {
-        return wasInspected && (testFailure.isEmpty() || !testFailure.equals(thrown));
-    }
-
-    /** {@return the bytes that the operation's stream sessions have received so far} */
-    public long bytesReceived() {
-        return progress.received();
     }
 
     /** {@return the bytes that the operation's stream sessions have sent so far} */
@@ -175,7 +79,8 @@ public final class RingOperation {
         return progress.bytes() - progress.received();
     }
 
-    String describeWait() {
+    /** Describes the step and the open streams that a running operation waits for. */
+    public String describeWait() {
         var open = progress.openSessions();
         return this
                 + (step.isEmpty() ? " waits for its node to accept the request" : " is at step '" + step + "'")
@@ -184,7 +89,7 @@ public final class RingOperation {
 
     /** Returns the other node that this operation has removed or replaced. */
     Optional<NodeId> evicted() {
-        return request.filter(any -> hasCompleted())
+        return request.filter(any -> isCompleted())
                 .flatMap(done -> done.isRunByAnotherNode()
                         ? Optional.of(node)
                         : done.dead().filter(dead -> !dead.equals(node)));
@@ -211,25 +116,21 @@ public final class RingOperation {
     }
 
     /** {@return whether the operation has a request whose kind has the given effect} */
-    @API(status = API.Status.INTERNAL)
     public boolean has(Effect effect) {
         return request.filter(requested -> requested.kind().has(effect)).isPresent();
     }
 
     /** {@return whether the operation can change replica placement, which is true of all but repair, cleanup and flush} */
-    @API(status = API.Status.INTERNAL)
     public boolean movesRanges() {
         return !has(Effect.MAINTENANCE) && !isRestart();
     }
 
     /** {@return whether this is a completed repair of all the node's data} */
-    @API(status = API.Status.INTERNAL)
     public boolean hasRepaired() {
-        return hasCompleted() && isFor(new Repair(node, RepairOptions.ALL));
+        return isCompleted() && isFor(new Repair(node, RepairOptions.ALL));
     }
 
     /** {@return whether the operation's node has the given status once the operation has completed} */
-    @API(status = API.Status.INTERNAL)
     public boolean leadsTo(Status status) {
         return request.map(Request::statuses)
                 .filter(statuses -> !statuses.isEmpty() && statuses.get(statuses.size() - 1) == status)
@@ -282,20 +183,13 @@ public final class RingOperation {
         wasInterrupted = true;
     }
 
-    /** {@return whether the operation has ended successfully} */
+    /** {@return whether the operation has completed, even with data missing} */
     public boolean isCompleted() {
-        wasInspected |= ring.isCalledByTest() && isDone() && !hasCompleted();
-        return hasCompleted();
-    }
-
-    /** Like {@link #isCompleted}, for invariants: their calls do not count as an inspection by the test. */
-    public boolean hasCompleted() {
         return outcome instanceof Completed;
     }
 
     /** {@return the outcome, or empty while the operation is running} */
     public Optional<Outcome> outcome() {
-        wasInspected |= ring.isCalledByTest() && isDone();
         return Optional.ofNullable(outcome);
     }
 
@@ -323,7 +217,6 @@ public final class RingOperation {
     }
 
     /** {@return whether the operation can affect a keyspace, which a change of another keyspace's replication cannot} */
-    @API(status = API.Status.INTERNAL)
     public boolean concerns(String keyspace) {
         return request.filter(any -> any instanceof Alter alter
                         && !alter.keyspace().orElse(keyspace).equals(keyspace))

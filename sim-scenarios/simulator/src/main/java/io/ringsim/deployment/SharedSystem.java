@@ -2,6 +2,7 @@ package io.ringsim.deployment;
 
 import static java.util.Objects.requireNonNull;
 
+import io.ringsim.node.ExposedState;
 import akka.actor.ActorPath;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
@@ -221,8 +222,8 @@ final class SharedSystem implements Deployment, Subsystems {
     }
 
     @Override
-    public void expose(NodeId self, Supplier<Node.State> state) {
-        ring.probes().states.put(self, state);
+    public void expose(NodeId self, ExposedState state) {
+        ring.probes().expose(self, state);
     }
 
     @Override

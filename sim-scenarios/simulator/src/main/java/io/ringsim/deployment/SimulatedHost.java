@@ -1,5 +1,6 @@
 package io.ringsim.deployment;
 
+import io.ringsim.node.ExposedState;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.Behavior;
@@ -77,6 +78,9 @@ public final class SimulatedHost implements HostDisks {
     private final HostSettings.Joining joining;
     private final Randomness random;
 
+    /** The dead node that each node of a new host replaces, which the host must know before that node's request. */
+    private final SortedMap<NodeId, NodeId> replacements;
+
     /** The commands for each node that the process has not spawned yet. */
     private final SortedMap<NodeId, List<Node.Command>> early = new TreeMap<>();
 
@@ -102,13 +106,19 @@ public final class SimulatedHost implements HostDisks {
     private boolean isPaused;
 
     SimulatedHost(
-            RunningRing ring, WholeHosts hosts, String address, List<RingNode> nodes, HostSettings.Joining joining) {
+            RunningRing ring,
+            WholeHosts hosts,
+            String address,
+            List<RingNode> nodes,
+            HostSettings.Joining joining,
+            SortedMap<NodeId, NodeId> replacements) {
         this.ring = ring;
         this.simulation = ring.simulation();
         this.hosts = hosts;
         this.address = address;
         this.nodes = nodes;
         this.joining = joining;
+        this.replacements = replacements;
         this.random = simulation.randomness().fork("host " + address);
         this.wrongDirectories = new WrongDirectories(this, ring, random.fork("directories"));
     }
@@ -127,12 +137,12 @@ public final class SimulatedHost implements HostDisks {
     }
 
     /** Checks the directories of a running host as its next start would, with one of them empty, old or foreign. */
-    public void tryWrongDirectory() {
+    void tryWrongDirectory() {
         live().ifPresent(running -> wrongDirectories.attempt(running.settings));
     }
 
-    /** Returns for each attempt on a wrong directory what the host has failed to reject, or empty if it has rejected it. */
-    public List<Optional<String>> wrongDirectoryStarts() {
+    /** Returns the attempts to start on a wrong directory, oldest first. */
+    public List<WrongDirectories.Start> wrongDirectoryStarts() {
         return wrongDirectories.outcomes();
     }
 
@@ -208,8 +218,9 @@ public final class SimulatedHost implements HostDisks {
         var tokens = new TreeMap<NodeId, List<Token>>();
         var replaced = new TreeMap<NodeId, NodeId>();
         for (var node : nodes) {
-            var dead = join.flatMap(
-                    request -> request.dead().map(other -> other.equals(request.node()) ? node.id() : other));
+            var dead = join.flatMap(request -> request.dead()
+                    .map(other ->
+                            other.equals(request.node()) ? node.id() : replacements.getOrDefault(node.id(), other)));
             dead.ifPresent(other -> replaced.put(node.id(), other));
             tokens.put(node.id(), dead.isPresent() ? List.of() : node.tokens());
         }
@@ -248,7 +259,7 @@ public final class SimulatedHost implements HostDisks {
     }
 
     /** Returns whether the host has received SIGTERM, and its process has not ended yet. */
-    public boolean isShuttingDown() {
+    boolean isShuttingDown() {
         return process.isPresent() && live().isEmpty();
     }
 
@@ -448,8 +459,8 @@ public final class SimulatedHost implements HostDisks {
         }
 
         @Override
-        public void expose(NodeId node, Supplier<Node.State> state) {
-            ring.probes().states.put(node, state);
+        public void expose(NodeId node, ExposedState state) {
+            ring.probes().expose(node, state);
         }
 
         @Override
@@ -485,7 +496,7 @@ public final class SimulatedHost implements HostDisks {
                         .toList();
                 joins.removeAll(answered);
                 answered.forEach(waiting -> waiting.replyTo().tell(outcome));
-                ring.onJoinAttempted(ring.node(node), outcome);
+                ring.operationTracker().onJoinAttempted(ring.node(node), outcome);
             }
         }
 

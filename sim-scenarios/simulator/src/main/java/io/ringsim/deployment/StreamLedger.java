@@ -7,9 +7,6 @@ import io.ringsim.ring.movement.Transfer;
 import io.ringsim.spi.RangeStreamer;
 import io.ringsim.spi.RangeStreamer.SessionEnded;
 import io.ringsim.spi.RangeStreamer.SessionResult;
-import io.ringsim.verdict.CheckResult;
-import io.ringsim.verdict.Violation;
-import io.ringsim.verdict.ViolationKind;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -141,11 +138,8 @@ public final class StreamLedger {
                 .sum();
     }
 
-    /**
-     * Finds the completed sessions whose ends report different byte counts. This includes a session
-     * that only one end reported although the other did not crash.
-     */
-    public CheckResult compareEnds() {
+    /** Returns the reports of each session that did not fail, and that no end of a process has interrupted. */
+    public SortedMap<String, List<Entry>> completedSessions() {
         var ends = new TreeMap<String, List<Entry>>();
         for (var entry : entries) {
             ends.computeIfAbsent(
@@ -156,24 +150,6 @@ public final class StreamLedger {
         ends.values()
                 .removeIf(
                         both -> !both.stream().allMatch(entry -> entry.result().completed()));
-        return CheckResult.of(ends.size(), contradictions(ends));
-    }
-
-    private static List<Violation> contradictions(SortedMap<String, List<Entry>> ends) {
-        var violations = new ArrayList<Violation>();
-        ends.forEach((session, both) -> {
-            long sent =
-                    both.stream().mapToLong(entry -> entry.result().bytesSent()).sum();
-            long received = both.stream()
-                    .mapToLong(entry -> entry.result().bytesReceived())
-                    .sum();
-            if (sent != received) {
-                violations.add(Violation.of(
-                        ViolationKind.STREAM_BYTES_DIFFER,
-                        session + ": " + sent + " bytes sent but " + received + " received",
-                        both.stream().map(Entry::node).toList()));
-            }
-        });
-        return violations;
+        return ends;
     }
 }

@@ -79,11 +79,13 @@ public final class StreamProgress {
         return sessions.computeIfAbsent(event.plan() + " " + peer, any -> new Sessions(peer));
     }
 
-    long received() {
+    /** {@return the part of {@link #bytes} that the operation has received} */
+    public long received() {
         return sessions.values().stream().mapToLong(Sessions::received).sum();
     }
 
-    boolean hasReached(int percent) {
+    /** {@return whether at least this share of the {@link #total} has been transferred} */
+    public boolean hasReached(int percent) {
         return began != null && total() > 0 && 100.0 * bytes() >= (double) percent * total();
     }
 

@@ -9,10 +9,13 @@ import io.ringsim.network.Network;
 import io.ringsim.network.simulated.NetworkTap;
 import io.ringsim.node.Node;
 import io.ringsim.node.Subsystems;
+import io.ringsim.ring.Location;
 import io.ringsim.ring.NodeId;
 import io.ringsim.setup.HostLayout;
+import io.ringsim.setup.RingDesign;
 import io.ringsim.streaming.StreamMessage;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -29,19 +32,16 @@ final class WholeHosts implements Deployment {
     private static final Duration FOUNDING_MAX = Duration.ofMinutes(5);
 
     private final RunningRing ring;
-    private final Optional<HostLayout> layout;
+    private final HostLayout layout;
     private final UnaryOperator<Subsystems> decorator;
     private final HostAddresses addresses;
     private final NetworkTap tap;
     private final SortedMap<NodeId, SimulatedHost> hosts = new TreeMap<>();
 
-    /**
-     * Creates the deployment.
-     *
-     * @param layout the hosts, if the caller starts them; otherwise each node has its own host, and the members found
-     *     the ring before it is used
-     */
-    WholeHosts(RunningRing ring, Optional<HostLayout> layout, UnaryOperator<Subsystems> decorator) {
+    /** The number of hosts, from the first, that are seeds. */
+    private int seeds;
+
+    WholeHosts(RunningRing ring, HostLayout layout, UnaryOperator<Subsystems> decorator) {
         this.ring = ring;
         this.layout = layout;
         this.decorator = decorator;
@@ -62,31 +62,54 @@ final class WholeHosts implements Deployment {
                     member.tokens(),
                     ring.disks().ofMember(member.node()));
         }
-        layout.ifPresentOrElse(given -> given.hosts().forEach(this::add), this::found);
-    }
-
-    private void add(HostLayout.Host host) {
-        var nodes = host.nodes().stream()
-                .map(id -> ring.find(id)
-                        .orElseGet(
-                                () -> ring.enter(id, host.location(), List.of(), ring.emptyDisk(id, host.location()))))
+        var founders = ring.nodes().stream()
+                .filter(node -> planOf(node).nodes().get(0).id().equals(node.id()))
                 .toList();
-        add(nodes, HostSettings.Joining.defaults().withTokens(host.numTokens(), host.allocateFor()));
+        if (layout.isFounding()) {
+            seeds = founders.size();
+            founders.forEach(this::hostOf);
+        } else {
+            seeds = Math.min(founders.size(), RingDesign.SEEDS);
+            var founding = HostSettings.Joining.defaults().asSeed().withInitialHosts(founders.size());
+            founders.forEach(node -> add(planOf(node), founding));
+            found(founders);
+        }
     }
 
-    private SimulatedHost add(List<RingNode> nodes, HostSettings.Joining joining) {
-        var host = new SimulatedHost(ring, this, addresses.add(nodes.get(0).id()), nodes, joining);
+    private HostLayout.Host planOf(RingNode node) {
+        for (var host : layout.hosts()) {
+            if (host.nodes().stream().anyMatch(own -> own.id().equals(node.id()))) {
+                return host;
+            }
+        }
+        var usual = HostSettings.Joining.defaults();
+        var alone = new HostLayout.Node(node.id(), node.tokens(), Optional.empty());
+        return new HostLayout.Host(List.of(alone), node.location(), usual.tokens(), usual.allocateFor());
+    }
+
+    /** Creates a host, and those of its nodes that do not exist yet. */
+    private SimulatedHost add(HostLayout.Host plan, HostSettings.Joining joining) {
+        var nodes = new ArrayList<RingNode>();
+        var replaced = new TreeMap<NodeId, NodeId>();
+        for (var node : plan.nodes()) {
+            node.replaced().ifPresent(dead -> replaced.put(node.id(), dead));
+            nodes.add(ring.find(node.id()).orElseGet(() -> enter(node, plan.location())));
+        }
+        var address = addresses.add(nodes.get(0).id());
+        var host = new SimulatedHost(
+                ring, this, address, nodes, joining.withTokens(plan.numTokens(), plan.allocateFor()), replaced);
         nodes.forEach(node -> hosts.put(node.id(), host));
         return host;
     }
 
-    /** Starts all members as founders, and runs until each accepts clients and is marked up by all others. */
-    private void found() {
-        var founding = HostSettings.Joining.defaults()
-                .asSeed()
-                .withInitialHosts(ring.nodes().size());
-        ring.nodes().forEach(node -> add(List.of(node), founding));
-        ring.nodes().forEach(ring::start);
+    private RingNode enter(HostLayout.Node node, Location location) {
+        var tokens = node.replaced().map(dead -> ring.node(dead).tokens()).orElse(node.tokens());
+        return ring.enter(node.id(), location, tokens, ring.emptyDisk(node.id(), location));
+    }
+
+    /** Starts the hosts of the given nodes, and runs until each member accepts clients and is marked up by all others. */
+    private void found(List<RingNode> founders) {
+        founders.forEach(ring::start);
         while (!ring.nodes().stream().allMatch(RingNode::isUp)) {
             if (ring.now().compareTo(FOUNDING_MAX) > 0) {
                 throw new IllegalStateException("the hosts did not found a ring (seed " + ring.seed() + ")");
@@ -98,19 +121,17 @@ final class WholeHosts implements Deployment {
 
     SimulatedHost hostOf(RingNode node) {
         var known = hosts.get(node.id());
-        return known != null ? known : add(List.of(node), HostSettings.Joining.defaults());
+        return known != null ? known : add(planOf(node), HostSettings.Joining.defaults());
     }
 
-    /** Returns whether a host may start without having been asked to join. A node that a test adds waits for that. */
+    /** Returns whether a host may start without having been asked to join. A new host waits for that. */
     boolean startsUnasked(RingNode node) {
-        return layout.isPresent() || ring.design().ring().isMember(node.id());
+        return ring.design().ring().isMember(node.id());
     }
 
     /** Returns the configuration that the deployment guide recommends for a host, with the settings of the ring. */
     HostConfig config(String address) {
-        int seeds = layout.map(HostLayout::seeds).orElse(ring.design().seeds().size());
-        var config = HostConfigs.of(
-                address, addresses.first(seeds), layout.map(HostLayout::config).orElse(""));
+        var config = HostConfigs.of(address, addresses.first(seeds), layout.config());
         var design = ring.design();
         var settings = config.settings()
                 .with(new HostSettings.RingSettings(
@@ -178,5 +199,50 @@ final class WholeHosts implements Deployment {
     @Override
     public void erase(RingNode node) {
         hostOf(node).erase();
+    }
+
+    @Override
+    public boolean joinsAutomatically() {
+        return true;
+    }
+
+    @Override
+    public boolean drainsOnStop() {
+        return true;
+    }
+
+    @Override
+    public boolean obeysEviction() {
+        return true;
+    }
+
+    @Override
+    public boolean servesCql() {
+        return true;
+    }
+
+    @Override
+    public boolean usesDataChannels() {
+        return true;
+    }
+
+    @Override
+    public Duration reconnectionTime() {
+        return HostConfigs.RECONNECTION_TIME;
+    }
+
+    @Override
+    public boolean isRestartedByAkka(String actor) {
+        return !actor.contains("/user");
+    }
+
+    @Override
+    public boolean isShuttingDown(RingNode node) {
+        return hostOf(node).isShuttingDown();
+    }
+
+    @Override
+    public void tryWrongDirectory(RingNode node) {
+        hostOf(node).tryWrongDirectory();
     }
 }

@@ -15,7 +15,15 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /** Presents a host with a directory that is empty, old or foreign, and records whether the host would start on it. */
-final class WrongDirectories {
+public final class WrongDirectories {
+    /**
+     * A start of a host on a wrong directory.
+     *
+     * @param directory what the host was given, such as {@code an old copy}
+     * @param isOfNode whether it replaced the directory of the node, and not that of the host
+     */
+    public record Start(NodeId node, String directory, boolean isOfNode, boolean isRefused) {}
+
     /** The time without faults in which a host makes a copy of its directories invalid, with a margin. */
     private static final Duration AGING_TIME = Duration.ofSeconds(15);
 
@@ -48,7 +56,7 @@ final class WrongDirectories {
     private final SimulatedHost host;
     private final RunningRing ring;
     private final Randomness random;
-    private final List<Optional<String>> outcomes = new ArrayList<>();
+    private final List<Start> outcomes = new ArrayList<>();
     private Optional<Backup> backup = Optional.empty();
 
     WrongDirectories(SimulatedHost host, RunningRing ring, Randomness random) {
@@ -102,13 +110,11 @@ final class WrongDirectories {
             var choice = random.pick(List.copyOf(wrong.entrySet()));
             boolean isRefused = refusal(settings, new Substituted(host, node, choice.getValue()))
                     .isPresent();
-            outcomes.add(Optional.of("the host of " + copy.node() + " starts with " + choice.getKey()
-                            + " in place of the " + (node.isPresent() ? "node's" : "host's") + " directory")
-                    .filter(any -> !isRefused));
+            outcomes.add(new Start(copy.node(), choice.getKey(), node.isPresent(), isRefused));
         });
     }
 
-    List<Optional<String>> outcomes() {
+    List<Start> outcomes() {
         return List.copyOf(outcomes);
     }
 }

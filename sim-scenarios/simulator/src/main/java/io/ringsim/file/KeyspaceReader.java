@@ -260,7 +260,7 @@ final class KeyspaceReader {
     /** Divides the replicas of a table evenly among the initial members, for each datacenter if the strategy does. */
     private KeyspaceSpec.Table divided(String name, long bytes, KeyspaceSpec.Replication replication, int sstables) {
         var strategy = Replications.strategy(replication);
-        var groups = known.ring().members().stream()
+        var groups = known.ring().nodes().stream()
                 .collect(Collectors.groupingBy(
                         node -> Replications.isPerDatacenter(strategy)
                                 ? node.location().datacenter()

@@ -110,7 +110,7 @@ final class ModelReader {
         if (detector.isPresent() && read.phiConvictThreshold() != model.phiConvictThreshold()) {
             reject(keys, "phi_convict_threshold", detector.get().toString(), "use failure_detector: phi-accrual");
         }
-        if (membership == MembershipKind.AKKA_CLUSTER) {
+        if (membership.usesAkkaDetector()) {
             var cause = "membership akka-cluster, which runs with the configuration of a host";
             var remedy = "use membership: cluster or gossip";
             if (detector.isPresent()) {

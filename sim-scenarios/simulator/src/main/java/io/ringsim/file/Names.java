@@ -39,7 +39,7 @@ enum Names {
     }
 
     static void checkNodes(ScenarioSymbols known) {
-        var rule = known.hasHosts() ? NODE_OF_HOST : NODE;
+        var rule = known.membership().namesDirectories() ? NODE_OF_HOST : NODE;
         known.declarations().forEach((node, place) -> rule.check(node.value(), place, known.problems()));
     }
 }

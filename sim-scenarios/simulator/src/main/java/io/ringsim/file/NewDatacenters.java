@@ -14,9 +14,8 @@ final class NewDatacenters {
     private NewDatacenters() {}
 
     static void declare(Yaml timeline, ScenarioSymbols known) {
-        if (!(timeline instanceof Yaml.Sequence items)
-                || known.ring().hosts().isPresent()
-                || known.ring().nodes().isEmpty()) {
+        if (!(timeline instanceof Yaml.Sequence items) || known.ring().nodes().isEmpty()) {
+
             return;
         }
         var mentions = new LinkedHashMap<String, List<Keys>>();
@@ -69,6 +68,6 @@ final class NewDatacenters {
                 racks.isEmpty() ? List.of(RingReader.DEFAULT_RACK) : racks,
                 all.get(0).numTokens(),
                 List.of()));
-        known.ring(new RingSpec(known.ring().partitioner(), all));
+        known.ring(known.ring().withDatacenters(all));
     }
 }

@@ -4,7 +4,6 @@ import static java.util.Objects.requireNonNull;
 
 import io.ringsim.input.Problems;
 import io.ringsim.input.Source;
-import io.ringsim.ring.NodeId;
 import io.ringsim.scenario.Model;
 import io.ringsim.scenario.ModelOverride;
 import io.ringsim.scenario.ScenarioSymbols;
@@ -14,6 +13,7 @@ import io.ringsim.yaml.MappingSchema;
 import io.ringsim.yaml.Yaml;
 import io.ringsim.yaml.YamlText;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
@@ -89,18 +89,21 @@ final class OverrideReader {
         var yaml = sections.stream()
                 .map(key -> key + ": " + text(entry.value(key).orElseThrow()))
                 .collect(Collectors.joining(", "));
-        return Optional.of(
-                new ModelOverride(targets(entry, selectors.get(0)), entry.has("between"), new Sections(yaml)));
+        var targets = entry.has("between") ? targets(entry, "between") : withWholeHosts(targets(entry, "node"));
+        return Optional.of(new ModelOverride(targets, entry.has("between"), new Sections(yaml)));
     }
 
-    /** The nodes of a host share its hardware, and are all known before the timeline. */
-    private List<String> targets(Keys entry, String key) {
-        if (known.ring().hosts().isPresent() && key.equals("node")) {
-            var nodes = known.targets(entry.value(key).orElseThrow(), key).orElse(List.of());
-            return known.ring().sharingProcess(nodes).stream()
-                    .map(NodeId::value)
-                    .toList();
-        }
+    /** Adds the other nodes of each initial host to the names, because the nodes of a host share its hardware. */
+    private List<String> withWholeHosts(List<String> names) {
+        var named = known.locations().keySet().stream()
+                .filter(node -> names.contains(node.value()))
+                .toList();
+        var all = new LinkedHashSet<>(names);
+        known.processes().sharedWith(named).forEach(node -> all.add(node.value()));
+        return List.copyOf(all);
+    }
+
+    private static List<String> targets(Keys entry, String key) {
         return entry.peek(key).stream()
                 .flatMap(value -> value instanceof Yaml.Sequence list ? list.items().stream() : Stream.of(value))
                 .map(OverrideReader::name)
@@ -124,7 +127,7 @@ final class OverrideReader {
     private void checkTargets(Keys entry) {
         if (entry.has("between")) {
             checkLink(entry);
-        } else if (known.ring().hosts().isEmpty()) {
+        } else {
             known.targets(entry.value("node").orElseThrow(), "node");
         }
     }

@@ -93,9 +93,9 @@ final class RandomStepsReader {
 
     private static Optional<List<String>> mix(
             Keys keys, List<String> kinds, List<String> extras, ScenarioSymbols known) {
-        boolean hasRows = !known.rowTables().isEmpty() || known.hasHosts();
+
         var all = new ArrayList<>(kinds);
-        if (hasRows && extras.contains(StatementGenerator.KIND)) {
+        if (known.storesRows() && extras.contains(StatementGenerator.KIND)) {
             all.add(StatementGenerator.KIND);
         }
         var mix = new LinkedHashSet<String>();
@@ -103,7 +103,7 @@ final class RandomStepsReader {
             Keys.read(value, "mix", text -> extras.contains(text) ? List.of(text) : kinds(text, all), known.problems())
                     .ifPresent(mix::addAll);
         }
-        if (!hasRows && extras.stream().anyMatch(mix::contains)) {
+        if (!known.storesRows() && extras.stream().anyMatch(mix::contains)) {
             keys.error(
                     "mix",
                     "schema changes and snapshots need nodes that store rows",

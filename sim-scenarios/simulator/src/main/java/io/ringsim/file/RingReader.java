@@ -27,6 +27,7 @@ final class RingReader {
     private final boolean isProfileOverridden;
     private int named;
     private int datacentersRead;
+    private int nodesPerHost = 1;
 
     RingReader(ScenarioSymbols known, Profile profile, boolean isProfileOverridden) {
         this.isProfileOverridden = isProfileOverridden;
@@ -42,8 +43,11 @@ final class RingReader {
         return keys.read("partitioner", Partitioner::named).orElse(profile.partitioner());
     }
 
-    RingSpec read(Keys keys) {
+    /** Reads the ring into the symbol table. */
+    void read(Keys keys) {
         Partitioner partitioner = partitioner(keys, profile);
+        var hosting = HostingReader.read(keys, known);
+        nodesPerHost = hosting.nodesPerHost();
         var datacenters = new ArrayList<RingSpec.Datacenter>();
         if (keys.require("datacenters", "use datacenters: { dc1: { nodes: 6 } }")) {
             keys.map("datacenters")
@@ -53,11 +57,14 @@ final class RingReader {
                             .ifPresent(datacenter -> datacenters.add(datacenter(name, datacenter, partitioner)))));
         }
         keys.finish();
-        var ring = new RingSpec(partitioner, datacenters);
+        var ring = new RingSpec(partitioner, datacenters, hosting);
+        known.ring(ring);
         if (ring.nodes().isEmpty() && !known.problems().hasErrors()) {
             keys.error("datacenters", "the ring has no nodes", "use datacenters: { dc1: { nodes: 6 } }");
         }
-        return ring;
+        if (!known.problems().hasErrors()) {
+            HostingReader.checkHostsAreFull(keys, known);
+        }
     }
 
     private RingSpec.Datacenter datacenter(String name, Keys keys, Partitioner partitioner) {
@@ -80,7 +87,7 @@ final class RingReader {
             for (int i = 0; i < count; i++) {
                 var node = new NodeId("n" + ++named);
                 known.addNode(node, value.get().place());
-                var location = new Location(name, racks.get(i % racks.size()));
+                var location = new Location(name, RingSpec.defaultRack(racks, i, nodesPerHost));
                 nodes.add(new RingSpec.Node(node, location, numTokens, List.of()));
             }
             if (keys.has("tokens") && count > 0) {
@@ -136,7 +143,7 @@ final class RingReader {
         if (id.isEmpty() || !known.addNode(id.get(), value.place())) {
             return Optional.empty();
         }
-        String rack = racks.get(position % racks.size());
+        String rack = RingSpec.defaultRack(racks, position, nodesPerHost);
         if (value instanceof Yaml.Scalar scalar && scalar.isNull()) {
             return Optional.of(new RingSpec.Node(id.get(), new Location(datacenter, rack), numTokens, List.of()));
         }

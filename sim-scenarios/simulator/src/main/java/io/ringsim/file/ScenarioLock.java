@@ -29,9 +29,6 @@ public final class ScenarioLock {
 
     private static Scenario of(Scenario written, long seed, IntConsumer progress) {
         Scenario scenario = ScenarioGenerator.of(written, seed);
-        if (scenario.ring().hosts().isPresent()) {
-            return scenario.withSeed(seed); // the section has no place for tokens, which the seed determines
-        }
         ScenarioRing ring = ScenarioRing.of(scenario, seed, progress);
         Map<NodeId, List<Token>> members = ring.design().members().stream()
                 .collect(Collectors.toMap(member -> member.node(), member -> member.tokens()));

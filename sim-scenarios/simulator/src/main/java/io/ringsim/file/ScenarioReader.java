@@ -11,7 +11,6 @@ import io.ringsim.nodetool.ImportedRing;
 import io.ringsim.ring.NodeId;
 import io.ringsim.scenario.CustomInvariant;
 import io.ringsim.scenario.Expectation;
-import io.ringsim.scenario.HostsSpec;
 import io.ringsim.scenario.KeyspaceSpec;
 import io.ringsim.scenario.Limits;
 import io.ringsim.scenario.Model;
@@ -114,6 +113,10 @@ public final class ScenarioReader {
     /** Reads the scenario of a mapping in which all overrides and varied values are in place. */
     static Scenario read(Yaml document, Source source, Path folder, Problems problems) {
         Keys keys = Keys.of(document, "", problems).orElseThrow();
+        if (keys.peek("hosts").isPresent()) {
+            HostingReader.rejectHostsSection(keys, problems);
+            problems.throwIfAny(); // without a ring, each name of a node would be another error
+        }
         List<Profile> profiles = profiles(keys, problems);
         Scenario first = new ScenarioReader(problems, folder).scenario(keys, source, profiles.get(0));
         problems.throwIfAny();
@@ -170,17 +173,8 @@ public final class ScenarioReader {
         long seed = keys.read("seed", ScenarioReader::seed).orElse(Scenario.DEFAULT_SEED);
         Limits limits = LIMITS.get(keys, known);
         MembershipKind membership = keys.read("membership", ScenarioReader::membership)
-                .orElse(
-                        keys.has("hosts")
-                                ? MembershipKind.AKKA_CLUSTER
-                                : RingSettings.of(profile).membership());
+                .orElse(RingSettings.of(profile).membership());
         known.membership(membership);
-        if (keys.has("hosts") && membership != MembershipKind.AKKA_CLUSTER) {
-            keys.error(
-                    "membership",
-                    "hosts always have membership akka-cluster",
-                    "remove membership, or use ring: instead of hosts:");
-        }
         List<String> drawn = DrawnReader.read(keys, problems);
         known.drawn(drawn);
         var rings = new RingReader(known, profile, isOverridden(keys, "profile", source));
@@ -200,9 +194,6 @@ public final class ScenarioReader {
                 .map(map -> new ModelReader(known).read(map, profile, membership, keyspaces))
                 .orElse(Model.defaults(profile));
         known.model(model);
-        if (keys.has("hosts")) {
-            modelKeys.ifPresent(map -> HostsReader.checkTokenAllocation(map, model.plugins(), profile));
-        }
         if (keys.has("workload") || keys.has("workloads")) {
             stopIfIncomplete(
                     keys,
@@ -279,7 +270,7 @@ public final class ScenarioReader {
     }
 
     private Optional<ImportedRing> ring(Keys keys, RingReader rings, Profile profile) {
-        List<String> ways = keys.present(List.of("ring", "import", "hosts"));
+        List<String> ways = keys.present(List.of("ring", "import"));
         if (ways.isEmpty()) {
             keys.require("ring", "use either ring: or import:");
         } else if (ways.size() > 1) {
@@ -294,29 +285,16 @@ public final class ScenarioReader {
             ring.nodes().forEach(node -> known.addNode(node.node(), keys.placeOf("import")));
             known.ring(ImportReader.ring(ring));
         });
-        keys.map("ring").ifPresent(map -> known.ring(rings.read(map)));
-        keys.map("hosts")
-                .flatMap(map -> HostsReader.FORM.readAll(map, known))
-                .map(HostsSpec::ring)
-                .ifPresent(ring -> {
-                    ring.nodes().forEach(node -> known.addNode(node.node(), keys.placeOf("hosts")));
-                    known.ring(ring);
-                });
+        keys.map("ring").ifPresent(rings::read);
         return imported;
     }
 
     private List<KeyspaceSpec> keyspaces(Keys keys, Optional<ImportedRing> imported, Profile profile) {
         Map<NodeId, Long> loads = imported.map(ImportedRing::loads).orElse(new TreeMap<>());
         List<KeyspaceSpec> keyspaces = keys.map("keyspaces")
-                .or(() -> keys.has("hosts")
-                        ? Yaml.read(Source.of("hosts", HostsReader.KEYSPACES), problems)
-                                .flatMap(usual -> Keys.of(usual, "keyspaces", problems))
-                        : Optional.empty())
                 .map(map -> new KeyspaceReader(known, loads).read(map))
                 .orElse(List.of());
-        if (!keys.has("keyspaces") && !keys.has("hosts")) {
-            keys.require("keyspaces", "use keyspaces: with a replication and tables");
-        }
+        keys.require("keyspaces", "use keyspaces: with a replication and tables");
         known.keyspaces(keyspaces, profile);
         return keyspaces;
     }

@@ -67,7 +67,6 @@ public final class ScenarioSchema {
                                                     TimelineReader.OPERATIONS.stream())
                                             .distinct()
                                             .toList()))
-                            .replace("\"HOSTS\"", HostsReader.FORM.schema().json())
                             .replace(
                                     "\"WORKLOAD\"", WorkloadReader.FORM.schema().json())
                             .replace("\"LIMITS\"", ScenarioReader.LIMITS.type().schema())

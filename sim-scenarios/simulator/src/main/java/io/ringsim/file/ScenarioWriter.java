@@ -81,9 +81,7 @@ public final class ScenarioWriter {
         if (!scenario.drawn().isEmpty()) {
             yaml.line(0, "drawn", scenario.drawn().toString());
         }
-        scenario.ring()
-                .hosts()
-                .ifPresentOrElse(hosts -> yaml.block(0, "hosts", HostsReader.FORM.write(hosts)), this::ring);
+        ring();
         keyspaces();
         ModelReader.write(scenario.model(), yaml);
         WorkloadReader.write(scenario.workloads(), yaml);
@@ -102,6 +100,7 @@ public final class ScenarioWriter {
     private void ring() {
         yaml.line(0, "ring", "");
         yaml.line(1, "partitioner", scenario.ring().partitioner().name());
+        HostingReader.changedKeys(scenario.ring().hosting()).forEach((key, value) -> yaml.line(1, key, value));
         yaml.line(1, "datacenters", "");
         int named = 0;
         for (RingSpec.Datacenter datacenter : scenario.ring().datacenters()) {
@@ -126,11 +125,12 @@ public final class ScenarioWriter {
      * Returns whether all nodes of the datacenter have default names, racks and tokens, so that a node count describes
      * them fully.
      */
-    private static boolean isPlain(RingSpec.Datacenter datacenter, int named) {
+    private boolean isPlain(RingSpec.Datacenter datacenter, int named) {
         List<RingSpec.Node> nodes = datacenter.nodes();
         for (int i = 0; i < nodes.size(); i++) {
             RingSpec.Node node = nodes.get(i);
-            String rack = datacenter.racks().get(i % datacenter.racks().size());
+            String rack = RingSpec.defaultRack(
+                    datacenter.racks(), i, scenario.ring().hosting().nodesPerHost());
             if (!node.node().value().equals("n" + (named + i + 1))
                     || !node.location().rack().equals(rack)
                     || node.numTokens() != datacenter.numTokens()

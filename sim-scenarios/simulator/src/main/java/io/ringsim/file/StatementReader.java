@@ -52,7 +52,7 @@ final class StatementReader {
         if (!kind.changesTable() && step.has("retry")) {
             step.error("retry", "a " + kind.word() + " step cannot be retried", "remove retry");
         }
-        if (known.rowTables().isEmpty() && !known.hasHosts()) {
+        if (!known.storesRows()) {
             step.error(
                     "do",
                     "CQL needs nodes that store rows",

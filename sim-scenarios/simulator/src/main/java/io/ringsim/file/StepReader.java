@@ -8,7 +8,6 @@ import io.ringsim.scenario.ScenarioSymbols;
 import io.ringsim.scenario.Step;
 import io.ringsim.workload.Workload;
 import io.ringsim.yaml.Keys;
-import io.ringsim.yaml.Overrides;
 import io.ringsim.yaml.Yaml;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,15 +21,13 @@ public final class StepReader {
      * Returns the actions of a step: one for each node if the step targets a group.
      *
      * @param keys the keys of the step without {@code at}, in YAML flow style without braces
-     * @param overrides values that replace those of the keys, such as {@code for=10s}
      * @param nodes the nodes that exist now
      * @throws IllegalArgumentException if the step is invalid
      */
     public static List<Step.Action> read(
-            String keys, List<String> overrides, Scenario scenario, List<RingSpec.Node> nodes) {
+            String keys,  Scenario scenario, List<RingSpec.Node> nodes) {
         var problems = new Problems();
-        var step = Yaml.read(Source.of("step", "{ at: 0s, " + keys + " }"), problems)
-                .map(root -> Overrides.apply(root, overrides, problems));
+        var step = Yaml.read(Source.of("step", "{ at: 0s, " + keys + " }"), problems);
         requireValid(keys, problems);
         var known = new ScenarioSymbols(problems);
         known.ring(withNodes(scenario.ring(), nodes));
@@ -72,7 +69,7 @@ public final class StepReader {
                     .toList();
             datacenters.add(new RingSpec.Datacenter(dc.name(), dc.racks(), dc.numTokens(), own));
         }
-        return new RingSpec(ring.partitioner(), datacenters, ring.hosts());
+        return ring.withDatacenters(datacenters);
     }
 
     /** A warning counts as an error, because it means that the step can have no effect. */

@@ -109,7 +109,7 @@ final class StepSequence {
             rejectIdleKeys(item, actions.get());
         }
         var timing = hasOptions && !item.has("repeat") ? item.without(List.of("every", "gap")) : item;
-        var every = timing.read("every", HostsReader::positive);
+        var every = timing.read("every", StepSequence::positive);
         var next =
                 new Step.After(Step.PREVIOUS, timing.read("gap", Units::time).orElse(Duration.ZERO), Optional.empty());
         long count = repeat * batches.stream().mapToLong(List::size).sum();
@@ -182,6 +182,14 @@ final class StepSequence {
                     "the step has no consecutive actions to leave a gap between",
                     "use gap with rolling-restart, or with repeat in place of every");
         }
+    }
+
+    private static Duration positive(String text) {
+        var time = Units.time(text);
+        if (time.toMillis() == 0) {
+            throw new MalformedText(text + " is too short", "use at least 1ms");
+        }
+        return time;
     }
 
     private String unique(String label) {

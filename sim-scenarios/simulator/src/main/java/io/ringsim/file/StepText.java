@@ -10,7 +10,6 @@ import io.ringsim.scenario.Statement;
 import io.ringsim.scenario.Step;
 import io.ringsim.scenario.fault.Faults;
 import io.ringsim.yaml.InlineYaml;
-import java.time.Duration;
 
 /** Formats a step as an item of {@code timeline:}, in YAML flow style. */
 public final class StepText {
@@ -56,11 +55,5 @@ public final class StepText {
             yaml.put("if_present", "true");
         }
         return yaml.toString();
-    }
-
-    /** Returns the keys of an action, as {@link StepReader} reads them. */
-    public String keysOf(Step.Action action) {
-        var text = of(new Step(new Step.At(Duration.ZERO), action));
-        return text.substring(text.indexOf(',') + 1, text.lastIndexOf('}')).strip();
     }
 }

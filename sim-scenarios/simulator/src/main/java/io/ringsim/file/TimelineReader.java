@@ -16,6 +16,7 @@ import io.ringsim.scenario.ClientStep;
 import io.ringsim.scenario.Condition;
 import io.ringsim.scenario.Fault;
 import io.ringsim.scenario.OperatorAction;
+import io.ringsim.scenario.Processes;
 import io.ringsim.scenario.RingSpec;
 import io.ringsim.scenario.ScenarioSymbols;
 import io.ringsim.scenario.SettingChange;
@@ -23,7 +24,6 @@ import io.ringsim.scenario.Statement;
 import io.ringsim.scenario.Step;
 import io.ringsim.scenario.condition.Conditions;
 import io.ringsim.scenario.fault.Faults;
-import io.ringsim.scenario.fault.OldSpellings;
 import io.ringsim.scenario.fault.Start;
 import io.ringsim.setup.MembershipKind;
 import io.ringsim.workload.Workload;
@@ -31,6 +31,7 @@ import io.ringsim.yaml.Keys;
 import io.ringsim.yaml.Yaml;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -74,11 +75,11 @@ final class TimelineReader {
 
     List<Step> read(List<Yaml> items) {
         var keys = new ArrayList<Keys>();
-        items.forEach(item -> Keys.of(OldSpellings.translate(item, known.problems()), "timeline", known.problems())
+        items.forEach(item -> Keys.of(item, "timeline", known.problems())
                 .map(StepNames::normalized)
                 .ifPresent(keys::add));
         var joining = new LinkedHashMap<Keys, List<List<Step.Action>>>();
-        for (Keys step : known.ring().hosts().isEmpty() ? keys : List.<Keys>of()) {
+        for (Keys step : keys) {
             if (is(step, "do", "bootstrap")) {
                 joining.put(
                         step, batches(NodeCount.joiners(step, known).stream().map(this::bootstrap)));
@@ -122,11 +123,17 @@ final class TimelineReader {
         return steps;
     }
 
-    /** Returns one batch for each valid action. */
-    private static List<List<Step.Action>> batches(Stream<Optional<? extends OperatorAction>> joins) {
-        return joins.flatMap(Optional::stream)
-                .map(join -> List.<Step.Action>of(join))
-                .toList();
+    /** Returns the valid actions, in one batch for each process. */
+    private List<List<Step.Action>> batches(Stream<Optional<? extends OperatorAction>> joins) {
+        List<OperatorAction> valid =
+                joins.<OperatorAction>flatMap(Optional::stream).toList();
+        var processes = known.processes();
+        var batches = new LinkedHashMap<List<NodeId>, List<Step.Action>>();
+        for (var join : valid) {
+            batches.computeIfAbsent(processes.sharedWith(join.node()), any -> new ArrayList<>())
+                    .add(join);
+        }
+        return List.copyOf(batches.values());
     }
 
     /** Reads the action of a step once for each node that the step targets. */
@@ -152,22 +159,22 @@ final class TimelineReader {
         var step = written.peek("node").isPresent()
                 ? written.without(List.of("if_present"))
                 : isRolling || isCounted ? written.with("node", "all") : written;
-        var key = is(step, "do", "replace") && known.ring().hosts().isPresent() ? "dead" : "node";
+        var key = "node";
         var target = step.peek(key);
         var names = target.stream()
                 .flatMap(value -> value instanceof Yaml.Sequence list ? list.items().stream() : Stream.of(value))
                 .map(value -> value instanceof Yaml.Scalar name ? name.text() : "")
                 .toList();
         boolean hasGroup = names.stream().anyMatch(known::isGroup);
-        if (isCounted && (!hasGroup || known.ring().hosts().isPresent())) {
+        if (isCounted && !hasGroup) {
             step.error(
                     NodeCount.KEY,
                     "count applies only to a datacenter, a rack or all nodes of a ring",
-                    "remove count, and name the nodes or hosts");
+                    "remove count, and name the nodes");
             return Optional.empty();
         }
-        // A group of a ring may include nodes that have not joined yet. A host that a step names is meant as it is.
-        boolean skipsAbsent = ifPresent || (hasGroup && (known.ring().hosts().isEmpty() || names.contains("all")));
+        boolean skipsAbsent = ifPresent || hasGroup; // a group may include nodes that have not joined yet
+        var processes = known.processes();
         var scope = Faults.scopeOf(
                 Stream.of("fault", "do")
                                         .flatMap(verb -> step.peek(verb).stream())
@@ -181,9 +188,7 @@ final class TimelineReader {
                 ? known
                         .targets(target.orElseThrow(), key)
                         .map(nodes -> isCounted ? NodeCount.take(step, nodes, earlier.entries(), known) : nodes)
-                        .map(nodes -> scope == Faults.Scope.NODE
-                                ? nodes
-                                : known.ring().onePerProcess(nodes))
+                        .map(nodes -> scope == Faults.Scope.NODE ? nodes : processes.firstNodes(nodes))
                         .orElse(List.of())
                         .stream()
                         .map(node -> step.with(key, node.value()))
@@ -201,7 +206,7 @@ final class TimelineReader {
             Object batch = action.get() instanceof OperatorAction operation && !is(step, "do", "restart")
                     ? byRack
                             ? locations.get(operation.node())
-                            : isRolling ? known.ring().sharingProcess(operation.node()) : operation.node()
+                            : isRolling ? processes.sharedWith(operation.node()) : operation.node()
                     : "together";
             batches.computeIfAbsent(batch, any -> new ArrayList<>()).add(action.get());
         }
@@ -244,7 +249,7 @@ final class TimelineReader {
             return Optional.empty();
         }
         Optional<NodeId> node = step.read("node", NodeId::new);
-        Optional<Location> location = location(step);
+        Optional<Location> location = location(step, node);
         if (node.isEmpty()) {
             return Optional.empty();
         }
@@ -299,30 +304,6 @@ final class TimelineReader {
         return Optional.of(new OperatorAction.Replace(node.get(), dead.get(), place.get()));
     }
 
-    /** Reads the bootstrap or replacement of a node of {@code hosts:}, which has its name, rack and number of tokens. */
-    private Optional<OperatorAction> joinOfHost(Keys step) {
-        boolean replaces = is(step, "do", "replace");
-        var key = replaces ? "dead" : "node";
-        var node = step.require(key, "use " + key + ": host4")
-                ? step.value(key).flatMap(value -> known.node(value, key))
-                : Optional.<NodeId>empty();
-        if (replaces
-                && step.text("node")
-                        .filter(name -> !node.map(NodeId::value).equals(Optional.of(name)))
-                        .isPresent()) {
-            step.error("node", "a host of hosts: replaces only itself", "remove node");
-        }
-        if (!replaces && known.ring().members().stream().anyMatch(seed -> node.equals(Optional.of(seed.node())))) {
-            step.error("node", node.orElseThrow() + " is on a seed, which founds the ring", "use do: start");
-        }
-        return known.ring().nodes().stream()
-                .filter(any -> node.equals(Optional.of(any.node())))
-                .findFirst()
-                .map(own -> replaces
-                        ? new OperatorAction.Replace(own.node(), own.node(), own.location())
-                        : new OperatorAction.Bootstrap(own.node(), own.location(), own.numTokens(), List.of(), true));
-    }
-
     private int defaultTokens(Location location) {
         return known.ring().datacenters().stream()
                 .filter(datacenter -> datacenter.name().equals(location.datacenter()))
@@ -333,9 +314,9 @@ final class TimelineReader {
 
     /**
      * Returns the datacenter and rack of a joining node. The datacenter may be omitted if only one has nodes, and the
-     * rack defaults to the rack with the fewest nodes.
+     * rack defaults to that of the node's host, or for a new host to the rack with the fewest nodes.
      */
-    private Optional<Location> location(Keys step) {
+    private Optional<Location> location(Keys step, Optional<NodeId> node) {
         Optional<String> dc = step.text("dc");
         List<RingSpec.Datacenter> datacenters = known.ring().datacenters().stream()
                 .filter(any -> dc.isPresent() || !any.nodes().isEmpty())
@@ -369,9 +350,26 @@ final class TimelineReader {
         }
         var location = new Location(
                 datacenter.get().name(),
-                rack.orElseGet(() -> emptiest(datacenter.get().name(), racks)));
+                rack.or(() -> node.flatMap(id -> rackOfHost(id, datacenter.get().name())))
+                        .orElseGet(() -> emptiest(datacenter.get().name(), racks)));
         rackSizes.merge(location.toString(), 1, Integer::sum);
         return Optional.of(location);
+    }
+
+    /** Returns the rack of a node declared earlier in the datacenter whose name belongs to the same host. */
+    private Optional<String> rackOfHost(NodeId node, String datacenter) {
+        int nodesPerHost = known.ring().hosting().nodesPerHost();
+        if (nodesPerHost == 1) {
+            return Optional.empty();
+        }
+        var host = Processes.firstOnHost(node, nodesPerHost);
+        for (var other : known.locations().entrySet()) {
+            if (other.getValue().datacenter().equals(datacenter)
+                    && Processes.firstOnHost(other.getKey(), nodesPerHost).equals(host)) {
+                return Optional.of(other.getValue().rack());
+            }
+        }
+        return Optional.empty();
     }
 
     private String emptiest(String datacenter, List<String> racks) {
@@ -414,16 +412,18 @@ final class TimelineReader {
             }
             return Faults.read(name, step, known);
         }
-        return known.ring().hosts().isPresent() && (is(step, "do", "bootstrap") || is(step, "do", "replace"))
-                ? joinOfHost(step)
-                : operation(step);
+        return operation(step);
     }
 
     private Optional<? extends Fault> fault(Keys step) {
         Optional<String> name = step.text("fault");
         var operation = name.flatMap(StepNames::operationFor);
         if (name.isPresent() && operation.isPresent()) {
-            step.error("fault", "fault '" + name.get() + "' is not known", "use do: " + operation.get());
+            step.error(
+                    "fault",
+                    "fault '" + name.get() + "' is not known",
+                    "use do: " + operation.get()
+                            + (operation.get().equals("restart") ? ", or do: start for a node that is down" : ""));
             step.forEach((key, value) -> {});
             return Optional.empty();
         }
@@ -454,7 +454,7 @@ final class TimelineReader {
     private Optional<OperatorAction> resume(Keys step) {
         var key = "reset_bootstrap_progress";
         var reset = step.bool(key);
-        if (reset.isPresent() && known.hasHosts()) {
+        if (reset.isPresent() && !known.membership().keepsJoinProgress()) {
             step.error(key, "a host discards the progress of a join at every start", "remove " + key);
         } else if (reset.isPresent() && !known.model().tuning().operations().resumable()) {
             step.error(key, "this profile saves no progress of a join", "use profile 3.11 or later, or remove " + key);
@@ -509,11 +509,10 @@ final class TimelineReader {
      * keyspace.
      */
     void check(List<Step> timeline, List<Workload> workloads) {
+        checkNewHosts();
         for (var item : entries.entrySet()) {
             Step step = item.getValue().get(0);
-            problem(step, timeline)
-                    .filter(any -> !(step.action() instanceof Start
-                            && known.ring().hosts().isPresent()))
+            (startsFounder(step) ? Optional.<String>empty() : problem(step, timeline))
                     .ifPresent(problem -> Keys.error(
                             known.problems(),
                             item.getKey(),
@@ -531,6 +530,50 @@ final class TimelineReader {
         }
     }
 
+    private boolean startsFounder(Step step) {
+        return step.action() instanceof Start start
+                && known.ring().hosting().isFounding()
+                && known.isMember(start.node());
+    }
+
+    /** Reports the nodes that share a new host but do not join with it. A host starts once, with one configuration. */
+    private void checkNewHosts() {
+        var processes = known.processes();
+        var latestJoins = new HashMap<List<NodeId>, Step>();
+        Step previous = null;
+        for (var entry : entries.entrySet()) {
+            for (var step : entry.getValue()) {
+                if (addsNode(step)) {
+                    var host = processes.sharedWith(step.node().orElseThrow());
+                    var mate = latestJoins.put(host, step);
+                    if (mate != null && !joinTogether(mate, step, mate.equals(previous))) {
+                        var problem = "the nodes " + host + " share a host, so they must join together and alike";
+                        var remedy = "add them in one bootstrap step with count: " + host.size()
+                                + ", or use with: previous; or give this node a higher number";
+                        known.problems().error(entry.getKey(), problem, remedy);
+                    }
+                }
+                previous = step;
+            }
+        }
+    }
+
+    private static boolean addsNode(Step step) {
+        return step.action() instanceof OperatorAction.Bootstrap
+                || (step.action() instanceof OperatorAction.Replace replace && !replace.isSameNode());
+    }
+
+    private static boolean joinTogether(Step first, Step second, boolean areAdjacent) {
+        boolean startTogether = second.start() instanceof Step.Relative relative
+                ? areAdjacent && relative.equals(new Step.With(Step.PREVIOUS, Duration.ZERO, Optional.empty()))
+                : second.start().equals(first.start());
+        if (first.action() instanceof OperatorAction.Bootstrap one
+                && second.action() instanceof OperatorAction.Bootstrap other) {
+            return startTogether && one.numTokens() == other.numTokens() && one.streams() == other.streams();
+        }
+        return startTogether && first.action().name().equals(second.action().name());
+    }
+
     /**
      * Reports the faults that can have no effect under the membership. A message of another model of membership is only
      * a warning, because the lock file of a scenario with several profiles has one profile and all steps.
@@ -543,7 +586,7 @@ final class TimelineReader {
                 fault.unmetNeed(membership).ifPresent(need -> {
                     var problem =
                             fault.name() + " can have no effect with membership " + membership + ": " + need.reason();
-                    if (known.hasHosts() || need.memberships().contains(MembershipKind.AKKA_CLUSTER)) {
+                    if (!need.dependsOnProfile(membership)) {
                         known.problems().error(place, problem, need.remedy());
                     } else if (isOnlyProfile) {
                         known.problems().warning(place, problem, need.remedy());

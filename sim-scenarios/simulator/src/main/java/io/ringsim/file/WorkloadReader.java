@@ -237,11 +237,8 @@ final class WorkloadReader {
     }
 
     private static Workload withTransport(Workload workload, Transport transport, Keys keys, ScenarioSymbols known) {
-        if (transport == Transport.CQL && !known.hasHosts()) {
-            keys.error(
-                    "transport",
-                    "only whole hosts have CQL servers",
-                    "use membership: akka-cluster, or transport: direct");
+        if (transport == Transport.CQL) {
+            known.requireWholeHosts(keys, "transport", "only whole hosts have CQL servers", "transport: direct");
         }
         try {
             return workload.over(transport);

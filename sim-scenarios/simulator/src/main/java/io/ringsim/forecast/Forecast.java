@@ -267,7 +267,7 @@ public record Forecast(
                             old.nodes()));
         }
         long days = duration().high().plus(cleanupTime()).multipliedBy(2).toDays();
-        return planned.withRing(new RingSpec(planned.ring().partitioner(), List.copyOf(datacenters.values())))
+        return planned.withRing(planned.ring().withDatacenters(List.copyOf(datacenters.values())))
                 .withLimits(new Limits(
                         planned.limits().virtual().plusDays(days),
                         planned.limits().events()));

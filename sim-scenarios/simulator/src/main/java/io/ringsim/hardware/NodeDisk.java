@@ -8,8 +8,6 @@ import io.ringsim.ring.NodeId;
 import io.ringsim.spi.LocalStore;
 import io.ringsim.spi.NodeRecord;
 import io.ringsim.spi.StartupLog;
-import io.ringsim.storage.Coverage;
-import io.ringsim.verdict.DataLocation;
 import java.time.Duration;
 import java.util.Optional;
 import org.apiguardian.api.API;
@@ -54,26 +52,8 @@ public interface NodeDisk {
      */
     Optional<Partition> read(TableId table, Key key);
 
-    /**
-     * Checks that the disk has all initial data of the given ranges. A table that is known to be corrupt passes.
-     *
-     * @param owned the ranges that the node replicates
-     * @return a description of the missing data, or empty if none is missing
-     */
-    Optional<DataLocation.Finding> missingData(TableId table, Coverage owned);
-
-    /**
-     * Checks that the disk has no data outside the given ranges.
-     *
-     * @param owned the ranges that the node replicates
-     * @return a description of the extra data, or empty if there is none
-     */
-    Optional<DataLocation.Finding> foreignData(TableId table, Coverage owned);
-
-    /** {@return a partition that an index of the table does not list under one of its values} */
-    default Optional<DataLocation.Finding> unindexedData(TableId table) {
-        return Optional.empty();
-    }
+    /** {@return the part of the disk that holds the size-only tables} */
+    SizedNodeDisk sized();
 
     /** {@return a description of the first file found corrupt on reading, or empty if there is none} */
     Optional<String> damage();

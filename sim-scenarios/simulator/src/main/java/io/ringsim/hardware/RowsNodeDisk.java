@@ -2,11 +2,9 @@ package io.ringsim.hardware;
 
 import akka.actor.typed.Behavior;
 import io.ringsim.cql.system.DescribeExecution;
-import io.ringsim.data.Candidates;
 import io.ringsim.data.Key;
 import io.ringsim.data.Partition;
 import io.ringsim.data.PartitionQuery;
-import io.ringsim.data.RangeQuery;
 import io.ringsim.data.Slice;
 import io.ringsim.data.TableId;
 import io.ringsim.data.TableMetadata;
@@ -37,19 +35,13 @@ import io.ringsim.storage.sstable.SSTableReader;
 import io.ringsim.storage.sstable.SSTableWriter;
 import io.ringsim.storage.table.RangeScan;
 import io.ringsim.storage.table.TableStore;
-import io.ringsim.verdict.DataLocation;
-import io.ringsim.workload.Clients;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
-import java.util.SortedSet;
-import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.function.Consumer;
-import java.util.function.LongConsumer;
 import java.util.function.LongUnaryOperator;
 
 /**
@@ -80,6 +72,11 @@ public final class RowsNodeDisk implements NodeDisk {
         }
     }
 
+    /** A search in the store of a table, which must not change the store. */
+    public interface TableReader<T> {
+        Optional<T> read(TableStore store) throws IOException;
+    }
+
     /** An operation on an open storage engine. */
     private interface EngineAction<T> {
         T at(StorageEngine engine) throws IOException;
@@ -105,6 +102,7 @@ public final class RowsNodeDisk implements NodeDisk {
         sized.disk().shareWith(() -> disk.usedBytes());
     }
 
+    @Override
     public SizedNodeDisk sized() {
         return sized;
     }
@@ -168,7 +166,8 @@ public final class RowsNodeDisk implements NodeDisk {
         return shared.hasSizedTables() ? sized.storeWith(rows, this::hasRows) : rows;
     }
 
-    private boolean hasRows(TableId table) {
+    /** Returns whether a table stores real rows. */
+    public boolean hasRows(TableId table) {
         return !shared.sizedTables().contains(table);
     }
 
@@ -255,80 +254,14 @@ public final class RowsNodeDisk implements NodeDisk {
         });
     }
 
-    @Override
-    public Optional<DataLocation.Finding> missingData(TableId table, Coverage owned) {
-        var rows = shared.tables().get(table);
-        return rows == null ? sized.missingData(table, owned) : ofServed(table, engine -> missing(engine, rows, owned));
+    /** Returns the rows with which a table started, or empty if the table is size-only or was created later. */
+    public Optional<TableRows> initialRows(TableId table) {
+        return Optional.ofNullable(shared.tables().get(table));
     }
 
-    private static Optional<DataLocation.Finding> missing(StorageEngine engine, TableRows rows, Coverage owned)
-            throws IOException {
-        var table = rows.table().id();
-        var keys = rows.keysIn(owned);
-        var missing = new ArrayList<Key>();
-        for (var key : keys) {
-            if (!rows.isIn(engine.table(table).read(PartitionQuery.all(table, key), Tracing.NONE), key)) {
-                missing.add(key);
-            }
-        }
-        return missing.isEmpty()
-                ? Optional.empty()
-                : Optional.of(DataLocation.Finding.of(
-                        "lacks " + missing.size() + " of its " + keys.size() + " rows of " + table
-                                + ", starting with key " + Clients.name(missing.get(0)),
-                        missing.get(0)));
-    }
-
-    @Override
-    public Optional<DataLocation.Finding> foreignData(TableId table, Coverage owned) {
-        if (!hasRows(table)) {
-            return sized.foreignData(table, owned);
-        }
-        var first = new ArrayList<Key>();
-        scan(table, partition -> {
-            if (first.isEmpty() && !owned.contains(partition.key().token())) {
-                first.add(partition.key());
-            }
-        });
-        return first.stream()
-                .findFirst()
-                .map(key -> DataLocation.Finding.of(
-                        "has a row with key " + Clients.name(key) + " in " + table
-                                + ", but is not a replica of that key",
-                        key));
-    }
-
-    @Override
-    public Optional<DataLocation.Finding> unindexedData(TableId table) {
-        var partitions = new ArrayList<Partition>();
-        scan(table, partitions::add);
-        return ofServed(table, engine -> unindexed(engine.table(table), partitions));
-    }
-
-    private Optional<DataLocation.Finding> unindexed(TableStore store, List<Partition> partitions) throws IOException {
-        var all = RangeQuery.all(store.table().id(), shared.partitioner(), Integer.MAX_VALUE);
-        for (var index : store.table().indexed()) {
-            var unlisted = new TreeMap<Long, SortedSet<Key>>();
-            for (var partition : partitions) {
-                LongConsumer add = term ->
-                        unlisted.computeIfAbsent(term, any -> new TreeSet<>()).add(partition.key());
-                index.termsOf(partition.key(), partition.staticRow(), add);
-                partition.rows().forEach(row -> index.termsOf(partition.key(), row, add));
-            }
-            for (var term : unlisted.entrySet()) {
-                var keys = term.getValue();
-                store.read(all.among(new Candidates.Indexed(index, term.getKey())), Tracing.NONE)
-                        .partitions()
-                        .forEach(listed -> keys.remove(listed.key()));
-                if (!keys.isEmpty()) {
-                    return Optional.of(DataLocation.Finding.of(
-                            "has a value of " + index.column().toUtf8() + " in key " + Clients.name(keys.first())
-                                    + ", which its index " + index.name() + " does not list",
-                            keys.first()));
-                }
-            }
-        }
-        return Optional.empty();
+    /** Reads from a table's store. Returns empty if the table is missing, quarantined or turns out to be corrupt. */
+    public <T> Optional<T> readTable(TableId table, TableReader<T> reader) {
+        return ofServed(table, engine -> reader.read(engine.table(table)));
     }
 
     public DiskFaultHistory faultHistory() {

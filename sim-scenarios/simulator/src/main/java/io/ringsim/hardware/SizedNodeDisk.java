@@ -17,8 +17,6 @@ import io.ringsim.storage.sized.MixedStorage;
 import io.ringsim.storage.sized.SizedDisk;
 import io.ringsim.storage.sized.SizedStorage;
 import io.ringsim.storage.sized.StorageSettings;
-import io.ringsim.verdict.DataLocation;
-import java.math.BigInteger;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Optional;
@@ -93,33 +91,12 @@ public final class SizedNodeDisk implements NodeDisk {
     }
 
     @Override
-    public Optional<DataLocation.Finding> missingData(TableId table, Coverage owned) {
-        return holds(table, owned)
-                ? Optional.empty()
-                : Optional.of(DataLocation.Finding.of("lacks data of " + table, owned, held(table)));
+    public SizedNodeDisk sized() {
+        return this;
     }
 
-    @Override
-    public Optional<DataLocation.Finding> foreignData(TableId table, Coverage owned) {
-        var held = held(table);
-        return held.intersect(owned).equals(held)
-                ? Optional.empty()
-                : Optional.of(
-                        DataLocation.Finding.of("has data of " + table + " that it does not replicate", held, owned));
-    }
-
-    /**
-     * Returns whether the disk covers the owned ranges. A range too narrow to hold one byte, such as from token 0 to
-     * 100, is not streamed and does not count as missing.
-     */
-    private boolean holds(TableId table, Coverage owned) {
-        var held = held(table).intersect(owned);
-        var lacking = owned.width().subtract(held.width());
-        return held.equals(owned)
-                || lacking.multiply(BigInteger.valueOf(bytes())).compareTo(held.width()) < 0;
-    }
-
-    private Coverage held(TableId table) {
+    /** Returns the ranges that the SSTables of a table cover. */
+    public Coverage held(TableId table) {
         var held = new ArrayList<TokenRange>();
         disk.store()
                 .table(table)

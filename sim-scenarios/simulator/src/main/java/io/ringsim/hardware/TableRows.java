@@ -53,7 +53,7 @@ public final class TableRows {
     }
 
     /** Returns the keys in the given ranges, in token order. */
-    List<Key> keysIn(Coverage coverage) {
+    public List<Key> keysIn(Coverage coverage) {
         return keys.stream().filter(key -> coverage.contains(key.token())).toList();
     }
 
@@ -63,7 +63,7 @@ public final class TableRows {
     }
 
     /** Returns whether the partition contains exactly the key's initial row, and that row is live. */
-    boolean isIn(Partition found, Key key) {
+    public boolean isIn(Partition found, Key key) {
         return found.rows().size() == 1
                 && found.rows().get(0).isLive(0)
                 && found.rows()

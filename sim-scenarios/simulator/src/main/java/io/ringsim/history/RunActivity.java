@@ -24,8 +24,8 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Reduces {@link RunEvent}s to operations, stream sessions and faults, for the verdict, the player and the page of a
- * host. It can be queried at any time. Not thread-safe.
+ * Reduces {@link RunEvent}s to operations and stream sessions, for the verdict and the player. The player also gets the
+ * faults of a stored run from it; a live run has its {@link FaultHistory}. It can be queried at any time. Not thread-safe.
  */
 public final class RunActivity {
     /**

@@ -47,6 +47,7 @@ public final class RunLog implements RingObserver {
     /** A requested operation and its name in the scenario file. */
     public record RequestedOperation(String word, RingOperation operation) {}
 
+    private final RunListener listener;
     private final Consumer<RunEvent> events;
     private final RunningRing ring;
     private final SortedMap<NodeId, List<Observations.ModeSince>> modes = new TreeMap<>();
@@ -62,7 +63,7 @@ public final class RunLog implements RingObserver {
     private final RunActivity activity = new RunActivity();
     private final List<NodeId> movers = new ArrayList<>();
     private final List<Step> leftOut = new ArrayList<>();
-    private final List<RunResult.FaultRun> exits = new ArrayList<>();
+    private final FaultHistory faults;
     private boolean hasChanges;
 
     public RunLog(RunListener listener, RunningRing ring) {
@@ -70,7 +71,9 @@ public final class RunLog implements RingObserver {
             activity.onEvent(event);
             listener.onEvent(event);
         };
+        this.listener = listener;
         this.ring = ring;
+        this.faults = new FaultHistory(ring::now);
         this.sessions = new SessionLog(events, ring::now);
         this.gossip = new GossipLog(events, ring::nodes);
         this.load = new LoadLog(events, ring);
@@ -139,17 +142,16 @@ public final class RunLog implements RingObserver {
     /** Only hosts end by themselves without a storage fault: when they must rejoin the cluster. */
     @Override
     public void onProcessExit(Duration now, RingNode node, String reason) {
-        if (node.host().isPresent()) {
-            var nodes = node.sharingProcess().stream().map(RingNode::id).toList();
+        if (ring.deployment().obeysEviction()) {
             events.accept(new RunEvent.HostChanged(now, "the host of " + node, reason));
-            exits.add(new RunResult.FaultRun(
-                    "exit", reason, now, now, FaultTarget.of(nodes), Impact.STOPPED, Fault.Injection.INSTANT));
         }
     }
 
-    /** Returns the times at which hosts have ended by themselves, as if each were a fault. */
-    public List<RunResult.FaultRun> exits() {
-        return List.copyOf(exits);
+    @Override
+    public void onProcessChanged(Duration now, RingNode node) {
+        if (!node.isRunning() || !node.isPaused()) {
+            faults.notPaused(node.id());
+        }
     }
 
     public void statementEnded(RunEvent.StatementEnded statement) {
@@ -250,16 +252,14 @@ public final class RunLog implements RingObserver {
     }
 
     public void faultBegan(RunEvent.FaultStarted start) {
-        events.accept(start);
+        listener.onEvent(start);
     }
 
-    /** Records the end of a fault. The listener receives no event for a fault that took no time. */
+    /** Logs the end of a fault. The listener receives no event for a fault that took no time. */
     public void faultEnded(Duration now, RunEvent.FaultStarted start) {
-        var end = new RunEvent.FaultEnded(now, start.fault(), start.detail(), start.whom(), Optional.of(start.at()));
-        if (now.equals(start.at())) {
-            activity.onEvent(end);
-        } else {
-            events.accept(end);
+        if (!now.equals(start.at())) {
+            listener.onEvent(
+                    new RunEvent.FaultEnded(now, start.fault(), start.detail(), start.whom(), Optional.of(start.at())));
         }
     }
 
@@ -332,9 +332,9 @@ public final class RunLog implements RingObserver {
         return load.backlogs();
     }
 
-    /** Returns the faults that have ended, in that order, followed by the active faults as if they ended now. */
-    public List<RunResult.FaultRun> faults() {
-        return activity.faults(ring.now());
+    /** Returns the record of the faults, which the fault injector writes. */
+    public FaultHistory faults() {
+        return faults;
     }
 
     /** Returns the stream sessions that have ended, in that order. */

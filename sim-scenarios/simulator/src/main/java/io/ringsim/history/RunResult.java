@@ -104,12 +104,11 @@ public record RunResult(
         expectations = List.copyOf(expectations);
         network = Collections.unmodifiableSortedMap(new TreeMap<>(network));
         faults = List.copyOf(faults);
-        steps = steps == null ? List.of() : List.copyOf(steps); // absent in the files of earlier versions
+        steps = List.copyOf(steps);
         nodes = List.copyOf(nodes);
         resources = List.copyOf(resources);
         backlogs = List.copyOf(backlogs);
-        probes = Collections.unmodifiableSortedMap(
-                new TreeMap<>(probes == null ? new TreeMap<>() : probes)); // absent in the files of earlier versions
+        probes = Collections.unmodifiableSortedMap(new TreeMap<>(probes));
     }
 
     /**
@@ -262,7 +261,8 @@ public record RunResult(
      * @param tolerated the anomalies that an exemption covers
      * @param findings the violations, in the order in which they were found
      */
-    @JsonIgnoreProperties(value = {"violations", "locations"}, allowGetters = true)
+    @JsonPropertyOrder({"name", "status", "checks", "examined", "unit", "reason", "expected", "failedFirst", "violations", "tolerated"})
+@JsonIgnoreProperties(value = {"violations", "locations"}, allowGetters = true)
     public record InvariantRun(
             String name,
             CheckResult.Status status,

@@ -256,7 +256,7 @@ public final class SessionLog implements NetworkObserver {
         return streamMessage instanceof StreamRequest request ? request.requests() : List.of();
     }
 
-    private static Collection<Summary> summaries(StreamMessage streamMessage) {
+    static Collection<Summary> summaries(StreamMessage streamMessage) {
         if (streamMessage instanceof Prepare prepare) {
             return prepare.summaries();
         }

@@ -108,7 +108,7 @@ public final class RunMetrics {
     }
 
     private static boolean isRandom(Scenario scenario) {
-        return scenario.ring().hosts().isPresent()
+        return scenario.ring().hosting().isFounding()
                 || scenario.operations().isPresent()
                 || scenario.faults().isPresent();
     }

@@ -12,7 +12,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,16 +22,11 @@ import org.jspecify.annotations.Nullable;
  * because the early end caused some of them.
  */
 public final class ReplayCheck implements RunListener, AutoCloseable {
-    /** The fields that the events of version 0.1.0 lack. */
-    private static final Pattern LATER_FIELDS =
-            Pattern.compile(",\"(impact|injection|operation_id|since)\":\"[\\w.]+\"");
-
     private final StoredRun stored;
     private final Path file;
     private final BufferedReader lines;
     private final Optional<Duration> end;
-    private final LineComparison comparison = new LineComparison((then, now) ->
-            then.equals(now) || then.equals(LATER_FIELDS.matcher(now).replaceAll("")));
+    private final LineComparison comparison = new LineComparison(String::equals);
     private boolean isOver;
 
     private ReplayCheck(StoredRun stored, Path file, BufferedReader lines, Optional<Duration> end) {

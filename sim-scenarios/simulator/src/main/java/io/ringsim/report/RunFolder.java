@@ -70,7 +70,7 @@ public final class RunFolder implements RunListener, AutoCloseable {
     private final SortedMap<Duration, List<String>> hostsLog = new TreeMap<>();
     private Optional<KeyHistory> keyHistory = Optional.empty();
     private final LogLines lines = new LogLines(this::log);
-    private boolean hasHosts;
+    private boolean writesHostsLog;
     private Duration now = Duration.ZERO;
     private int reports;
     private boolean finished;
@@ -132,7 +132,7 @@ public final class RunFolder implements RunListener, AutoCloseable {
 
     @Override
     public void onRing(RunningRing ring) {
-        hasHosts = ring.hasHosts();
+        writesHostsLog = ring.membership().writesLogs();
     }
 
     /** Adds a message that a host logged at the given virtual time to {@code hosts.log}. */
@@ -141,7 +141,7 @@ public final class RunFolder implements RunListener, AutoCloseable {
     }
 
     private void addToHostsLog(Duration at, String line) {
-        if (hasHosts) {
+        if (writesHostsLog) {
             hostsLog.computeIfAbsent(at, any -> new ArrayList<>()).add(line);
         }
     }
@@ -158,7 +158,7 @@ public final class RunFolder implements RunListener, AutoCloseable {
         record.onEvent(event);
         event(EventJson.line(event));
         lines.add(event);
-        if (hasHosts && LogLine.isLogged(event)) {
+        if (writesHostsLog && LogLine.isLogged(event)) {
             addToHostsLog(now, LogLine.of(event));
         }
     }
@@ -201,7 +201,7 @@ public final class RunFolder implements RunListener, AutoCloseable {
         lines.flush();
         log(LogLine.verdict(result));
         closeStreams();
-        if (hasHosts) {
+        if (writesHostsLog) {
             addToHostsLog(result.virtualTime(), LogLine.verdict(result));
             var merged = hostsLog.values().stream().flatMap(List::stream);
             FolderFiles.write(folder.resolve(HOSTS_LOG), merged.collect(Collectors.joining("\n", "", "\n")));

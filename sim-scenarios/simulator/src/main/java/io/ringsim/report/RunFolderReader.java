@@ -34,10 +34,12 @@ final class RunFolderReader {
 
     static StoredRun read(Path path) {
         Path folder = folder(FolderFiles.followLatest(path));
-        String verdict = content(folder.resolve(RunFolder.VERDICT));
+        Path verdict = folder.resolve(RunFolder.VERDICT);
+        // The schema version comes first, because the events of another format would look corrupt.
+        var json = RunJson.parse(verdict.toString(), content(verdict));
         var reader = new RunFolderReader(folder.resolve(RunFolder.EVENTS));
         reader.readEvents();
-        var result = RunJson.read(folder.resolve(RunFolder.VERDICT).toString(), verdict, reader.after);
+        var result = RunJson.bind(verdict.toString(), json, reader.after);
         reader.record.onStart(reader.before);
         return reader.record.with(result, folder);
     }
@@ -138,10 +140,6 @@ final class RunFolderReader {
         switch (entry.path("kind").asText()) {
             case EventJson.AT_START -> before.add(EventJson.node(place, entry));
             case EventJson.AT_END -> after.add(EventJson.node(place, entry));
-            case "fault" -> {
-                RunJson.upgradeFault(entry);
-                record.onEvent(EventJson.event(place, entry));
-            }
             default -> record.onEvent(EventJson.event(place, entry));
         }
     }

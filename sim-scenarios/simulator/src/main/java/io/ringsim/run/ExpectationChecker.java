@@ -1,7 +1,7 @@
 package io.ringsim.run;
 
-import io.ringsim.check.Invariant;
 import io.ringsim.check.InvariantChecks;
+import io.ringsim.check.RingInvariants;
 import io.ringsim.check.expectation.Expectations;
 import io.ringsim.check.statement.Statements;
 import io.ringsim.deployment.RingOperation;
@@ -75,7 +75,7 @@ final class ExpectationChecker implements Observations {
     }
 
     void compareViews(Duration time) {
-        disagreements.put(time, Invariant.viewsAgree().violations(ring));
+        disagreements.put(time, RingInvariants.problems(RingInvariants.viewsAgree(ring)));
     }
 
     List<Finding> findings() {

@@ -1,8 +1,7 @@
 package io.ringsim.run;
 
-import io.ringsim.check.availability.RingHealth;
+import io.ringsim.history.FaultHistory;
 import io.ringsim.data.Amounts;
-import io.ringsim.deployment.InjectedFault;
 import io.ringsim.deployment.RingNode;
 import io.ringsim.deployment.RunningRing;
 import io.ringsim.history.RunEvent.FaultStarted;
@@ -11,35 +10,34 @@ import io.ringsim.ring.NodeId;
 import io.ringsim.runtime.Randomness;
 import io.ringsim.scenario.Fault;
 import io.ringsim.scenario.FaultContext;
-import io.ringsim.scenario.FaultPlugin;
-import io.ringsim.scenario.FaultTarget;
 import io.ringsim.scenario.Impact;
 import io.ringsim.scenario.Model;
-import io.ringsim.scenario.Step;
-import io.ringsim.scenario.fault.CustomFault;
 import io.ringsim.scenario.fault.Faults;
+import io.ringsim.sim.FaultPlugin;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** Tracks the active faults of a run, logs them, and clears each one when its duration ends. */
+/** Tracks the active faults of a run, records them in the {@link FaultHistory}, and clears each one when its duration ends. */
 final class FaultInjector implements FaultContext {
     /** An active fault and the action that clears it. */
     static final class ActiveFault {
         private final Fault fault;
         private final FaultStarted start;
+        private final FaultHistory.Period period;
         private final Runnable end;
         private Optional<Duration> endsAt = Optional.empty();
         private Optional<Duration> ended = Optional.empty();
 
-        private ActiveFault(Fault fault, FaultStarted start, Runnable end) {
+        private ActiveFault(Fault fault, FaultStarted start, FaultHistory.Period period, Runnable end) {
             this.fault = fault;
             this.start = start;
+            this.period = period;
             this.end = end;
         }
 
@@ -82,26 +80,22 @@ final class FaultInjector implements FaultContext {
     private final RunLog log;
     private final Model model;
     private final Randomness random;
-    private final RingHealth health;
+    private final FaultHistory history;
+    private final Consumer<FaultPlugin> plugins;
     private final List<ActiveFault> active = new ArrayList<>();
-    private Function<Fault, Runnable> listener = fault -> () -> {};
     private Duration lastChange = Duration.ZERO;
     private StepFaults currentStep = new StepFaults();
     private int scheduled;
     private int pending;
 
-    FaultInjector(RunningRing ring, RunSchedule agenda, RunLog log, Model model, RingHealth health) {
-        this.health = health;
+    FaultInjector(RunningRing ring, RunSchedule agenda, RunLog log, Model model, Consumer<FaultPlugin> plugins) {
+        this.plugins = plugins;
+        this.history = log.faults();
         this.ring = ring;
         this.agenda = agenda;
         this.log = log;
         this.model = model;
         this.random = Randomness.of(ring.seed()).fork("custom faults");
-    }
-
-    /** Sets the listener for the start of each fault that has a duration. It returns the action for the fault's end. */
-    void listen(Function<Fault, Runnable> onStart) {
-        listener = onStart;
     }
 
     @Override
@@ -119,12 +113,13 @@ final class FaultInjector implements FaultContext {
         return random;
     }
 
-    @Override
-    public void inject(Duration delay, String step) {
+    /** Schedules a fault that a plug-in has written as a step. */
+    void inject(Duration delay, String step) {
         if (delay.isNegative()) {
             throw new IllegalArgumentException("the delay of " + step + " is negative");
         }
         var fault = parse(step);
+        countPluginFault();
         var owner = currentStep;
         owner.pending++;
         pending++;
@@ -154,52 +149,37 @@ final class FaultInjector implements FaultContext {
 
     @Override
     public void run(FaultPlugin plugin) {
-        new PluginDriver(Optional.of(this)).call(ring, () -> plugin.inject(this));
+        plugins.accept(plugin);
     }
 
-    /** Injects a fault that a plug-in has requested by a call on the ring. */
-    InjectedFault injectNow(String step) {
-        var fault = parse(step);
+    /** Injects a fault that a plug-in has requested by a call on the ring. Returns the action that ends it after a delay. */
+    Consumer<Duration> injectNow(Fault fault) {
+        countPluginFault();
         var before = active();
         ring.flushStreams();
         fault.inject(this);
         var started = active.stream().filter(one -> !before.contains(one)).toList();
-        return new InjectedFault(ring, delay -> {
-            requireAdjustable(fault);
+        return delay -> {
+            fault.lasting(delay); // rejects a fault that its handle cannot end
             started.forEach(one -> end(one, delay));
-        });
+        };
     }
 
-    private Fault parse(String step) {
+    private void countPluginFault() {
         if (++scheduled > SCHEDULED_MAX) {
             throw new IllegalStateException("plug-ins may inject at most " + SCHEDULED_MAX + " faults in a run");
         }
-        return Faults.parse(step, ring, model);
-    }
+        }
 
-    /** Throws if the handle of a fault cannot end it. */
-    static void requireAdjustable(Step.Action fault) {
-        if (fault instanceof Fault builtIn && builtIn.hasFixedDuration()) {
-            throw new IllegalArgumentException(
-                    "the duration of " + fault.name() + " cannot be changed; set it with for: in its options");
-        }
-        if (fault instanceof CustomFault) {
-            throw new IllegalArgumentException(
-                    "the plug-in " + fault.name() + " decides when its faults end; use its options, or ring.heal()");
-        }
+    Fault parse(String step) {
+        return Faults.parse(step, ring, model);
     }
 
     @Override
     public void recordStart(Fault fault, String detail, Optional<Duration> duration, Runnable end) {
-        var ending = listener.apply(fault);
-        var impact = health.began(fault.impact(), fault.target(), ring.now());
         var start = new FaultStarted(
                 ring.now(), fault.name(), detail, fault.target(), fault.impact(), Fault.Injection.LASTING);
-        var one = new ActiveFault(fault, start, () -> {
-            impact.at(ring.now());
-            ending.run();
-            end.run();
-        });
+        var one = new ActiveFault(fault, start, history.began(start, fault.linkSet(), fault.delay()), end);
         active.add(one);
         currentStep.faults.add(one);
         lastChange = ring.now();
@@ -219,22 +199,28 @@ final class FaultInjector implements FaultContext {
         return List.copyOf(active);
     }
 
+    /** Two steps can have equal faults, each with its own messages. */
     @Override
-    public Runnable recordImpact(Impact impact, FaultTarget target) {
-        var ending = health.began(impact, target, ring.now());
-        return () -> ending.at(ring.now());
+    @SuppressWarnings("ReferenceEquality")
+    public void recordMatch(Fault fault) {
+        for (var one : active) {
+            if (one.fault == fault) {
+                history.matched(one.period);
+            }
+        }
     }
 
     @Override
     public void recordDisturbedMessage(NodeId from, NodeId to, Duration lasting) {
-        health.disturbed(from, to, ring.now().plus(lasting));
+        history.disturbed(from, to, ring.now().plus(lasting));
     }
 
     @Override
     public void recordInstant(Fault fault, String detail, Fault.Injection injection) {
         var impact = injection == Fault.Injection.INSTANT ? fault.impact() : Impact.NONE;
-        health.happened(impact, fault.target(), ring.now());
-        log.faultBegan(new FaultStarted(ring.now(), fault.name(), detail, fault.target(), impact, injection));
+        var start = new FaultStarted(ring.now(), fault.name(), detail, fault.target(), impact, injection);
+        history.began(start, fault.linkSet(), fault.delay());
+        log.faultBegan(start);
     }
 
     @Override
@@ -256,6 +242,7 @@ final class FaultInjector implements FaultContext {
     private void end(ActiveFault one) {
         if (active.remove(one)) {
             one.ended = Optional.of(ring.now());
+            history.cleared(one.period);
             one.end.run();
             lastChange = ring.now();
             log.faultEnded(ring.now(), one.start);
@@ -295,7 +282,10 @@ final class FaultInjector implements FaultContext {
     /** Logs the end of the faults that are still active when the run ends. */
     void close() {
         end(Fault::reportsAtEnd);
-        active.forEach(one -> log.faultEnded(ring.now(), one.start));
+        for (var one : active) {
+            history.cleared(one.period);
+            log.faultEnded(ring.now(), one.start);
+        }
         active.clear();
     }
 }

@@ -1,7 +1,7 @@
 package io.ringsim.run;
 
-import io.ringsim.check.Invariant;
 import io.ringsim.check.InvariantChecks;
+import io.ringsim.check.RingInvariants;
 import io.ringsim.check.availability.RingHealth;
 import io.ringsim.data.Amounts;
 import io.ringsim.deployment.RingOperation;
@@ -123,7 +123,7 @@ final class HangDetector {
     }
 
     private boolean hasOpenSessions() {
-        return !Invariant.nothingLeaks().violations(ring).isEmpty();
+        return !RingInvariants.holds(RingInvariants.nothingLeaks(ring));
     }
 
     private void report(RunLog.RequestedOperation requested, Duration since) {

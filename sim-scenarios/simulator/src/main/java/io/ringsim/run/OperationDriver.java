@@ -35,6 +35,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 
 /**
  * Starts the operations of a run, retries those that have a retry interval, and reports unexpected outcomes.
@@ -106,7 +107,7 @@ final class OperationDriver implements RingObserver {
         }
         var begun = operator.begin(operation);
         log.requested(ring.now(), operation.name(), begun);
-        if (begun.isAutomatic() && !ring.hasHosts()) {
+        if (begun.isAutomatic() && !ring.deployment().joinsAutomatically()) {
             awaited.put(begun, new RunLog.RequestedOperation(operation.name(), begun));
         }
         if (step.retry().isPresent()) {
@@ -137,11 +138,11 @@ final class OperationDriver implements RingObserver {
     }
 
     /** Checks the outcomes that the test has not handled. Returns the failures that it has handled, as expectations. */
-    List<Expectation> checkDeferred(Optional<Throwable> testFailure) {
+    List<Expectation> checkDeferred(Predicate<RingOperation> wasHandled) {
         var expected = new ArrayList<Expectation>();
         for (var requested : deferred) {
             var operation = requested.operation();
-            if (operation.wasHandled(testFailure)) {
+            if (wasHandled.test(operation)) {
                 handled.add(requested);
                 operation
                         .outcome()
@@ -238,7 +239,7 @@ final class OperationDriver implements RingObserver {
 
     private void noteEnd(RingOperation operation) {
         var step = retried.get(operation);
-        if (step == null && operation.isAutomatic() && !ring.hasHosts()) {
+        if (step == null && operation.isAutomatic() && !ring.deployment().joinsAutomatically()) {
             step = retriedSteps.get(operation.toString());
         }
         if (step != null) {
@@ -253,8 +254,9 @@ final class OperationDriver implements RingObserver {
             new Crash(failed.node(), Optional.of(RESTART_DELAY)).inject(faults);
             return;
         }
-        boolean replacesItself =
-                failed instanceof OperatorAction.Replace replace && replace.isSameNode() && !ring.hasHosts();
+        boolean replacesItself = failed instanceof OperatorAction.Replace replace
+                && replace.isSameNode()
+                && !ring.deployment().joinsAutomatically();
         if (!replacesItself && (isForDead(failed) || !hasPendingDeadMember())) {
             return;
         }

@@ -55,10 +55,6 @@ final class Operator {
         if (operation instanceof OperatorAction.Replace replace) {
             return replace(replace, known);
         }
-        if (operation instanceof OperatorAction.Bootstrap
-                && known.filter(host -> host.starts() == 0).isPresent()) {
-            known.get().restart(); // the first start of a host that is not a seed
-        }
         if (known.isPresent() && !known.get().isRunning()) {
             return refused(operation, Refusal.down(operation.node()).reason());
         }
@@ -85,7 +81,7 @@ final class Operator {
         if (operation instanceof OperatorAction.DrainAndRestart restart) {
             return node.drainAndRestart(restart.downtime());
         }
-        return operation.request(joiners).map(node::operate).orElseGet(node::resumeOperation);
+        return node.operate(operation.request(joiners).orElseGet(node::resumption));
     }
 
     /**
@@ -130,7 +126,7 @@ final class Operator {
      * tokens.
      */
     private RingOperation replace(OperatorAction.Replace replace, Optional<RingNode> known) {
-        ring.setTokenOrigin(replace.node(), Launch.TokenOrigin.REPLACED);
+        ring.newTokens().setOrigin(replace.node(), Launch.TokenOrigin.REPLACED);
         if (replace.isSameNode() && known.isPresent() && !known.get().isRunning()) {
             known.get().loseDisk();
             known.get().restart();
@@ -186,7 +182,7 @@ final class Operator {
                 .filter(later -> find(later.getKey()).isEmpty())
                 .flatMap(later -> later.getValue().stream())
                 .toList();
-        return ring.newTokens(
+        return ring.newTokens().allocate(
                 allocator.get(), join.node(), join.location(), join.numTokens(), reserved, RingNode::hasAbandonedJoin);
     }
 

@@ -22,7 +22,7 @@ final class ProbeLog {
 
     ProbeLog(RunningRing ring) {
         this.ring = ring;
-        ring.observeProbes(this::onProbe);
+        ring.probes().observeProbes(this::onProbe);
     }
 
     private void onProbe(Probe probe, Optional<NodeId> owner) {

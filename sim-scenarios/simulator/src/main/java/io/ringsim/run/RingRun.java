@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -151,9 +152,13 @@ final class RingRun implements AutoCloseable {
         parts.operations.startedByTest(action.name(), operation);
     }
 
-    /** Ends the steps of a test, and returns the result. If the test has passed, the run first continues to its end. */
-    RunResult runAfterTest(Optional<Throwable> thrown) {
-        var expected = parts.operations.checkDeferred(thrown);
+    /**
+     * Ends the steps of a test, and returns the result. If the test has passed, the run first continues to its end.
+     *
+     * @param wasHandled selects the operations whose outcome the test has accepted
+     */
+    RunResult runAfterTest(Optional<Throwable> thrown, Predicate<RingOperation> wasHandled) {
+        var expected = parts.operations.checkDeferred(wasHandled);
         var scenario = parts.scenario();
         parts.amend(scenario.withExpect(
                 Stream.concat(scenario.expect().stream(), expected.stream()).toList()));

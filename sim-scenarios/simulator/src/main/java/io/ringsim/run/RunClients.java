@@ -1,7 +1,7 @@
 package io.ringsim.run;
 
-import io.ringsim.check.Invariant;
 import io.ringsim.check.InvariantChecks;
+import io.ringsim.check.client.ClientInvariants;
 import io.ringsim.deployment.RunningRing;
 import io.ringsim.history.RunLog;
 import io.ringsim.ring.Token;
@@ -124,10 +124,10 @@ final class RunClients {
     }
 
     /** Checks the replicas' disks now, because later repairs, streams and deletions would hide a loss. */
-    void checkDisks(InvariantChecks invariants) {
+    void checkDisks(RunningRing ring, InvariantChecks invariants) {
         if (responses <= EARLY_CHECKS_MAX && !clients.isDone()) {
-            invariants.checkEarly(Invariant.acknowledgedWritesAreDurable(clients));
-            invariants.checkEarly(Invariant.repairsReachReplicas(clients));
+            invariants.reportEarly(Check.WRITES_ARE_DURABLE, ClientInvariants.acknowledgedWritesAreDurable(ring, clients));
+            invariants.reportEarly(Check.REPAIR_UPDATES_REPLICAS, ClientInvariants.repairsReachReplicas(ring, clients));
         }
     }
 

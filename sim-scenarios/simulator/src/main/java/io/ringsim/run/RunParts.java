@@ -1,15 +1,9 @@
 package io.ringsim.run;
 
-import io.ringsim.check.HostChecks;
+import io.ringsim.history.StreamHistory;
 import io.ringsim.check.InvariantChecks;
-import io.ringsim.check.MetadataChecks;
-import io.ringsim.check.Quarantines;
-import io.ringsim.check.RestoredRanges;
-import io.ringsim.check.SendingRates;
-import io.ringsim.check.StrictSources;
 import io.ringsim.check.availability.AvailabilityChecker;
 import io.ringsim.check.availability.RingHealth;
-import io.ringsim.check.membership.MembershipChecks;
 import io.ringsim.check.statement.Statements;
 import io.ringsim.deployment.RingNode;
 import io.ringsim.deployment.RunningRing;
@@ -32,8 +26,8 @@ import io.ringsim.scenario.Statement;
 import io.ringsim.scenario.Step;
 import io.ringsim.scenario.generate.ScenarioGenerator;
 import io.ringsim.scenario.generate.ScenarioRing;
-import io.ringsim.setup.MembershipKind;
 import io.ringsim.setup.TokenAllocation;
+import io.ringsim.sim.FaultPlugin;
 import io.ringsim.workload.RunningWorkload;
 import io.ringsim.workload.Workload;
 import java.util.ArrayList;
@@ -60,35 +54,31 @@ final class RunParts {
     final FaultInjector faults;
     final ProbeLog probes;
     final SettlingTracker settling;
-    final MembershipChecks membership;
-    final Quarantines quarantines;
     final StepScheduler timeline;
     final InvariantChecks invariants;
-    final StrictSources sources;
-    final SendingRates sendingRates;
     final OperationDriver operations;
     final StepClient stepClient;
     final Statements statements;
-    final HostChecks hosts;
-    final MetadataChecks metadata;
+    final RingWatchers watchers;
     final HangDetector hangs;
-    final RingHealth health;
+    final StreamHistory streams;
     final List<RunClients> clients = new ArrayList<>();
 
+    private final RingHealth health;
     private Scenario scenario;
     private Optional<AvailabilityChecker> availability = Optional.empty();
 
     RunParts(Scenario written, long seed, RunListener listener, UnaryOperator<Subsystems> subsystems) {
         this.scenario = ScenarioGenerator.of(written, seed);
         this.listener = listener;
-        int members = scenario.ring().members().size();
+        int members = scenario.ring().nodes().size();
         var allocated = RunListener.SetUp.ALLOCATING_TOKENS.reportingTo(listener, members);
         this.start = ScenarioRing.of(scenario, seed, allocated);
         this.ring = RunningRing.start(
                 start.design(),
                 start.settings(),
                 SimulationSettings.defaults().seed(seed),
-                ScenarioRing.layout(scenario),
+                start.layout(scenario),
                 subsystems,
                 empty -> {
                     setTokenOrigins(empty, scenario, seed, allocated);
@@ -99,50 +89,30 @@ final class RunParts {
         this.log = new RunLog(listener, ring);
         this.progress = new RunProgress(ring, log, listener);
         this.stepClient = new StepClient(ring, agenda, listener, scenario.clientTimeout());
-        this.health = new RingHealth(scenario);
-        this.faults = new FaultInjector(ring, agenda, log, scenario.model(), health);
+        this.health = new RingHealth(ring, log.faults(), scenario.model());
+        this.streams = new StreamHistory(ring, ring.deployment().usesDataChannels());
+        this.faults = new FaultInjector(ring, agenda, log, scenario.model(), this::runPlugin);
         this.probes = new ProbeLog(ring);
         this.settling = new SettlingTracker(ring, faults);
         this.invariants = new InvariantChecks(ring, log, scenario);
         this.hangs = new HangDetector(scenario, ring, log, settling, invariants);
-        this.statements = new Statements(scenario, ring, log, invariants, () -> availability);
-        this.hosts = new HostChecks(scenario, ring, log, invariants);
-        this.metadata = new MetadataChecks(ring, invariants);
+        this.statements = new Statements(scenario, ring, log, invariants, health, this::judge);
+        this.watchers = RingWatchers.of(scenario, ring, log, invariants);
         var joining = start.joiners().values().stream().flatMap(List::stream).toList();
         scenario.workloads().forEach(workload -> startClients(workload, joining));
         this.checker = new ExpectationChecker(
                 scenario, ring, log, this::ringClients, this::steps, settling, invariants, hangs, statements, probes);
-        this.membership = new MembershipChecks(ring, start.settings(), scenario.model(), invariants);
-        var gossip = start.settings().gossip();
-        var quarantine = (ring.membership() == MembershipKind.GOSSIP
-                        ? gossip.scaledToRingDelay(scenario.model().ringDelay())
-                        : gossip)
-                .timeouts()
-                .quarantine();
-        this.quarantines =
-                new Quarantines(ring, log, quarantine.plus(scenario.model().ringDelay()));
-
         var operator = new Operator(ring, start.configuredTokens(scenario), this::tokenAllocator);
         this.operations = new OperationDriver(ring, operator, agenda, log, checker, settling, invariants, faults);
-
-        this.sources = new StrictSources(
-                ring, invariants, start.settings().operations().consistentRangeMovement());
-
-        this.sendingRates = new SendingRates(ring);
         this.timeline = new StepScheduler(scenario.timeline(), checker, log, agenda, settling, this::act);
         ring.listen(log);
+        ring.listen(health);
+        ring.listen(streams);
         ring.listen(operations);
-        ring.listen(sources);
-        ring.listen(quarantines);
-        ring.listen(membership);
-        ring.listen(hosts);
-        ring.listen(metadata);
-        if (start.settings().operations().quorumSources()) {
-            ring.listen(new RestoredRanges(ring, invariants));
-        }
-        faults.listen(membership::onFault);
+        ring.probes().observeSessions(streams::onStep);
+        ring.network().observe(streams);
         ring.network().observe(log.sessions());
-        ring.network().observe(sendingRates);
+        watchers.subscribe(ring, invariants);
     }
 
     /** A lock file lists generated tokens like configured ones, so they are recognized by generating them again. */
@@ -152,14 +122,14 @@ final class RunParts {
                 new TokenAllocation(TokenAllocation.RANDOM, scenario.ring().partitioner(), List.of(), seed);
         BiConsumer<NodeId, List<Token>> setOrigin = (node, tokens) -> {
             if (tokens.isEmpty()) {
-                ring.setTokenOrigin(node, generated);
+                ring.newTokens().setOrigin(node, generated);
             } else if (allocation.areRandom(node, tokens)) {
-                ring.setTokenOrigin(node, Launch.TokenOrigin.RANDOM);
+                ring.newTokens().setOrigin(node, Launch.TokenOrigin.RANDOM);
             }
         };
         scenario.ring().nodes().forEach(member -> setOrigin.accept(member.node(), member.tokens()));
         scenario.bootstraps().forEach(joining -> setOrigin.accept(joining.node(), joining.tokens()));
-        ScenarioRing.lockedAllocations(scenario, seed, progress).forEach(node -> ring.setTokenOrigin(node, generated));
+        ScenarioRing.lockedAllocations(scenario, seed, progress).forEach(node -> ring.newTokens().setOrigin(node, generated));
     }
 
     static Launch.TokenOrigin generatedOrigin(Scenario scenario) {
@@ -190,9 +160,18 @@ final class RunParts {
         scenario = amended;
     }
 
-    /** Returns the checker of the workloads' requests, which exists once the first workload has started. */
+    /** Returns the judge of requests, unless the run has had neither a workload nor a statement. */
     Optional<AvailabilityChecker> availability() {
         return availability;
+    }
+
+    /** Returns the judge of requests. The first call creates it, so that a run without requests does not pay for it. */
+    private AvailabilityChecker judge() {
+        if (availability.isEmpty()) {
+            availability =
+                    Optional.of(AvailabilityChecker.watch(ring, start.settings(), health, invariants));
+        }
+        return availability.orElseThrow();
     }
 
     private List<RunResult.StepRun> steps() {
@@ -210,12 +189,8 @@ final class RunParts {
                     .toList());
         }
         clients.add(started);
-        if (availability.isEmpty()) {
-            invariants.clientsStarted();
-            availability = Optional.of(AvailabilityChecker.watch(
-                    started.clients().timelines(), ring, start.settings(), health, invariants));
-        }
-        started.clients().observe(availability.orElseThrow());
+        invariants.clientsStarted();
+        started.clients().observe(judge());
         return started.clients();
     }
 
@@ -250,6 +225,10 @@ final class RunParts {
             log.settingsChanged(id, change, reached.isPresent());
         }
         return () -> Optional.of(now);
+    }
+
+    private void runPlugin(FaultPlugin plugin) {
+        plugin.inject(new PluginControl(this, PluginControl.Caller.FAULT));
     }
 
     /** Ends the run if a plug-in has crashed an actor. Otherwise a consequence, such as a hang, would be the verdict. */

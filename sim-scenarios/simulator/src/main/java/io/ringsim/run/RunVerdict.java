@@ -60,16 +60,16 @@ final class RunVerdict {
     RunResult conclude(Optional<EarlyEnd> limit, Optional<String> testFailure) {
  var ofTest = testFailure.map(this::failureOfTest);
  ring.flushStreams();
-        parts.membership.finish();
-        parts.availability()
-                .ifPresent(requests -> invariants.report(
-                        Check.CONDITIONAL_WRITES_ARE_LINEARIZABLE,
-                        CheckResult.of(requests.serialSuccesses(), List.of())));
+        parts.watchers.membership().finish();
+        if (!parts.clients.isEmpty()) {
+            long successes = parts.availability().orElseThrow().serialSuccesses();
+            invariants.report(Check.CONDITIONAL_WRITES_ARE_LINEARIZABLE, CheckResult.of(successes, List.of()));
+        }
         parts.hangs.conclude();
         parts.faults.close();
         parts.log.sessions().close(ring.now());
-        parts.sources.finish();
-        new StreamChecks(parts.scenario(), ring, parts.log, invariants).check(parts.sendingRates);
+        parts.watchers.sources().finish();
+        new StreamChecks(parts.scenario(), ring, parts.log, parts.streams, invariants).check(parts.watchers.sendingRates());
         parts.checkClients();
         var counts = Stream.concat(
                         parts.availability().stream().flatMap(judged -> judged.counts().stream()),
@@ -118,7 +118,7 @@ final class RunVerdict {
                 invariants.results(earlyEnd.map(EarlyEnd::reason)),
                 expectations,
                 nodes,
-                parts.availability().isEmpty() && parts.statements.measured().isEmpty()
+                parts.clients.isEmpty() && parts.statements.measured().isEmpty()
                         ? Optional.empty()
                         : Optional.of(RunResult.ClientsRun.of(
                                 Stream.concat(
@@ -181,7 +181,7 @@ final class RunVerdict {
                 checked,
                 expectations,
                 traffic(),
-                parts.log.faults(),
+                parts.log.faults().results(),
                 parts.timeline.steps(),
                 nodes,
                 requests,
@@ -198,7 +198,7 @@ final class RunVerdict {
      */
     private List<Violation> exceptions() {
         return ring.simulation().failures().stream()
-                .filter(failure -> !ring.hasHosts() || failure.actor().contains("/user")) // Akka restarts its own
+                .filter(failure -> !ring.deployment().isRestartedByAkka(failure.actor()))
                 .filter(failure -> Stream.iterate(failure.cause(), Objects::nonNull, Throwable::getCause)
                         .noneMatch(StoreNotOpened.class::isInstance))
                 .map(failure -> rootCause(failure.cause()))

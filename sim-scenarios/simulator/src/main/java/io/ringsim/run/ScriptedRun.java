@@ -1,34 +1,38 @@
 package io.ringsim.run;
 
-import io.ringsim.deployment.InjectedFault;
-import io.ringsim.deployment.RingDriver;
 import io.ringsim.deployment.RingNode;
 import io.ringsim.deployment.RingOperation;
 import io.ringsim.deployment.RunningRing;
 import io.ringsim.file.StepReader;
-import io.ringsim.file.StepText;
+import io.ringsim.hardware.UnreadableDisk;
 import io.ringsim.history.EarlyEnd;
 import io.ringsim.history.RunListener;
 import io.ringsim.history.RunResult;
-import io.ringsim.input.Units;
 import io.ringsim.operation.Request;
+import io.ringsim.plugin.PluginException;
 import io.ringsim.ring.Location;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Token;
+import io.ringsim.runtime.ActorFailed;
 import io.ringsim.scenario.Fault;
-import io.ringsim.scenario.FaultTarget;
 import io.ringsim.scenario.OperatorAction;
 import io.ringsim.scenario.RingSpec;
 import io.ringsim.scenario.Scenario;
 import io.ringsim.scenario.Step;
+import io.ringsim.scenario.fault.Heal;
+import io.ringsim.sim.SimulatedRing;
 import io.ringsim.workload.RunningWorkload;
 import io.ringsim.workload.Workload;
-import io.ringsim.yaml.YamlText;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.IdentityHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -37,30 +41,42 @@ import java.util.function.UnaryOperator;
  * A run whose steps come from Java code. Each call on {@link #ring} becomes a step of a {@link RingRun}, so the checks,
  * the settling and the result are those of a scenario file. The steps are recorded in {@link #scenario}.
  */
-public final class ScriptedRun implements RingDriver, AutoCloseable {
+public final class ScriptedRun implements RingControl, AutoCloseable {
     private static final Duration INSTANT = Duration.ofNanos(1);
 
     /** A step of the test, its index in the timeline, and the faults that it started. */
-    private record Injection(
-            String keys, int index, Duration at, Step.Action action, List<FaultInjector.ActiveFault> started) {}
+    private record Injection(int index, Duration at, Step.Action action, List<FaultInjector.ActiveFault> started) {}
 
     private final RingRun run;
     private final RunParts parts;
     private final RunningRing ring;
+    private final SimulatedRing handle;
     private final List<Injection> injections = new ArrayList<>();
+
+    /** The operations whose outcome the test has seen. */
+    private final Set<RingOperation> seen = new LinkedHashSet<>();
+
+    /** The operation whose outcome each error has reported. A test that ends with the error has not accepted the outcome. */
+    private final Map<Throwable, RingOperation> reported = new IdentityHashMap<>();
+
+    /** The exception after which the simulation cannot continue, even if the test has caught it. */
+    private Optional<Throwable> fatal = Optional.empty();
 
     /** Whether the last wait was ended by its condition, possibly between two events of the same instant. */
     private boolean wasConditionMet;
+
+    private boolean hasEnded;
 
     public ScriptedRun(Scenario scenario, long seed, RunListener listener) {
         run = new RingRun(scenario, seed, listener, UnaryOperator.identity());
         parts = run.parts();
         ring = parts.ring;
-        ring.driveWith(this);
+        handle = new RingHandle(this, () -> {});
     }
 
-    public RunningRing ring() {
-        return ring;
+    /** Returns the ring for the test. Closing it has no effect, because the caller ends the run with {@link #finish}. */
+    public SimulatedRing ring() {
+        return handle;
     }
 
     /** Returns the scenario with the steps so far. */
@@ -70,13 +86,44 @@ public final class ScriptedRun implements RingDriver, AutoCloseable {
 
     /** Ends the run, and returns its result. Unless the test has failed, the ring first settles. */
     public RunResult finish(Optional<Throwable> testFailure) {
-        ring.driveWith(null);
-        return run.runAfterTest(testFailure);
+        hasEnded = true;
+        testFailure.map(reported::get).ifPresent(seen::remove);
+        return run.runAfterTest(testFailure.or(() -> fatal), seen::contains);
+    }
+
+    /** Implements {@link SimulatedRing#close} for a ring that no test framework manages. */
+    void closeStandalone() {
+        if (hasEnded) {
+            return;
+        }
+        try (this) {
+            seen.addAll(ring.unfinishedOperations());
+            var heal = new Heal();
+            boolean canContinue = fatal.isEmpty() && run.fatalViolation().isEmpty();
+            if (canContinue && parts.faults.isActive(heal::ends)) {
+                inject(heal);
+            }
+            var result = finish(Optional.empty());
+            if (result.outcome() != RunResult.Verdict.PASSED) {
+                throw new AssertionError(result.reason() + " (seed " + result.seed() + ")");
+            }
+        }
     }
 
     @Override
-    public boolean isTest() {
-        return true;
+    public RunParts parts() {
+        return parts;
+    }
+
+    @Override
+    public ScriptedRun script(String action) {
+        return this;
+    }
+
+    @Override
+    public void onOutcomeSeen(RingOperation operation, Optional<Throwable> error) {
+        seen.add(operation);
+        error.ifPresent(thrown -> reported.put(thrown, operation));
     }
 
     @Override
@@ -91,44 +138,73 @@ public final class ScriptedRun implements RingDriver, AutoCloseable {
         return wasConditionMet;
     }
 
-    @Override
-    public void settle() {
+    /** Runs until all steps have ended and the nodes have had time to agree. */
+    void finishSteps() {
         advance(run::finishSteps);
     }
 
-    @Override
-    public void finishClients() {
+    /** Finishes the steps, stops the clients, and reads every key a final time. */
+    void finishClients() {
         advance(run::finishWorkload);
     }
 
     /** Executes a phase of the run, and throws if a violation or a limit has ended the run. */
     private void advance(Supplier<Optional<EarlyEnd>> phase) {
-        run.begin();
-        var limit = phase.get();
+        begin();
+        Optional<EarlyEnd> limit;
+        try {
+            limit = phase.get();
+        } catch (ActorFailed | PluginException | UnreadableDisk failure) {
+            fatal = Optional.of(failure);
+            throw failure;
+        }
         var problem = run.fatalViolation().or(() -> limit.map(EarlyEnd::reason));
         if (problem.isPresent()) {
-            throw ring.failure(problem.get(), activeFaults());
+            throw failure(problem.get());
+        }
+    }
+
+    private void begin() {
+        requireRunning();
+        run.begin();
+    }
+
+    private void requireRunning() {
+        if (hasEnded) {
+            throw new IllegalStateException("the run has ended, because its ring was closed or its test has failed");
         }
     }
 
     /** Moves to a point that {@code at:} can name, so that the recorded scenario repeats the run. */
     private void beforeStep() {
-        run.begin();
+        begin();
         if (wasConditionMet) {
             runUntil(() -> false, Optional.of(INSTANT));
         }
     }
 
     @Override
-    public InjectedFault step(String keys) {
-        var actions = read(keys);
-        beforeStep();
-        var parts = actions.stream().map(this::inject).toList();
-        return new InjectedFault(ring, delay -> parts.forEach(part -> end(part, delay)));
+    public Consumer<Duration> inject(Fault fault) {
+        return execute(List.of(fault));
     }
 
-    private Injection inject(Step.Action action) {
-        var keys = new StepText(scenario().ring()).keysOf(action);
+    @Override
+    public Consumer<Duration> inject(String keys) {
+        var nodes = ring.nodes().stream()
+                .map(node -> new RingSpec.Node(
+                        node.id(), node.location(), node.tokens().size(), node.tokens()))
+                .toList();
+        return execute(StepReader.read(keys, scenario(), nodes));
+    }
+
+    /** Adds the actions to the timeline, and executes them now. Returns the action that ends their faults after a delay. */
+    Consumer<Duration> execute(List<Step.Action> actions) {
+        beforeStep();
+        var executed = actions.stream().map(this::execute).toList();
+        return delay -> executed.forEach(injection -> end(injection, delay));
+    }
+
+    private Injection execute(Step.Action action) {
         var at = ring.now();
         int index = scenario().timeline().size();
         var before = parts.faults.active();
@@ -137,19 +213,16 @@ public final class ScriptedRun implements RingDriver, AutoCloseable {
         var started = parts.faults.active().stream()
                 .filter(fault -> !before.contains(fault))
                 .toList();
-        var injection = new Injection(keys, index, at, action, started);
+        var injection = new Injection(index, at, action, started);
         injections.add(injection);
         return injection;
     }
 
     /** Ends a fault after a delay, and records its duration in its step. */
     private void end(Injection injection, Duration delay) {
-        FaultInjector.requireAdjustable(injection.action());
         beforeStep();
         var lasted = ring.now().plus(delay).minus(injection.at());
-        var key = injection.action() instanceof Fault fault ? fault.durationKey() : "for";
-        var limited = read(injection.keys(), key + "=" + Units.formatDuration(lasted.isZero() ? INSTANT : lasted))
-                .get(0);
+        var limited = ((Fault) injection.action()).lasting(lasted.isZero() ? INSTANT : lasted);
         for (var fault : injection.started()) {
             if (parts.faults.active().contains(fault)) {
                 run.amend(timeline -> timeline.set(injection.index(), new Step(new Step.At(injection.at()), limited)));
@@ -159,54 +232,34 @@ public final class ScriptedRun implements RingDriver, AutoCloseable {
     }
 
     @Override
-    public void clear(String kind, NodeId node) {
-        Predicate<Fault> matches =
-                fault -> fault.name().equals(kind) && fault.target().equals(FaultTarget.of(node));
+    public void clear(Predicate<Fault> filter) {
+        requireRunning();
         for (var injection : injections) {
-            if (injection.action() instanceof Fault fault && matches.test(fault)) {
+            if (injection.action() instanceof Fault fault && filter.test(fault)) {
                 end(injection, Duration.ZERO);
             }
         }
-        parts.faults.end(matches); // those of the scenario's own timeline
+        parts.faults.end(filter); // those of the scenario's own timeline
     }
 
-    @Override
-    public RingNode add(NodeId node, Optional<Location> location) {
-        if (location.isEmpty() && scenario().ring().datacenters().size() > 1) {
-            throw new IllegalArgumentException(
-                    "the ring has several datacenters; use add(\"" + node + "\", datacenter, rack)");
+    /** Adds a node with the tokens that a bootstrap step would give it. */
+    RingNode add(NodeId node, RingSpec.Datacenter datacenter, String rack) {
+        var location = new Location(datacenter.name(), rack);
+        ring.newTokens().setOrigin(node, RunParts.generatedOrigin(scenario()));
+        if (scenario().model().plugins().choosesTokenByLoad(scenario().profile())) {
+            return add(node, location, List.of());
         }
-        var place = location.map(
-                in -> ", dc: " + YamlText.quoted(in.datacenter()) + ", rack: " + YamlText.quoted(in.rack()));
-        var join = (OperatorAction.Bootstrap)
-                read("do: bootstrap, node: " + YamlText.quoted(node.value()) + place.orElse(""))
-                        .get(0);
-        boolean asksForToken =
-                scenario().model().plugins().choosesTokenByLoad(scenario().profile());
-        ring.setTokenOrigin(node, RunParts.generatedOrigin(scenario()));
-        return add(
-                node,
-                join.location(),
-                asksForToken
-                        ? List.of()
-                        : ring.newTokens(
-                                parts.tokenAllocator(),
-                                node,
-                                join.location(),
-                                join.numTokens(),
-                                List.of(),
-                                any -> false));
+        var tokens = ring.newTokens()
+                .allocate(parts.tokenAllocator(), node, location, datacenter.numTokens(), List.of(), any -> false);
+        return add(node, location, tokens);
     }
 
-    @Override
-    public RingNode add(NodeId node, Location location, List<Token> tokens) {
+    RingNode add(NodeId node, Location location, List<Token> tokens) {
         beforeStep();
-        parts.health.added(node);
         return ring.add(node, location, tokens);
     }
 
-    @Override
-    public RingOperation operate(RingNode node, Request request) {
+    RingOperation operate(RingNode node, Request request) {
         var action = RequestSteps.of(request, node.id(), scenario());
         StepReader.requireCompatible(
                 List.of(new Step(new Step.At(ring.now()), action)), scenario().workloads());
@@ -216,16 +269,15 @@ public final class ScriptedRun implements RingDriver, AutoCloseable {
         return operation;
     }
 
-    @Override
-    public RingOperation restart(RingNode node, Duration downtime) {
+    RingOperation restart(RingNode node, Duration downtime) {
         beforeStep();
         var operation = node.drainAndRestart(downtime);
         run.started(new OperatorAction.DrainAndRestart(node.id(), downtime), operation);
         return operation;
     }
 
-    @Override
-    public RunningWorkload startClients(Workload workload, List<Token> joining) {
+    RunningWorkload startClients(Workload workload, List<Token> joining) {
+        requireRunning();
         for (var other : scenario().workloads()) {
             workload.conflictWith(other).ifPresent(conflict -> {
                 throw new IllegalStateException(conflict + "; give each workload its own name and keys");
@@ -236,21 +288,8 @@ public final class ScriptedRun implements RingDriver, AutoCloseable {
     }
 
     @Override
-    public List<String> activeFaults() {
-        return parts.faults.active().stream().map(Object::toString).toList();
-    }
-
-    private List<Step.Action> read(String keys, String... overrides) {
-        var nodes = ring.nodes().stream()
-                .map(node -> new RingSpec.Node(
-                        node.id(), node.location(), node.tokens().size(), node.tokens()))
-                .toList();
-        return StepReader.read(keys, List.of(overrides), scenario(), nodes);
-    }
-
-    @Override
     public void close() {
-        ring.driveWith(null);
+        hasEnded = true;
         run.close();
     }
 }

@@ -1,8 +1,8 @@
 package io.ringsim.run;
 
 import io.ringsim.check.DiskChecks;
-import io.ringsim.check.Invariant;
 import io.ringsim.check.InvariantChecks;
+import io.ringsim.check.RingInvariants;
 import io.ringsim.deployment.RunningRing;
 import io.ringsim.history.EarlyEnd;
 import io.ringsim.verdict.Check;
@@ -36,8 +36,8 @@ final class SettlingPhase {
         while (ring.now().compareTo(end) < 0) {
             parts.scheduledChecks.runDue(ring.now());
             if (parts.settling.isAgreed()
-                    && Invariant.requestsEnd().violations(ring).isEmpty()
-                    && Invariant.nothingLeaks().violations(ring).isEmpty()) {
+                    && RingInvariants.holds(RingInvariants.requestsEnd(ring))
+                    && RingInvariants.holds(RingInvariants.nothingLeaks(ring))) {
                 break;
             }
             ring.runUntil(parts.progress::isInterrupted, STEP);
@@ -47,16 +47,16 @@ final class SettlingPhase {
         }
         if (parts.settling.faultFreeSince().isPresent()) {
             parts.statements.finish(time -> !ring.runUntil(parts.progress::isInterrupted, time));
-            parts.metadata.finish(time -> !ring.runUntil(parts.progress::isInterrupted, time));
+            parts.watchers.metadata().finish(time -> !ring.runUntil(parts.progress::isInterrupted, time));
             // After its response, a read waits for late replicas.
             ring.runUntil(
                     () -> parts.progress.isInterrupted()
-                            || Invariant.requestsEnd().violations(ring).isEmpty(),
+                            || RingInvariants.holds(RingInvariants.requestsEnd(ring)),
                     parts.scenario().clientTimeout());
             if (parts.progress.isStopped()) {
                 return Optional.of(EarlyEnd.INTERRUPTED);
             }
-            invariants.check(Invariant.livenessIsKnown());
+            invariants.check(Check.LIVENESS_IS_KNOWN, () -> RingInvariants.livenessIsKnown(ring));
         } else {
             parts.statements.skipFinish(FAULT_AT_END);
             List.of(Check.LIVENESS_IS_KNOWN, Check.VOTERS_ARE_MEMBERS, Check.SCHEMAS_AGREE)
@@ -67,21 +67,19 @@ final class SettlingPhase {
     }
 
     private void checkSettledRing() {
-        for (var invariant : List.of(
-                Invariant.viewsAgree(),
-                Invariant.replicasHoldTheirRanges(),
-                Invariant.bytesAreConserved(),
-                Invariant.sessionsAgree(),
-                Invariant.membershipMatchesOperations(),
-                Invariant.requestsEnd(),
-                Invariant.nothingLeaks())) {
-            invariants.check(invariant);
-        }
-        parts.hosts.finish(parts.settling.faultFreeSince().isPresent());
+        invariants.check(Check.VIEWS_AGREE, () -> RingInvariants.viewsAgree(ring));
+        invariants.check(Check.RANGES_ARE_HELD, () -> RingInvariants.replicasHoldTheirRanges(ring));
+        invariants.check(Check.BYTES_ARE_CONSERVED, () -> RingInvariants.bytesAreConserved(ring));
+        invariants.check(Check.SESSIONS_AGREE, () -> RingInvariants.sessionsAgree(ring));
+        invariants.check(Check.MEMBERSHIP_MATCHES_OPERATIONS, () -> RingInvariants.membershipMatchesOperations(ring));
+        invariants.check(Check.REQUESTS_END, () -> RingInvariants.requestsEnd(ring));
+        invariants.check(Check.NOTHING_LEAKS, () -> RingInvariants.nothingLeaks(ring));
+        parts.watchers.hosts().finish(parts.settling.faultFreeSince().isPresent());
         var disks = new DiskChecks(parts.scenario().model(), ring, parts.log, invariants);
         disks.checkCleanups(parts.faults.faultFreeSince());
         disks.checkFiles();
         disks.checkIndexes();
-        parts.scenario().invariants().forEach(invariants::check);
+        var settled = new PluginControl(parts, PluginControl.Caller.FINAL_INVARIANT).ring();
+        parts.scenario().invariants().forEach(custom -> invariants.check(custom, settled));
     }
 }

@@ -1,6 +1,6 @@
 package io.ringsim.run;
 
-import io.ringsim.check.Invariant;
+import io.ringsim.check.RingInvariants;
 import io.ringsim.deployment.RingNode;
 import io.ringsim.deployment.RingOperation;
 import io.ringsim.deployment.RunningRing;
@@ -76,9 +76,9 @@ final class SettlingTracker {
      */
     boolean isAgreed() {
         return !isAnyNodeRestarting()
-                && Invariant.viewsAgree().violations(ring).isEmpty()
+                && RingInvariants.holds(RingInvariants.viewsAgree(ring))
                 && (faultFreeSince().isEmpty()
-                        || Invariant.livenessIsKnown().violations(ring).isEmpty());
+                        || RingInvariants.holds(RingInvariants.livenessIsKnown(ring)));
     }
 
     boolean isAnyNodeRestarting() {
@@ -91,7 +91,7 @@ final class SettlingTracker {
 
     /** Returns whether a host is starting or joining by itself, and may still succeed because the last change was recent. */
     boolean isAnyHostJoining() {
-        return ring.hasHosts()
+        return ring.deployment().joinsAutomatically()
                 && ring.nodes().stream()
                         .anyMatch(node -> node.isRunning()
                                 && node.isPresent()
@@ -107,9 +107,9 @@ final class SettlingTracker {
         ring.unfinishedOperations().forEach(operation -> open.add(waiting(operation)));
         retries.forEach(one -> open.add(one.step().action().name() + " has not completed: " + one.reason()));
         ring.nodes().stream().filter(RingNode::startsAgain).forEach(node -> open.add(node + " cannot start"));
-        open.addAll(Invariant.viewsAgree().violations(ring));
-        open.addAll(Invariant.livenessIsKnown().violations(ring));
-        open.addAll(Invariant.nothingLeaks().violations(ring));
+        open.addAll(RingInvariants.problems(RingInvariants.viewsAgree(ring)));
+        open.addAll(RingInvariants.problems(RingInvariants.livenessIsKnown(ring)));
+        open.addAll(RingInvariants.problems(RingInvariants.nothingLeaks(ring)));
         return open;
     }
 

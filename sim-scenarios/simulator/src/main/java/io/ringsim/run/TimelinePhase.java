@@ -1,8 +1,8 @@
 package io.ringsim.run;
 
 import io.ringsim.check.DiskChecks;
-import io.ringsim.check.Invariant;
 import io.ringsim.check.InvariantChecks;
+import io.ringsim.check.RingInvariants;
 import io.ringsim.check.availability.RingHealth;
 import io.ringsim.deployment.RunningRing;
 import io.ringsim.history.EarlyEnd;
@@ -140,7 +140,7 @@ final class TimelinePhase {
             if (timeline.hasProbeTrigger()) {
                 timeline.poll(); // first, because the checks below may run the simulation
             }
-            parts.sources.poll();
+            parts.watchers.sources().poll();
             parts.agenda.runDue(ring.now());
             parts.scheduledChecks.runDue(ring.now());
             parts.operations.checkEnded();
@@ -166,7 +166,7 @@ final class TimelinePhase {
         parts.clients.stream().filter(RunClients::hasFindings).forEach(some -> some.report(invariants));
         if (areDisksDue) {
             areDisksDue = false;
-            parts.clients.forEach(some -> some.checkDisks(invariants));
+            parts.clients.forEach(some -> some.checkDisks(ring, invariants));
         }
     }
 
@@ -174,12 +174,12 @@ final class TimelinePhase {
         if (parts.scenario().model().tuning().operations().isTopologyLogged()
                 || (parts.faults.isFaultFreeFor(gossipLag())
                         && !hasRestartedRecently()
-                        && !parts.quarantines.mayBeQuarantined(mover))) {
-            invariants.checkAlways(Invariant.pendingRangesAreKnown(mover));
+                        && !parts.watchers.quarantines().mayBeQuarantined(mover))) {
+            invariants.checkAlways(Check.PENDING_RANGES_ARE_KNOWN, () -> RingInvariants.pendingRangesAreKnown(ring, mover));
         } else {
             invariants.skip(Check.PENDING_RANGES_ARE_KNOWN, "a recent fault may have delayed gossip");
         }
-        invariants.checkAlways(Invariant.writesReachAllReplicas());
+        invariants.checkAlways(Check.WRITES_REACH_PENDING_REPLICAS, () -> RingInvariants.writesReachAllReplicas(ring));
     }
 
     /** Looks for hanging operations, incomplete indexes and missed deadlines, now and periodically. */
@@ -194,7 +194,7 @@ final class TimelinePhase {
     private void schedule(CustomInvariant custom) {
         custom.every()
                 .ifPresent(interval -> parts.scheduledChecks.at(ring.now().plus(interval), () -> {
-                    new PluginDriver(Optional.empty()).call(ring, () -> invariants.check(custom));
+                    invariants.check(custom, new PluginControl(parts, PluginControl.Caller.PERIODIC_INVARIANT).ring());
                     schedule(custom);
                 }));
     }

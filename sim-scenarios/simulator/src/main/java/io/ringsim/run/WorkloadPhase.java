@@ -1,7 +1,8 @@
 package io.ringsim.run;
 
-import io.ringsim.check.Invariant;
 import io.ringsim.check.InvariantChecks;
+import io.ringsim.check.RingInvariants;
+import io.ringsim.check.client.ClientInvariants;
 import io.ringsim.coordinator.HintSettings;
 import io.ringsim.deployment.RingNode;
 import io.ringsim.deployment.RunningRing;
@@ -16,6 +17,7 @@ import io.ringsim.workload.Workload;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /** The second phase of a run. Ends the workloads, waits for hints, and checks the replicas and the final reads. */
 final class WorkloadPhase {
@@ -75,9 +77,9 @@ final class WorkloadPhase {
         if (!awaitHints(workloadClients)) {
             return Optional.of(EarlyEnd.INTERRUPTED);
         }
-        invariants.check(Invariant.acknowledgedWritesAreDurable(workloadClients));
-        invariants.check(Invariant.repairsReachReplicas(workloadClients));
-        invariants.check(Invariant.snapshotsAreComplete(workloadClients));
+        invariants.report(Check.WRITES_ARE_DURABLE, ClientInvariants.acknowledgedWritesAreDurable(ring, workloadClients));
+        invariants.report(Check.REPAIR_UPDATES_REPLICAS, ClientInvariants.repairsReachReplicas(ring, workloadClients));
+        invariants.report(Check.SNAPSHOTS_ARE_COMPLETE, ClientInvariants.snapshotsAreComplete(ring, workloadClients));
         if (!hasCoordinator()) {
             ring.runUntil(() -> hasCoordinator() || parts.progress.isInterrupted(), TimelinePhase.MIN_GOSSIP_LAG);
         }
@@ -101,7 +103,7 @@ final class WorkloadPhase {
         } else {
             invariants.skip(Check.FINAL_READS_SUCCEED, "the final reads did not finish");
         }
-        invariants.check(Invariant.readsRepairReplicas(workloadClients));
+        invariants.report(Check.READ_REPAIR_UPDATES_REPLICAS, ClientInvariants.readsRepairReplicas(ring, workloadClients));
         return Optional.empty();
     }
 
@@ -137,11 +139,11 @@ final class WorkloadPhase {
         var firstFault = parts.operations.hasStoppedNodes()
                 ? Optional.of(Duration.ZERO)
                 : RunClients.firstFault(parts.scenario());
-        var arrive = Invariant.replicasGetEveryWrite(
+        Supplier<CheckResult> arrive = () -> ClientInvariants.replicasGetEveryWrite(ring, 
                 workloadClients, firstFault, RunClients.hasOnlyCrashes(parts.scenario()));
-        var whole = Invariant.batchesAreAtomic(workloadClients);
+        Supplier<CheckResult> whole = () -> ClientInvariants.batchesAreAtomic(ring, workloadClients);
         while (ring.now().compareTo(end) < 0
-                && !(arrive.violations(ring).isEmpty() && whole.violations(ring).isEmpty())
+                && !(RingInvariants.holds(arrive.get()) && RingInvariants.holds(whole.get()))
                 && !parts.progress.isStopped()) {
             // Each test reads all replicas, so the interval grows: a lost write is awaited for the whole time.
             var backoff = ring.now().minus(began).dividedBy(10);
@@ -150,8 +152,8 @@ final class WorkloadPhase {
         if (parts.progress.isStopped()) {
             return false; // hints may still be on their way
         }
-        invariants.check(arrive);
-        invariants.check(whole);
+        invariants.check(Check.WRITES_REACH_REPLICAS, arrive);
+        invariants.check(Check.BATCHES_ARE_ATOMIC, whole);
         return true;
     }
 

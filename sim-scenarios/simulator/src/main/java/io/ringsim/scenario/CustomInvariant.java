@@ -1,10 +1,10 @@
 package io.ringsim.scenario;
 
-import io.ringsim.check.Invariant;
 import io.ringsim.input.MalformedText;
 import io.ringsim.input.Units;
 import io.ringsim.plugin.ConfiguredPlugin;
 import io.ringsim.plugin.PluginKind;
+import io.ringsim.sim.Invariant;
 import io.ringsim.yaml.Yaml;
 import java.time.Duration;
 import java.util.ArrayList;

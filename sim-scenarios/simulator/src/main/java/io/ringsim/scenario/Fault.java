@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
  * A node or network fault. Each implementation is a record that injects the fault and declares its keys;
  * {@link io.ringsim.scenario.fault.Faults} lists the kinds.
  */
-public non-sealed interface Fault extends Step.Action, FaultPlugin {
+public non-sealed interface Fault extends Step.Action {
     /** How the injection of a fault went. */
     enum Injection {
         /** The fault is active until it ends. */
@@ -24,6 +24,9 @@ public non-sealed interface Fault extends Step.Action, FaultPlugin {
         /** A fault on a type of message has ended without matching one. */
         NO_MATCH
     }
+
+    /** Injects the fault when its step is due. Must not advance virtual time. */
+    void inject(FaultContext context);
 
     /** Returns the nodes or links into which the fault is injected. */
     FaultTarget target();
@@ -43,6 +46,14 @@ public non-sealed interface Fault extends Step.Action, FaultPlugin {
 
         public static Need modelledNetwork(String reason) {
             return new Need(List.of(MembershipKind.CLUSTER, MembershipKind.GOSSIP), reason);
+        }
+
+        /**
+         * Returns whether a ring that does not meet the need still has the fault's subject in another profile. That is the
+         * case if the two differ only in their model of membership, and neither has whole hosts.
+         */
+        public boolean dependsOnProfile(MembershipKind actual) {
+            return actual != MembershipKind.AKKA_CLUSTER && !memberships.contains(MembershipKind.AKKA_CLUSTER);
         }
 
         /** Returns the setting that would allow the fault. */
@@ -110,9 +121,15 @@ public non-sealed interface Fault extends Step.Action, FaultPlugin {
         return false;
     }
 
-    /** Returns the YAML key of the fault's duration. */
-    default String durationKey() {
-        return "for";
+    /**
+     * Returns this fault with another duration, for a Java test that ends the fault through its handle.
+     *
+     * @throws IllegalArgumentException if the fault has no duration, or a fixed one
+     */
+    default Fault lasting(Duration time) {
+        throw new IllegalArgumentException(hasFixedDuration()
+                ? "the duration of " + name() + " cannot be changed; set it with for: in its options"
+                : name() + " has no duration, so it cannot be ended; remove the call of during or heal");
     }
 
     /** Returns whether the fault ends only when it has matched its number of messages. */

@@ -89,9 +89,6 @@ public sealed interface OperatorAction extends Step.Action {
 
         @Override
         public void write(InlineYaml step, RingSpec ring) {
-            if (ring.hosts().isPresent()) {
-                return; // the host decides
-            }
             step.text("dc", location.datacenter()).text("rack", location.rack());
             if (!tokens.isEmpty()) {
                 step.put("tokens", RingSpec.write(2, tokens));

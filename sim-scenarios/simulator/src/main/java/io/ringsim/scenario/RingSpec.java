@@ -6,17 +6,12 @@ import io.ringsim.ring.Partitioner;
 import io.ringsim.ring.Token;
 import io.ringsim.yaml.YamlText;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.UnaryOperator;
 
-/**
- * The initial ring of a scenario. Without hosts, all its nodes start as running members that already hold their data.
- *
- * @param hosts the whole hosts that run the nodes, if the scenario has {@code hosts:} instead of {@code ring:}
- */
-public record RingSpec(Partitioner partitioner, List<Datacenter> datacenters, Optional<HostsSpec> hosts) {
+/** The initial ring of a scenario. Unless they have yet to found it, its nodes start as running members. */
+public record RingSpec(Partitioner partitioner, List<Datacenter> datacenters, Hosting hosting) {
     public RingSpec(Partitioner partitioner, List<Datacenter> datacenters) {
-        this(partitioner, datacenters, Optional.empty());
+        this(partitioner, datacenters, Hosting.DEFAULTS);
     }
 
     public RingSpec {
@@ -47,6 +42,11 @@ public record RingSpec(Partitioner partitioner, List<Datacenter> datacenters, Op
         }
     }
 
+    /** Returns the rack of the node at an index of its datacenter: the hosts are assigned to the racks in turn. */
+    public static String defaultRack(List<String> racks, int index, int nodesPerHost) {
+        return racks.get(index / nodesPerHost % racks.size());
+    }
+
     /** Returns the datacenter's default number of tokens per node, or 0 if the datacenter does not exist. */
     int numTokensIn(String datacenter) {
         return datacenters.stream()
@@ -56,7 +56,11 @@ public record RingSpec(Partitioner partitioner, List<Datacenter> datacenters, Op
                 .orElse(0);
     }
 
-    /** Returns a ring without hosts that has the same datacenters, in which each node is replaced. */
+    public RingSpec withDatacenters(List<Datacenter> others) {
+        return new RingSpec(partitioner, others, hosting);
+    }
+
+    /** Returns a ring that has the same datacenters, in which each node is replaced. */
     public RingSpec mapNodes(Partitioner other, UnaryOperator<Node> change) {
         var changed = datacenters.stream()
                 .map(dc -> new Datacenter(
@@ -64,7 +68,7 @@ public record RingSpec(Partitioner partitioner, List<Datacenter> datacenters, Op
                         dc.racks,
                         dc.numTokens,
                         dc.nodes.stream().map(change).toList()));
-        return new RingSpec(other, changed.toList());
+        return new RingSpec(other, changed.toList(), hosting);
     }
 
     /** Formats tokens as a YAML list at the given nesting depth. */
@@ -83,33 +87,5 @@ public record RingSpec(Partitioner partitioner, List<Datacenter> datacenters, Op
         return datacenters.stream()
                 .flatMap(datacenter -> datacenter.nodes().stream())
                 .toList();
-    }
-
-    /** Returns the nodes that are members from the start, or that found the ring. */
-    public List<Node> members() {
-        return hosts.map(spec -> nodes().subList(0, spec.seeds() * spec.nodes()))
-                .orElseGet(this::nodes);
-    }
-
-    /** Returns the nodes that start, pause and stop together with the given one, including that node. */
-    public List<NodeId> sharingProcess(NodeId node) {
-        return hosts.stream()
-                .flatMap(spec -> spec.processes().stream())
-                .filter(process -> process.contains(node))
-                .findFirst()
-                .orElse(List.of(node));
-    }
-
-    /** Returns the given nodes, and those that share a process with them. */
-    public List<NodeId> sharingProcess(List<NodeId> some) {
-        return some.stream()
-                .flatMap(node -> sharingProcess(node).stream())
-                .distinct()
-                .toList();
-    }
-
-    /** Returns the first node of each process that runs one of the given nodes. */
-    public List<NodeId> onePerProcess(List<NodeId> some) {
-        return some.stream().map(node -> sharingProcess(node).get(0)).distinct().toList();
     }
 }

@@ -102,22 +102,22 @@ public record Scenario(
         return withOperations(newOperations).withFaults(newFaults);
     }
 
-    /** Returns whether whole hosts run the nodes. */
-    public boolean hasHosts() {
-        return membership == MembershipKind.AKKA_CLUSTER;
+    /** Returns the processes of the initial nodes, and of the nodes that the timeline adds. */
+    public Processes processes() {
+        return new Processes(ring.hosting().nodesPerHost(), this::locations);
     }
 
     /**
      * Returns this scenario, for a use that starts from an existing ring.
      *
-     * @throws BadInput if the hosts of {@code hosts:} have yet to found the ring
+     * @throws BadInput if the hosts have yet to found the ring
      */
     public Scenario requireRing() {
-        if (ring.hosts().isPresent()) {
+        if (ring.hosting().isFounding()) {
             throw BadInput.in(
                     name,
-                    "this command needs a ring, and the hosts of hosts: found theirs only during a run",
-                    "use ring: with membership: akka-cluster");
+                    "this command needs a ring, and with founding: true the ring is founded only during a run",
+                    "remove founding from ring:");
         }
         return this;
     }
@@ -185,7 +185,7 @@ public record Scenario(
      * @throws BadInput if the scenario only describes a ring
      */
     public Scenario requireActivity(String file) {
-        if (ring.hosts().isEmpty()
+        if (!ring.hosting().isFounding()
                 && timeline.isEmpty()
                 && workloads.isEmpty()
                 && operations.isEmpty()

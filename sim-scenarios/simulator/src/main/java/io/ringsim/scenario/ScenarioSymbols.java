@@ -27,7 +27,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -45,7 +44,7 @@ public final class ScenarioSymbols {
     private RingSpec ring = new RingSpec(Partitioner.MURMUR3, List.of());
     private List<TableId> rowTables = List.of();
     private List<TableId> sizedTables = List.of();
-    private boolean hasHosts;
+    private MembershipKind membership = MembershipKind.CLUSTER;
     private List<String> keyspaces = List.of();
     private List<String> systemKeyspaces = List.of();
     private final Map<NodeId, Location> joiners = new LinkedHashMap<>();
@@ -123,13 +122,33 @@ public final class ScenarioSymbols {
                 .toList();
     }
 
-    public void membership(MembershipKind membership) {
-        hasHosts = membership == MembershipKind.AKKA_CLUSTER;
+    public void membership(MembershipKind read) {
+        membership = read;
     }
 
-    /** Returns whether whole hosts run the nodes. */
-    public boolean hasHosts() {
-        return hasHosts;
+    public MembershipKind membership() {
+        return membership;
+    }
+
+    /** Returns whether the nodes have a storage engine. A whole host has one even if no table has rows. */
+    public boolean storesRows() {
+        return !rowTables.isEmpty() || membership == MembershipKind.AKKA_CLUSTER;
+    }
+
+    /**
+     * Reports a key that the scenario can use only on whole hosts, unless it has them.
+     *
+     * @param alternative the remedy that keeps the membership
+     */
+    public void requireWholeHosts(Keys keys, String key, String problem, String alternative) {
+        if (membership != MembershipKind.AKKA_CLUSTER) {
+            keys.error(key, problem, "use membership: akka-cluster, or " + alternative);
+        }
+    }
+
+    /** Returns the processes of the nodes that are declared so far. */
+    public Processes processes() {
+        return new Processes(ring.hosting().nodesPerHost(), this::locations);
     }
 
     /** Returns whether {@code keyspaces:} declares the table. */
@@ -259,9 +278,6 @@ public final class ScenarioSymbols {
         var groups = new TreeMap<>(racks.stream().collect(Collectors.groupingBy(Location::rack)));
         racks.forEach(rack -> groups.put(qualified(rack), List.of(rack)));
         groups.putAll(racks.stream().collect(Collectors.groupingBy(Location::datacenter)));
-        ring.hosts()
-                .ifPresent(hosts -> IntStream.rangeClosed(1, hosts.count())
-                        .forEach(host -> groups.put(HostsSpec.name(host), List.of(HostsSpec.location(host)))));
         groups.put("all", racks);
         return groups;
     }
@@ -270,7 +286,7 @@ public final class ScenarioSymbols {
         return rack.datacenter() + "/" + rack.rack();
     }
 
-    /** Returns whether the name is {@code all}, a datacenter, a rack or a host, and not also the name of a node. */
+    /** Returns whether the name is {@code all}, a datacenter or a rack, and not also the name of a node. */
     public boolean isGroup(String name) {
         return groups().containsKey(name)
                 && nodes.keySet().stream().noneMatch(node -> node.value().equals(name));

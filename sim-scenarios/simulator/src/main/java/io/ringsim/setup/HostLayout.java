@@ -2,22 +2,35 @@ package io.ringsim.setup;
 
 import io.ringsim.ring.Location;
 import io.ringsim.ring.NodeId;
+import io.ringsim.ring.Token;
 import java.util.List;
+import java.util.Optional;
 import org.apiguardian.api.API;
 
 /**
- * The hosts of a ring that has yet to be founded. All of them exist from the start, stopped and with empty disks.
+ * The whole hosts of a ring. A node that is not listed gets a host of its own.
  *
- * @param hosts the hosts; the nodes of the first {@code seeds} are the members of the ring's design
- * @param seeds the number of seed hosts, which found the ring
+ * @param hosts the hosts of the initial members, and of the nodes that will join
+ * @param isFounding whether the caller starts the hosts of the initial members, all of which are then seeds
  * @param config HOCON for all hosts, which takes precedence over the recommended Akka settings
  */
 @API(status = API.Status.INTERNAL)
-public record HostLayout(List<Host> hosts, int seeds, String config) {
+public record HostLayout(List<Host> hosts, boolean isFounding, String config) {
+    /** One host for each node, and a ring that is founded before it is used. */
+    public static final HostLayout DEFAULTS = new HostLayout(List.of(), false, "");
+
     /**
-     * A host whose nodes have {@code numTokens} tokens each.
+     * A host. Its nodes that are configured without tokens choose {@code numTokens} each.
      *
      * @param allocateFor the replication factor for which they allocate tokens; 0 for random tokens
      */
-    public record Host(List<NodeId> nodes, Location location, int numTokens, int allocateFor) {}
+    public record Host(List<Node> nodes, Location location, int numTokens, int allocateFor) {}
+
+    /**
+     * The configuration of a node, which its host needs even if the step for another of its nodes starts it.
+     *
+     * @param tokens the tokens of a node that will bootstrap; may be empty
+     * @param replaced the dead node that it replaces, if that has another name
+     */
+    public record Node(NodeId id, List<Token> tokens, Optional<NodeId> replaced) {}
 }

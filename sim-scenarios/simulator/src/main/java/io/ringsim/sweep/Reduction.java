@@ -7,7 +7,6 @@ import io.ringsim.scenario.KeyspaceSpec;
 import io.ringsim.scenario.KeyspaceSpec.RowTable;
 import io.ringsim.scenario.KeyspaceSpec.Table;
 import io.ringsim.scenario.OperatorAction;
-import io.ringsim.scenario.RingSpec;
 import io.ringsim.scenario.RingSpec.Datacenter;
 import io.ringsim.scenario.RingSpec.Node;
 import io.ringsim.scenario.Scenario;
@@ -16,6 +15,7 @@ import io.ringsim.workload.KeyChoice;
 import io.ringsim.workload.Workload;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
@@ -41,9 +41,6 @@ enum Reduction {
     DATA;
 
     List<Scenario> of(Scenario scenario) {
-        if (scenario.ring().hosts().isPresent() && (this == NODES || this == TOKENS)) {
-            return List.of();
-        }
         return switch (this) {
             case CLIENTS -> fewerClients(scenario);
             case STEPS -> fewerSteps(scenario);
@@ -108,14 +105,15 @@ enum Reduction {
     }
 
     private static List<Scenario> fewerNodes(Scenario scenario) {
-        return without(scenario.ring().nodes(), left -> onlyWith(left, scenario));
+        var processes = scenario.processes();
+        var hosts = processes.firstNodes(
+                scenario.ring().nodes().stream().map(Node::node).toList());
+        return without(hosts, left -> onlyWith(new TreeSet<>(processes.sharedWith(left)), scenario));
     }
 
-    private static Scenario onlyWith(List<Node> left, Scenario scenario) {
-        var ids = new TreeSet<NodeId>();
-        left.forEach(node -> ids.add(node.node()));
+    private static Scenario onlyWith(Set<NodeId> ids, Scenario scenario) {
         return eachTable(
-                onRing(scenario, node -> left.contains(node) ? List.of(node) : List.of(), tokens -> tokens),
+                onRing(scenario, node -> ids.contains(node.node()) ? List.of(node) : List.of(), tokens -> tokens),
                 table -> {
                     var exceptions = new TreeMap<>(table.exceptions());
                     exceptions.keySet().retainAll(ids);
@@ -153,9 +151,8 @@ enum Reduction {
 
     private static Scenario onRing(
             Scenario scenario, Function<Node, List<Node>> each, UnaryOperator<Integer> numTokens) {
-        return scenario.withRing(new RingSpec(
-                scenario.ring().partitioner(),
-                scenario.ring().datacenters().stream()
+        return scenario.withRing(scenario.ring()
+                .withDatacenters(scenario.ring().datacenters().stream()
                         .map(datacenter -> new Datacenter(
                                 datacenter.name(),
                                 datacenter.racks(),

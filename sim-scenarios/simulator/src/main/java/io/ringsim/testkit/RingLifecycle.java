@@ -1,9 +1,9 @@
 package io.ringsim.testkit;
 
-import io.ringsim.deployment.RunningRing;
 import io.ringsim.plugin.PluginException;
 import io.ringsim.run.ScriptedRun;
 import io.ringsim.scenario.Scenario;
+import io.ringsim.sim.SimulatedRing;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.extension.AfterEachCallback;
@@ -49,7 +49,7 @@ final class RingLifecycle
 
     @Override
     public boolean supportsParameter(ParameterContext parameter, ExtensionContext context) {
-        return context.getTestMethod().isPresent() && parameter.getParameter().getType() == RunningRing.class;
+        return context.getTestMethod().isPresent() && parameter.getParameter().getType() == SimulatedRing.class;
     }
 
     @Override

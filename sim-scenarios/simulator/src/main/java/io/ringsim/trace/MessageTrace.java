@@ -184,7 +184,7 @@ public final class MessageTrace implements RunListener {
         text = sent -> format.of(ring.decode(sent.message()), sent.request());
         boolean showsRoutine = query.all() || filter.hasTypes();
         var requests = new Requests();
-        choice.ifPresent(known -> ring.observeSessions(step -> {
+        choice.ifPresent(known -> ring.probes().observeSessions(step -> {
             known.observe(ring.now(), step);
             if (known.isCandidate(step.session(), step.node(), step.peer()) && isInTime(ring.now())) {
                 addStep(ring.now(), step, !filter.hasTypes());

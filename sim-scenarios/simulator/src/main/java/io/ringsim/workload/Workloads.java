@@ -94,7 +94,7 @@ public final class Workloads implements RingObserver {
         if (!ring.design().hasRows(table)) {
             throw new IllegalArgumentException("a workload needs a table with rows, but " + table + " has none");
         }
-        if (workload.transport() == Workload.Transport.CQL && !ring.hasHosts()) {
+        if (workload.transport() == Workload.Transport.CQL && !ring.deployment().servesCql()) {
             throw new IllegalArgumentException("only whole hosts have CQL servers; use membership akka-cluster");
         }
         workload.datacenter().ifPresent(home -> {
@@ -171,7 +171,7 @@ public final class Workloads implements RingObserver {
      * Cassandra, misses the writes made meanwhile by coordinators that did not know the node.
      */
     private static boolean willBeResumed(RingOperation operation) {
-        return operation.is(Bootstrap.class) && operation.isBegun() && operation.isDone() && !operation.hasCompleted();
+        return operation.is(Bootstrap.class) && operation.isBegun() && operation.isDone() && !operation.isCompleted();
     }
 
     private Contact contact(RingNode node, Workload.Transport transport, List<NodeId> members) {

@@ -2,6 +2,8 @@ package io.ringsim.check;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ringsim.history.RunEvent;
+import io.ringsim.history.FaultHistory;
 import io.ringsim.history.RunResult.FaultRun;
 import io.ringsim.history.SessionLog.Silence;
 import io.ringsim.ring.NodeId;
@@ -20,21 +22,17 @@ class SilentPeersTest {
         return new Silence(new NodeId("n1"), new NodeId("n2"), Duration.ofSeconds(from), Duration.ofSeconds(until));
     }
 
-    private static FaultRun pause(String node) {
-        return new FaultRun(
-                "pause",
-                node,
-                Duration.ofSeconds(15),
-                Duration.ofSeconds(45),
-                FaultTarget.parse(node),
-                Impact.PAUSED,
-                Fault.Injection.LASTING);
+    private final FaultHistory faults = new FaultHistory(() -> Duration.ofSeconds(45));
+
+    private void pause(String node) {
+        var target = FaultTarget.parse(node);
+        var start = new RunEvent.FaultStarted(
+                Duration.ofSeconds(15), "pause", node, target, Impact.PAUSED, Fault.Injection.LASTING);
+        faults.cleared(faults.began(start, target.links(), Duration.ZERO));
     }
 
-    private static List<String> tooLong(Silence silence, FaultRun... faults) {
-        return SilentPeers.tooLong(List.of(silence), List.of(faults), TIMEOUT).stream()
-                .map(Violation::message)
-                .toList();
+    private List<String> tooLong(Silence silence) {
+        return SilentPeers.tooLong(List.of(silence), faults, TIMEOUT).stream().map(Violation::message).toList();
     }
 
     @Test
@@ -47,7 +45,10 @@ class SilentPeersTest {
 
     @Test
     void onlyAPauseOfTheWaitingNodeExplainsALongWait() {
-        assertThat(tooLong(silence(10, 50), pause("n1"))).isEmpty();
-        assertThat(tooLong(silence(10, 50), pause("n2"))).hasSize(1);
+        pause("n2");
+        assertThat(tooLong(silence(10, 50))).hasSize(1);
+
+        pause("n1");
+        assertThat(tooLong(silence(10, 50))).isEmpty();
     }
 }

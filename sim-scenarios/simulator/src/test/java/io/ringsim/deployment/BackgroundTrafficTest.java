@@ -145,7 +145,7 @@ class BackgroundTrafficTest {
     @Test
     void aNodeWithoutAQuorumServesNothing() {
         try (var ring = RequestLatencyTest.start(RING)) {
-            ring.isolate("n1");
+            Rings.isolate(ring, "n1");
 
             assertThat(utilization(ring, NodeResource.CPU)).isLessThan(0.005);
         }

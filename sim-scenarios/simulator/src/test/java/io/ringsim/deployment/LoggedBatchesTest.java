@@ -55,7 +55,7 @@ class LoggedBatchesTest {
     /** Returns the number of batches that were applied although the client got no response. */
     private static int run(long seed, int nodes) {
         var settings = RingSettings.defaults().with(SyncMode.batch());
-        try (var ring = RunningRing.of(nodes)
+        try (var ring = Rings.of(nodes)
                 .replicating(Math.min(nodes, 3))
                 .rows(5, 100)
                 .seed(seed)

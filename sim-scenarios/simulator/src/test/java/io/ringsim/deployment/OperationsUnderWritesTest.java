@@ -2,7 +2,7 @@ package io.ringsim.deployment;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ringsim.check.Invariant;
+import io.ringsim.check.RingInvariants;
 import io.ringsim.network.simulated.LinkSet;
 import io.ringsim.node.Mode;
 import io.ringsim.operation.Assassinate;
@@ -18,6 +18,7 @@ import io.ringsim.runtime.Randomness;
 import io.ringsim.runtime.TestTier;
 import io.ringsim.setup.MembershipKind;
 import io.ringsim.setup.RingSettings;
+import io.ringsim.setup.TokenAllocation;
 import io.ringsim.storage.engine.SyncMode;
 import io.ringsim.streaming.StreamingSettings;
 import io.ringsim.workload.RunningWorkload;
@@ -90,7 +91,7 @@ class OperationsUnderWritesTest {
                 .with(seed % 2 == 0 ? MembershipKind.CLUSTER : MembershipKind.GOSSIP)
                 .with(OPERATIONS)
                 .with(SLOW_STREAMS);
-        try (var ring = RunningRing.of(5)
+        try (var ring = Rings.of(5)
                 .tokens(1)
                 .randomTokens()
                 .rows(60, 100)
@@ -112,7 +113,7 @@ class OperationsUnderWritesTest {
             this.ring = ring;
             this.operation = operation;
             this.random = Randomness.of(seed).fork("trial");
-            this.clients = ring.run(QuorumTest.CLIENTS);
+            this.clients = ring.run(QuorumTest.CLIENTS, List.of());
             this.description = operation + " with seed " + seed;
         }
 
@@ -135,7 +136,7 @@ class OperationsUnderWritesTest {
                 ring.runFor(MOMENT);
                 running = operation.equals("remove") || operation.equals("assassinate")
                         ? begin(subject, asked)
-                        : ring.node(running.node()).resumeOperation();
+                        : ring.node(running.node()).operate(ring.node(running.node()).resumption());
                 ring.runUntil(running::isDone, HOUR);
             }
             assertThat(isOver(running, subject))
@@ -162,10 +163,10 @@ class OperationsUnderWritesTest {
             clients.finish();
             ring.runUntil(clients::isDone, Duration.ofMinutes(1));
             assertThat(clients.history().writes().succeeded()).as(description).isGreaterThan(30);
-            ring.expect(Invariant.clientsReadWhatTheyWrote(clients));
-            ring.expect(Invariant.viewsAgree(), Invariant.sessionsAgree(), Invariant.nothingLeaks());
+            Rings.expectConsistentReads(clients);
+            Rings.expect(RingInvariants.viewsAgree(ring), RingInvariants.sessionsAgree(ring), RingInvariants.nothingLeaks(ring));
             if (isWhole || !OF_THE_DEAD.contains(operation)) {
-                ring.expect(Invariant.replicasHoldTheirRanges());
+                Rings.expect(RingInvariants.replicasHoldTheirRanges(ring));
             }
             members().forEach(node -> repair(node, RepairOptions.ALL));
             for (var node : members()) {
@@ -173,7 +174,7 @@ class OperationsUnderWritesTest {
                         .as("%s, on %s", description, node)
                         .isEqualTo("Repair preview completed: 0 ranges differ");
             }
-            ring.expect(Invariant.replicasHoldTheirRanges());
+            Rings.expect(RingInvariants.replicasHoldTheirRanges(ring));
         }
 
         private List<RingNode> members() {
@@ -206,8 +207,8 @@ class OperationsUnderWritesTest {
         private RingOperation begin(RingNode subject, RingNode asked) {
             var id = subject.id();
             return switch (operation) {
-                case "bootstrap" -> ring.add("n6").bootstrap();
-                case "replace" -> ring.add("n6").replace(id.value());
+                case "bootstrap" -> Rings.add(ring, "n6", TokenAllocation.RANDOM).bootstrap();
+                case "replace" -> Rings.add(ring, "n6", TokenAllocation.RANDOM).replace(id.value());
                 case "decommission" -> subject.decommission();
                 case "remove" -> asked.remove(id);
                 case "assassinate" -> asked.operate(new Assassinate(id));

@@ -29,7 +29,7 @@ class PaxosAcrossRingChangesTest {
     @ParameterizedTest
     @CsvSource({"ringsim, 0", "4.1, 1"})
     void onlyInCassandraDoesAReplacementReviveAWriteThatASerialReadHadRuledOut(String profile, int rows) {
-        try (var ring = RunningRing.of(3).profile(profile).rows(5, 10).start()) {
+        try (var ring = Rings.of(3).profile(profile).rows(5, 10).start()) {
             var table = ring.design().rowMetadata().get(0).id();
             var query = PartitionQuery.named(table, ring.keys().get(0), List.of(ROW));
             var lostProposals = ring.network()
@@ -42,14 +42,14 @@ class PaxosAcrossRingChangesTest {
                             ConditionalOutcome.class,
                             replyTo -> new ClientCommand.WriteIf(
                                     query, insert, ConsistencyLevel.SERIAL, ConsistencyLevel.QUORUM, replyTo));
-            ring.await("the write to time out", write::isDone, MINUTE);
+            assertThat(ring.runUntil(write::isDone, MINUTE)).as("the write to time out").isTrue();
             assertThat(write.outcome()).containsInstanceOf(WriteOutcome.WriteTimedOut.class);
             lostProposals.uninstall();
             assertThat(rowsWithout(ring, "n1", "n2", query)).isZero();
 
             ring.node("n2").crash();
             ring.runFor(MINUTE);
-            ring.add("n4").replace("n2").await();
+            Rings.await(ring, Rings.add(ring, "n4").replace("n2"));
             ring.runFor(MINUTE);
 
             assertThat(rowsWithout(ring, "n3", "n1", query)).isEqualTo(rows);
@@ -58,11 +58,11 @@ class PaxosAcrossRingChangesTest {
 
     /** Counts the rows of a serial read while one replica is cut off. */
     private static int rowsWithout(RunningRing ring, String absent, String coordinator, PartitionQuery query) {
-        ring.isolate(absent);
+        Rings.isolate(ring, absent);
         ring.runFor(MINUTE);
         var read = ring.node(coordinator).read(query, ConsistencyLevel.SERIAL);
-        ring.await("the serial read", read::isDone, MINUTE);
-        ring.heal();
+        assertThat(ring.runUntil(read::isDone, MINUTE)).as("the serial read").isTrue();
+        ring.network().heal();
         return ((ReadOutcome.Found) read.outcome().orElseThrow())
                 .partition()
                 .rows()

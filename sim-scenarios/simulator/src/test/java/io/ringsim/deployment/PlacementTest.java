@@ -2,10 +2,11 @@ package io.ringsim.deployment;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ringsim.check.Invariant;
+import io.ringsim.check.RingInvariants;
 import io.ringsim.data.TableId;
 import io.ringsim.workload.Workload;
 import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Tests the invariants that are checked during topology changes. */
@@ -14,38 +15,38 @@ class PlacementTest {
 
     @Test
     void holdWhileANodeJoinsAndAnotherLeaves() {
-        try (var ring = RunningRing.of(5).rows(20, 100).start()) {
-            for (var moving : new RingNode[] {ring.add("n6"), ring.node("n2")}) {
+        try (var ring = Rings.of(5).rows(20, 100).start()) {
+            for (var moving : new RingNode[] {Rings.add(ring, "n6"), ring.node("n2")}) {
                 var operation = moving.id().value().equals("n6") ? moving.bootstrap() : moving.decommission();
                 while (!operation.isDone()) {
                     ring.runFor(Duration.ofSeconds(5));
-                    ring.expect(Invariant.writesReachAllReplicas());
+                    Rings.expect(RingInvariants.writesReachAllReplicas(ring));
                 }
                 assertThat(operation.isCompleted()).isTrue();
             }
             ring.runFor(Duration.ofMinutes(1));
-            ring.expect(Invariant.livenessIsKnown(), Invariant.replicasHoldTheirRanges());
+            Rings.expect(RingInvariants.livenessIsKnown(ring), RingInvariants.replicasHoldTheirRanges(ring));
         }
     }
 
     @Test
     void aCrashedNodeStaysUpUntilItsFailureIsDetected() {
-        try (var ring = RunningRing.of(3).start()) {
+        try (var ring = Rings.of(3).start()) {
             ring.node("n2").crash();
 
-            assertThat(Invariant.livenessIsKnown().violations(ring))
+            assertThat(RingInvariants.livenessIsKnown(ring).messages())
                     .containsExactly(
                             "n1 marks n2 UP, but that node is not running",
                             "n3 marks n2 UP, but that node is not running");
             ring.runFor(Duration.ofMinutes(1));
-            ring.expect(Invariant.livenessIsKnown());
+            Rings.expect(RingInvariants.livenessIsKnown(ring));
         }
     }
 
     @Test
     void aPausedNodeNeedNotRespond() {
-        try (var ring = RunningRing.of(3).rows(20, 100).start()) {
-            var clients = ring.run(Workload.on(new TableId("ks", "t")));
+        try (var ring = Rings.of(3).rows(20, 100).start()) {
+            var clients = ring.run(Workload.on(new TableId("ks", "t")), List.of());
             ring.runFor(Duration.ofSeconds(2));
             ring.node("n2").pause();
             ring.runFor(Duration.ofSeconds(30));
@@ -56,7 +57,7 @@ class PlacementTest {
             assertThat(clients.history().attempts())
                     .anyMatch(attempt -> !attempt.result().isSuccess());
             assertThat(clients.unanswered()).isEmpty();
-            ring.expect(Invariant.clientsReadWhatTheyWrote(clients));
+            Rings.expectConsistentReads(clients);
         }
     }
 }

@@ -70,9 +70,9 @@ class QuorumTest {
     private static Run run(long seed) {
         var settings = RingSettings.defaults().with(SyncMode.batch());
         try (var ring =
-                RunningRing.of(5).rows(20, 100).seed(seed).settings(settings).start()) {
+                Rings.of(5).rows(20, 100).seed(seed).settings(settings).start()) {
             var random = Randomness.of(seed).fork("faults");
-            var clients = ring.run(CLIENTS);
+            var clients = ring.run(CLIENTS, List.of());
             boolean grown = false;
             for (int i = 0; i < FAULTS; i++) {
                 ring.runFor(Duration.ofSeconds(2));
@@ -112,7 +112,7 @@ class QuorumTest {
     }
 
     private static void bootstrap(RunningRing ring) {
-        var joining = ring.add("n6").bootstrap();
+        var joining = Rings.add(ring, "n6").bootstrap();
         ring.runUntil(joining::isDone, Duration.ofHours(1));
         assertThat(joining.outcome()).get().isInstanceOf(Operation.Completed.class);
         ring.runFor(SETTLING);

@@ -2,7 +2,6 @@ package io.ringsim.deployment;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ringsim.check.Invariant;
 import io.ringsim.node.Mode;
 import io.ringsim.node.Node;
 import io.ringsim.operation.Operation;
@@ -23,13 +22,6 @@ class RemovalTest {
     private static final OperationSettings OPERATIONS =
             OperationSettings.defaults().withRingDelay(Duration.ofSeconds(5));
     private static final Duration SETTLING = Duration.ofSeconds(5);
-    private static final Invariant[] AT_REST = {
-        Invariant.viewsAgree(),
-        Invariant.replicasHoldTheirRanges(),
-        Invariant.sessionsAgree(),
-        Invariant.membershipMatchesOperations(),
-        Invariant.nothingLeaks()
-    };
 
     @ParameterizedTest
     @EnumSource(value = MembershipKind.class, mode = EnumSource.Mode.EXCLUDE, names = "AKKA_CLUSTER")
@@ -47,9 +39,9 @@ class RemovalTest {
         var settings =
                 RingSettings.defaults().with(SyncMode.batch()).with(membership).with(OPERATIONS);
         try (var ring =
-                RunningRing.of(5).rows(60, 100).seed(seed).settings(settings).start()) {
+                Rings.of(5).rows(60, 100).seed(seed).settings(settings).start()) {
             var random = Randomness.of(seed).fork("clients");
-            var clients = ring.run(QuorumTest.CLIENTS);
+            var clients = ring.run(QuorumTest.CLIENTS, List.of());
             ring.runFor(Duration.ofSeconds(2));
             var dead = random.pick(List.copyOf(ring.nodes()));
             dead.crash();
@@ -62,7 +54,7 @@ class RemovalTest {
             ring.runUntil(removal::isDone, Duration.ofHours(1));
             assertThat(removal.outcome()).as("seed %s", seed).get().isInstanceOf(Operation.Completed.class);
             ring.runFor(SETTLING);
-            ring.expect(AT_REST);
+            Rings.expectAtRest(ring);
 
             dead.restart();
             ring.runFor(SETTLING);
@@ -73,7 +65,7 @@ class RemovalTest {
                     .as("seed %s", seed)
                     .hasSize(4)
                     .noneMatch(state -> knows(state, dead));
-            ring.expect(AT_REST);
+            Rings.expectAtRest(ring);
             assertThat(clients.anomalies()).as("seed %s", seed).isEmpty();
             assertThat(clients.unanswered()).as("seed %s", seed).isEmpty();
             return (int) clients.history().writes().succeeded();

@@ -2,7 +2,7 @@ package io.ringsim.deployment;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ringsim.check.Invariant;
+import io.ringsim.check.RingInvariants;
 import io.ringsim.client.ConsistencyLevel;
 import io.ringsim.coordinator.CoordinatorSettings;
 import io.ringsim.coordinator.HintSettings;
@@ -49,42 +49,42 @@ class RepairRingTest {
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void repairRestoresDataThatWasNeverStreamed(boolean isOfRows) {
-        var builder = RunningRing.of(5).seed(3).settings(RingSettings.defaults().with(OPERATIONS));
+        var builder = Rings.of(5).seed(3).settings(RingSettings.defaults().with(OPERATIONS));
         try (var ring = (isOfRows ? builder.rows(600, 100) : builder.data(10L << 20, 2)).start()) {
             ring.node("n2").crash();
             ring.runFor(Duration.ofMinutes(1));
             var gone = ring.node("n1").operate(new Assassinate(ring.node("n2").id()));
             ring.runUntil(gone::isDone, HOURS);
             ring.runFor(Duration.ofSeconds(10));
-            assertThat(Invariant.replicasHoldTheirRanges().violations(ring)).isNotEmpty();
+            assertThat(RingInvariants.replicasHoldTheirRanges(ring).messages()).isNotEmpty();
 
             repairAll(ring);
 
-            ring.expect(
-                    Invariant.replicasHoldTheirRanges(),
-                    Invariant.sessionsAgree(),
-                    Invariant.nothingLeaks(),
-                    Invariant.viewsAgree());
+            Rings.expect(
+                    RingInvariants.replicasHoldTheirRanges(ring),
+                    RingInvariants.sessionsAgree(ring),
+                    RingInvariants.nothingLeaks(ring),
+                    RingInvariants.viewsAgree(ring));
         }
     }
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void newReplicasGetTheirDataByRepairsAfterTheReplicationWasAltered(boolean isOfRows) {
-        var builder = RunningRing.of(4)
+        var builder = Rings.of(4)
                 .replicating(2)
                 .seed(3)
                 .settings(RingSettings.defaults().with(OPERATIONS));
         try (var ring = (isOfRows ? builder.rows(600, 100) : builder.data(10L << 20, 2)).start()) {
             alter(ring, 3);
-            assertThat(Invariant.replicasHoldTheirRanges().violations(ring)).isNotEmpty();
+            assertThat(RingInvariants.replicasHoldTheirRanges(ring).messages()).isNotEmpty();
             repairAll(ring);
-            ring.expect(Invariant.replicasHoldTheirRanges());
+            Rings.expect(RingInvariants.replicasHoldTheirRanges(ring));
 
             alter(ring, 1);
-            assertThat(Invariant.onlyReplicasHoldData().violations(ring)).isNotEmpty();
-            ring.nodes().forEach(RingNode::cleanUp);
-            ring.expect(Invariant.replicasHoldTheirRanges(), Invariant.onlyReplicasHoldData(), Invariant.viewsAgree());
+            assertThat(RingInvariants.onlyReplicasHoldData(ring).messages()).isNotEmpty();
+            Rings.cleanUp(ring);
+            Rings.expect(RingInvariants.replicasHoldTheirRanges(ring), RingInvariants.onlyReplicasHoldData(ring), RingInvariants.viewsAgree(ring));
         }
     }
 
@@ -106,7 +106,7 @@ class RepairRingTest {
         var requests =
                 CoordinatorSettings.defaults().withHints(HintSettings.defaults().withWindow(Duration.ZERO));
         var settings = RingSettings.defaults().with(OPERATIONS).with(requests);
-        try (var ring = RunningRing.of(3)
+        try (var ring = Rings.of(3)
                 .tokens(1)
                 .rows(rows, 200)
                 .seed(1)
@@ -146,12 +146,12 @@ class RepairRingTest {
     void replicasAreTheSameAfterClientsWroteWhileNodesWereDown() {
         for (long seed : Seeds.upTo(1)) {
             var settings = RingSettings.defaults().with(SyncMode.batch()).with(OPERATIONS);
-            try (var ring = RunningRing.of(4)
+            try (var ring = Rings.of(4)
                     .rows(60, 100)
                     .seed(seed)
                     .settings(settings)
                     .start()) {
-                var clients = ring.run(QuorumTest.CLIENTS);
+                var clients = ring.run(QuorumTest.CLIENTS, List.of());
                 for (var node : List.of(ring.node("n1"), ring.node("n3"))) {
                     node.crash();
                     ring.runFor(Duration.ofSeconds(30));
@@ -168,7 +168,7 @@ class RepairRingTest {
                     ring.runUntil(check::isDone, HOURS);
                     assertThat(check.step()).isEqualTo("Repair preview completed: 0 ranges differ");
                 }
-                ring.expect(Invariant.clientsReadWhatTheyWrote(clients));
+                Rings.expectConsistentReads(clients);
             }
         }
     }

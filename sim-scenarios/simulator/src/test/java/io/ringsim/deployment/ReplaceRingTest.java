@@ -2,7 +2,7 @@ package io.ringsim.deployment;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ringsim.check.Invariant;
+import io.ringsim.check.RingInvariants;
 import io.ringsim.node.Mode;
 import io.ringsim.node.Node;
 import io.ringsim.operation.Operation;
@@ -21,16 +21,9 @@ import org.junit.jupiter.params.provider.EnumSource;
 class ReplaceRingTest {
     private static final int SEEDS = 6;
     private static final Duration HOURS = Duration.ofHours(3);
-    private static final Invariant[] AT_REST = {
-        Invariant.viewsAgree(),
-        Invariant.replicasHoldTheirRanges(),
-        Invariant.sessionsAgree(),
-        Invariant.membershipMatchesOperations(),
-        Invariant.nothingLeaks()
-    };
 
     private static RunningRing ring(MembershipKind membership, long seed) {
-        return RunningRing.of(5)
+        return Rings.of(5)
                 .data(10L << 20, 2)
                 .seed(seed)
                 .settings(RingSettings.defaults().with(membership))
@@ -52,7 +45,7 @@ class ReplaceRingTest {
         for (long seed : TestTier.seeds(SEEDS)) {
             try (var ring = ring(membership, seed)) {
                 var dead = dead(ring);
-                var node = ring.add("n6");
+                var node = Rings.add(ring, "n6");
                 ring.runFor(Duration.ofSeconds(5));
 
                 var replacing = node.replace(dead.id().value());
@@ -60,7 +53,7 @@ class ReplaceRingTest {
 
                 assertThat(replacing.outcome()).get().isInstanceOf(Operation.Completed.class);
                 ring.runFor(Duration.ofSeconds(70));
-                ring.expect(AT_REST);
+                Rings.expectAtRest(ring);
                 for (var state : ring.nodeStates()) {
                     var view = state.knowledge().view();
                     assertThat(view.ring().isMember(dead.id())).isFalse();
@@ -100,7 +93,7 @@ class ReplaceRingTest {
                 assertThat(replacing.outcome()).get().isInstanceOf(Operation.Completed.class);
                 assertThat(node.mode()).isEqualTo(Mode.NORMAL);
                 ring.runFor(Duration.ofSeconds(70));
-                ring.expect(AT_REST);
+                Rings.expectAtRest(ring);
                 for (var state : others(ring, node)) {
                     assertThat(state.knowledge().up()).contains(node.id());
                 }
@@ -130,7 +123,7 @@ class ReplaceRingTest {
     void aNodeThatMissedTheReplacementDropsTheReplacedNode(MembershipKind membership) {
         try (var ring = ring(membership, 7)) {
             var dead = dead(ring);
-            var node = ring.add("n6");
+            var node = Rings.add(ring, "n6");
             ring.runFor(Duration.ofSeconds(5));
             var away = ring.node("n5");
             away.crash();
@@ -142,7 +135,7 @@ class ReplaceRingTest {
             away.restart();
             ring.runFor(Duration.ofMinutes(2));
 
-            ring.expect(Invariant.viewsAgree(), Invariant.replicasHoldTheirRanges());
+            Rings.expect(RingInvariants.viewsAgree(ring), RingInvariants.replicasHoldTheirRanges(ring));
         }
     }
 
@@ -152,16 +145,16 @@ class ReplaceRingTest {
         long acknowledged = 0;
         for (long seed = 1; seed <= 2; seed++) {
             var settings = RingSettings.defaults().with(SyncMode.batch());
-            try (var ring = RunningRing.of(5)
+            try (var ring = Rings.of(5)
                     .rows(20, 100)
                     .seed(seed)
                     .settings(settings)
                     .start()) {
-                var clients = ring.run(QuorumTest.CLIENTS);
+                var clients = ring.run(QuorumTest.CLIENTS, List.of());
                 ring.runFor(Duration.ofSeconds(5));
                 ring.node("n4").crash();
                 ring.runFor(Duration.ofSeconds(20));
-                var replacing = ring.add("n6").replace("n4");
+                var replacing = Rings.add(ring, "n6").replace("n4");
                 ring.runUntil(replacing::isDone, HOURS);
                 assertThat(replacing.outcome()).get().isInstanceOf(Operation.Completed.class);
                 ring.runFor(Duration.ofSeconds(20));

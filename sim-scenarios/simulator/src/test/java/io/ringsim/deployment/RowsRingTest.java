@@ -2,11 +2,13 @@ package io.ringsim.deployment;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ringsim.check.Invariant;
+import io.ringsim.check.DataLocator;
+import io.ringsim.check.RingInvariants;
 import io.ringsim.data.TableId;
 import io.ringsim.hardware.RowsNodeDisk;
 import io.ringsim.node.Mode;
 import io.ringsim.operation.Operation;
+import io.ringsim.ring.NodeId;
 import io.ringsim.ring.TokenRange;
 import io.ringsim.setup.RingSettings;
 import io.ringsim.storage.Coverage;
@@ -19,24 +21,17 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests rings that store real rows. */
 class RowsRingTest {
-    private static final Invariant[] AT_REST = {
-        Invariant.viewsAgree(),
-        Invariant.replicasHoldTheirRanges(),
-        Invariant.sessionsAgree(),
-        Invariant.membershipMatchesOperations(),
-        Invariant.nothingLeaks()
-    };
     private static final Duration HOURS = Duration.ofHours(3);
     private static final long SLOW = 50 << 10;
 
     private static RunningRing ring(long seed) {
-        return RunningRing.of(5).rows(600, 512).seed(seed).start();
+        return Rings.of(5).rows(600, 512).seed(seed).start();
     }
 
     /** Returns a ring with enough data that a bootstrap takes noticeable time. */
     private static RunningRing slowRing(long seed) {
         var streaming = StreamingSettings.profile21().withThroughput(SLOW, SLOW);
-        return RunningRing.of(5)
+        return Rings.of(5)
                 .rows(600, 512)
                 .seed(seed)
                 .settings(RingSettings.defaults().with(streaming))
@@ -57,7 +52,9 @@ class RowsRingTest {
             var minimum = ring.design().partitioner().minimum();
             var all = Coverage.of(List.of(new TokenRange(minimum, minimum)));
 
-            assertThat(ring.node("n1").disk().missingData(new TableId("ks", "t"), all))
+            var table = new DataLocator(ring, ring.design().ring(), ring.keyspaces().get(0).replication(), new TableId("ks", "t"));
+
+            assertThat(table.missing(new NodeId("n1"), all))
                     .get()
                     .asString()
                     .contains(" of its 600 rows of ks.t");
@@ -68,8 +65,8 @@ class RowsRingTest {
     @ValueSource(longs = {1, 2, 3})
     void aNodeJoinsWithItsRows(long seed) {
         try (var ring = ring(seed)) {
-            ring.expect(Invariant.replicasHoldTheirRanges(), Invariant.onlyReplicasHoldData());
-            var joining = ring.add("n6").bootstrap();
+            Rings.expect(RingInvariants.replicasHoldTheirRanges(ring), RingInvariants.onlyReplicasHoldData(ring));
+            var joining = Rings.add(ring, "n6").bootstrap();
 
             assertThat(ring.runUntil(joining::isDone, HOURS)).isTrue();
 
@@ -77,11 +74,11 @@ class RowsRingTest {
             assertThat(ring.node("n6").mode()).isEqualTo(Mode.NORMAL);
             assertThat(ring.node("n6").disk().bytes()).isPositive();
             settle(ring);
-            ring.expect(AT_REST);
-            assertThat(Invariant.onlyReplicasHoldData().violations(ring)).isNotEmpty();
-            ring.nodes().forEach(RingNode::cleanUp);
-            ring.expect(Invariant.onlyReplicasHoldData());
-            ring.expect(AT_REST);
+            Rings.expectAtRest(ring);
+            assertThat(RingInvariants.onlyReplicasHoldData(ring).messages()).isNotEmpty();
+            Rings.cleanUp(ring);
+            Rings.expect(RingInvariants.onlyReplicasHoldData(ring));
+            Rings.expectAtRest(ring);
         }
     }
 
@@ -95,8 +92,8 @@ class RowsRingTest {
 
             assertThat(leaving.outcome()).get().isInstanceOf(Operation.Completed.class);
             settle(ring);
-            ring.expect(AT_REST);
-            ring.expect(Invariant.onlyReplicasHoldData());
+            Rings.expectAtRest(ring);
+            Rings.expect(RingInvariants.onlyReplicasHoldData(ring));
         }
     }
 
@@ -104,7 +101,7 @@ class RowsRingTest {
     @ValueSource(longs = {1, 2, 3})
     void aNodeThatLostPowerWhileItJoinedIsResumed(long seed) {
         try (var ring = slowRing(seed)) {
-            var node = ring.add("n6");
+            var node = Rings.add(ring, "n6");
             var first = node.bootstrap();
             ring.runUntil(() -> first.progress().bytes() > 20_000, HOURS);
             node.crash();
@@ -118,7 +115,7 @@ class RowsRingTest {
 
             assertThat(second.outcome()).get().isInstanceOf(Operation.Completed.class);
             settle(ring);
-            ring.expect(AT_REST);
+            Rings.expectAtRest(ring);
         }
     }
 
@@ -126,7 +123,7 @@ class RowsRingTest {
     @ValueSource(longs = {1, 2, 3})
     void aSourceThatLostPowerStreamsItsDataAfterRestart(long seed) {
         try (var ring = slowRing(seed)) {
-            var node = ring.add("n6");
+            var node = Rings.add(ring, "n6");
             var first = node.bootstrap();
             ring.runUntil(() -> first.progress().bytes() > 20_000, HOURS);
             var source = ring.node("n1");
@@ -140,7 +137,7 @@ class RowsRingTest {
 
             assertThat(node.mode()).isEqualTo(Mode.NORMAL);
             settle(ring);
-            ring.expect(AT_REST);
+            Rings.expectAtRest(ring);
         }
     }
 
@@ -151,7 +148,7 @@ class RowsRingTest {
             var names = List.of("n1", "n2", "n3", "n4", "n5");
             names.forEach(name -> ring.node(name).disk().corruptFiles(3));
 
-            var joining = ring.add("n6").bootstrap();
+            var joining = Rings.add(ring, "n6").bootstrap();
             ring.runUntil(joining::isDone, HOURS);
 
             assertThat(joining.outcome())
@@ -166,11 +163,11 @@ class RowsRingTest {
             assertThat(names.stream()
                             .filter(name -> ring.node(name).disk().damage().isPresent()))
                     .isNotEmpty();
-            ring.expect(
-                    Invariant.viewsAgree(),
-                    Invariant.sessionsAgree(),
-                    Invariant.membershipMatchesOperations(),
-                    Invariant.nothingLeaks());
+            Rings.expect(
+                    RingInvariants.viewsAgree(ring),
+                    RingInvariants.sessionsAgree(ring),
+                    RingInvariants.membershipMatchesOperations(ring),
+                    RingInvariants.nothingLeaks(ring));
         }
     }
 
@@ -178,7 +175,7 @@ class RowsRingTest {
     @ValueSource(longs = {1, 2, 3})
     void aFullDiskFailsABootstrapWithoutATraceUntilThereIsSpaceAgain(long seed) {
         try (var ring = slowRing(seed)) {
-            var node = ring.add("n6");
+            var node = Rings.add(ring, "n6");
             var first = node.bootstrap();
             ring.runUntil(() -> first.progress().bytes() > 20_000, HOURS);
             node.disk().full(true);
@@ -189,7 +186,7 @@ class RowsRingTest {
                             Operation.Failed.class,
                             failed -> assertThat(failed.reason()).contains("space"));
             settle(ring);
-            ring.expect(Invariant.sessionsAgree(), Invariant.nothingLeaks(), Invariant.viewsAgree());
+            Rings.expect(RingInvariants.sessionsAgree(ring), RingInvariants.nothingLeaks(ring), RingInvariants.viewsAgree(ring));
 
             node.disk().full(false);
             var second = node.bootstrap();
@@ -197,7 +194,7 @@ class RowsRingTest {
 
             assertThat(second.outcome()).get().isInstanceOf(Operation.Completed.class);
             settle(ring);
-            ring.expect(AT_REST);
+            Rings.expectAtRest(ring);
         }
     }
 
@@ -208,7 +205,7 @@ class RowsRingTest {
 
     private static long traceOf(long seed) {
         try (var ring = ring(seed)) {
-            var joining = ring.add("n6").bootstrap();
+            var joining = Rings.add(ring, "n6").bootstrap();
             ring.runUntil(joining::isDone, HOURS);
             return ring.simulation().trace().hash();
         }
@@ -221,7 +218,7 @@ class RowsRingTest {
 
     private static Duration timeToJoin(double slowdown) {
         try (var ring = ring(1)) {
-            var node = ring.add("n6");
+            var node = Rings.add(ring, "n6");
             ring.runFor(Duration.ofSeconds(10));
             node.disk().slowDown(slowdown);
             var began = ring.now();

@@ -36,7 +36,7 @@ class SchemaRingTest {
     private static final int ROWS = 20;
 
     private static RunningRing ring(MembershipKind membership) {
-        return RunningRing.of(3)
+        return Rings.of(3)
                 .rows(10, 100)
                 .seed(1)
                 .settings(RingSettings.defaults().with(membership))
@@ -130,7 +130,7 @@ class SchemaRingTest {
                     schema ->
                             schema.with(Definitions.keyspace("cart", 3)).with(Definitions.table("cart", "items", "")));
             write(ring, "n2");
-            var node = ring.add("n4");
+            var node = Rings.add(ring, "n4");
             ring.runFor(Duration.ofSeconds(5));
             var joining = node.bootstrap();
             assertThat(ring.runUntil(joining::isDone, Duration.ofHours(1))).isTrue();

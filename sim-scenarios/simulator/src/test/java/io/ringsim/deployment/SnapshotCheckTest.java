@@ -2,7 +2,7 @@ package io.ringsim.deployment;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ringsim.check.Invariant;
+import io.ringsim.check.client.ClientInvariants;
 import io.ringsim.data.TableId;
 import io.ringsim.hardware.RowsNodeDisk;
 import io.ringsim.operation.Repair;
@@ -12,26 +12,26 @@ import io.ringsim.operation.TakeSnapshot;
 import io.ringsim.workload.Workload;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class SnapshotCheckTest {
     @Test
     void aSnapshotRunsBesideARepairAndTheCheckNoticesItsLoss() throws IOException {
-        try (var ring = RunningRing.of(3).rows(20, 100).start()) {
-            var clients = ring.run(Workload.on(new TableId("ks", "t")));
+        try (var ring = Rings.of(3).rows(20, 100).start()) {
+            var clients = ring.run(Workload.on(new TableId("ks", "t")), List.of());
             var node = ring.node("n1");
             ring.runFor(Duration.ofSeconds(2));
             var repair = node.operate(new Repair(node.id(), RepairOptions.ALL));
-            node.operate(new TakeSnapshot(node.id(), new SnapshotScope("monday"), Duration.ZERO))
-                    .await();
-            repair.await();
-            var check = Invariant.snapshotsAreComplete(clients);
-            assertThat(check.check(ring).examined()).isPositive();
-            assertThat(check.violations(ring)).isEmpty();
+            Rings.await(ring, node.operate(new TakeSnapshot(node.id(), new SnapshotScope("monday"), Duration.ZERO)));
+            Rings.await(ring, repair);
+            var check = ClientInvariants.snapshotsAreComplete(ring, clients);
+            assertThat(check.examined()).isPositive();
+            assertThat(check.messages()).isEmpty();
 
             ((RowsNodeDisk) node.disk()).files().delete("snapshots/monday/snapshot-manifest");
 
-            assertThat(check.violations(ring)).containsExactly("n1 has lost its snapshot monday");
+            assertThat(ClientInvariants.snapshotsAreComplete(ring, clients).messages()).containsExactly("n1 has lost its snapshot monday");
         }
     }
 }

@@ -2,6 +2,7 @@ package io.ringsim.deployment;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ringsim.check.RingInvariants;
 import io.ringsim.node.Node;
 import io.ringsim.ring.NodeId;
 import io.ringsim.spi.RangeStreamer;
@@ -31,7 +32,7 @@ class StreamLedgerTest {
     void aReceiverThatCrashesBetweenTwoSessionsCannotReportTheSecond() {
         ledger.processEnded(RECEIVER);
 
-        assertThat(ledger.compareEnds().violations()).isEmpty();
+        assertThat(RingInvariants.sessionsAgree(ledger).violations()).isEmpty();
     }
 
     @Test
@@ -39,7 +40,7 @@ class StreamLedgerTest {
         add(RECEIVER, completed(SENDER, 0, 99));
         ledger.processEnded(RECEIVER);
 
-        assertThat(ledger.compareEnds().violations())
+        assertThat(RingInvariants.sessionsAgree(ledger).violations())
                 .singleElement()
                 .asString()
                 .contains("200 bytes sent but 199 received");

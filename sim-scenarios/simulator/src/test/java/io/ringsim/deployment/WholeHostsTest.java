@@ -3,7 +3,7 @@ package io.ringsim.deployment;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import akka.cluster.protobuf.msg.ClusterMessages;
-import io.ringsim.check.Invariant;
+import io.ringsim.check.RingInvariants;
 import io.ringsim.network.simulated.LinkSet;
 import io.ringsim.node.Mode;
 import io.ringsim.ring.NodeId;
@@ -20,7 +20,7 @@ class WholeHostsTest {
     private static final Duration HOUR = Duration.ofHours(1);
 
     private static RunningRing ring(int nodes) {
-        return RunningRing.of(nodes)
+        return Rings.of(nodes)
                 .data(1 << 20, 2)
                 .seed(7)
                 .settings(RingSettings.defaults().with(MembershipKind.AKKA_CLUSTER))
@@ -31,7 +31,7 @@ class WholeHostsTest {
     void aNodeJoinsAndAnotherLeaves() {
         try (var ring = ring(3)) {
             assertThat(ring.now()).isZero();
-            var joining = ring.add("n4").bootstrap();
+            var joining = Rings.add(ring, "n4").bootstrap();
             assertThat(ring.runUntil(joining::isDone, HOUR)).isTrue();
             ring.runFor(Duration.ofMinutes(1));
             var leaving = ring.node("n1").decommission();
@@ -39,7 +39,7 @@ class WholeHostsTest {
             ring.runFor(Duration.ofMinutes(1));
 
             assertThat(ring.node("n4").mode()).isEqualTo(Mode.NORMAL);
-            ring.expect(Invariant.viewsAgree(), Invariant.replicasHoldTheirRanges(), Invariant.sessionsAgree());
+            Rings.expect(RingInvariants.viewsAgree(ring), RingInvariants.replicasHoldTheirRanges(ring), RingInvariants.sessionsAgree(ring));
         }
     }
 
@@ -53,7 +53,7 @@ class WholeHostsTest {
             ring.node("n1").restart();
             ring.runFor(Duration.ofMinutes(2));
             assertThat(up(ring, "n2")).containsExactly("n1", "n3");
-            ring.expect(Invariant.viewsAgree());
+            Rings.expect(RingInvariants.viewsAgree(ring));
         }
     }
 
@@ -69,7 +69,7 @@ class WholeHostsTest {
 
             assertThat(ring.node("n3").starts()).isEqualTo(1);
             assertThat(up(ring, "n2")).containsExactly("n1", "n3");
-            ring.expect(Invariant.viewsAgree());
+            Rings.expect(RingInvariants.viewsAgree(ring));
         }
     }
 

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.ringsim.input.BadInput;
 import io.ringsim.input.Problems;
 import io.ringsim.input.Source;
-import io.ringsim.scenario.Step;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -56,26 +55,15 @@ class FormerSpellingsTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            fault: partition, groups: [[n1], [n2]] | fault: partition, between: [[n1], [n2]]
-            fault: partition, host: n1             | fault: partition, between: [n1, all]
-            fault: pause, host: n1                 | fault: pause, node: n1
-            do: flush, via: n1                     | do: flush, node: n1
-            do: replace, host: n1                  | do: replace, dead: n1
-            fault: restart, node: n1               | do: start, node: n1
+            fault: partition, groups: [[n1], [n2]] | did you mean between?
+            fault: partition, host: n1             | did you mean between?
+            fault: pause, host: n1                 | did you mean node?
+            do: flush, via: n1                     | did you mean node?
+            do: replace, host: n1                  | did you mean dead?
+            fault: restart, node: n1               | do: start
             """)
-    void aWidelyUsedFormerStepStillWorksWithAWarning(String former, String current) {
-        var problems = new Problems();
-
-        assertThat(timeline(former, problems)).isEqualTo(timeline(current, new Problems()));
-        assertThat(problems.warnings()).anyMatch(warning -> warning.toString().contains("old spelling"));
-    }
-
-    private static List<Step.Action> timeline(String keys, Problems problems) {
-        var source = Source.of(
-                "old.yaml", RING + "timeline: [{ at: 0s, fault: crash, node: n1 }, { at: 1s, " + keys + " }]");
-        return ScenarioReader.read(source, Path.of("."), List.of(), problems).timeline().stream()
-                .map(Step::action)
-                .toList();
+    void aFormerWayToNameNodesIsOneErrorThatShowsTheNewSpelling(String keys, String remedy) {
+        assertOneError("timeline: [{ at: 0s, fault: crash, node: n1 }, { at: 1s, " + keys + " }]", remedy);
     }
 
     private static void assertOneError(String line, String remedy) {

@@ -1,7 +1,5 @@
 package io.ringsim.file;
 
-import io.ringsim.check.Invariant;
-import io.ringsim.deployment.RunningRing;
 import io.ringsim.gossip.FailureDetector;
 import io.ringsim.plugin.InstalledPlugin;
 import io.ringsim.plugin.Plugin;
@@ -15,8 +13,10 @@ import io.ringsim.ring.Token;
 import io.ringsim.ring.TokenAllocator;
 import io.ringsim.ring.TokenRange;
 import io.ringsim.ring.TokenRing;
-import io.ringsim.scenario.FaultContext;
-import io.ringsim.scenario.FaultPlugin;
+import io.ringsim.sim.FaultContext;
+import io.ringsim.sim.FaultPlugin;
+import io.ringsim.sim.Invariant;
+import io.ringsim.sim.SimulatedRing;
 import io.ringsim.workload.RequestGenerator;
 import io.ringsim.workload.WorkloadRequest;
 import java.io.IOException;
@@ -188,7 +188,7 @@ public final class SamplePlugins {
 
     public static final class AllUp extends Sample implements Invariant {
         @Override
-        public List<String> violations(RunningRing ring) {
+        public List<String> violations(SimulatedRing ring) {
             if (has("waits")) {
                 ring.settle();
             }

@@ -87,10 +87,10 @@ class ScenarioSchemaTest {
 
     @Test
     void acceptsHostsWithTheCommonSteps() {
-        var suite = ScenarioReader.read(HostsReaderTest.SUITE);
+        var suite = ScenarioReader.read(HostingReaderTest.SUITE);
         var locked = ScenarioLock.text(suite, 1);
 
-        assertThat(errors(Source.read(HostsReaderTest.SUITE))).isEmpty();
+        assertThat(errors(Source.read(HostingReaderTest.SUITE))).isEmpty();
         assertThat(errors(Source.of("locked", locked))).isEmpty();
         assertThat(errors(Source.of("misspelled", locked.replace("do: start, node:", "do: start, hots:"))))
                 .isNotEmpty();

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 import io.ringsim.deployment.RingObserver;
+import io.ringsim.deployment.Rings;
 import io.ringsim.deployment.RunningRing;
 import io.ringsim.node.Node;
 import io.ringsim.ring.NodeId;
@@ -17,7 +18,7 @@ class GossipLogTest {
     private final List<RunEvent> events = new ArrayList<>();
 
     private RunningRing ring() {
-        var ring = RunningRing.of(3).seed(1).start();
+        var ring = Rings.of(3).seed(1).start();
         var log = new GossipLog(events::add, ring::nodes);
         ring.listen(new RingObserver() {
             @Override
@@ -48,7 +49,7 @@ class GossipLogTest {
     @Test
     void countsTheNodesThatHaveNotSeenAJoin() {
         try (var ring = ring()) {
-            ring.add("n4").bootstrap();
+            Rings.add(ring, "n4").bootstrap();
             ring.runFor(Duration.ofSeconds(40));
         }
 

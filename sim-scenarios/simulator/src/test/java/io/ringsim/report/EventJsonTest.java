@@ -158,7 +158,7 @@ class EventJsonTest {
                         "n1 backlog (compaction bytes 4096, hints 7)"),
                 new Example(
                         new RunEvent.InvariantViolated(AT, "views agree", Violation.of(ViolationKind.VIEWS_DIFFER, "n1 differs", new NodeId("n1"))),
-                        "'kind':'violation','detail':'n1 differs','invariant':'views agree'",
+                        "'kind':'violation','detail':'n1 differs','headline':'nodes disagree about the ring'," + "'invariant':'views agree','nodes':'n1','problem':'VIEWS_DIFFER'",
                         "ring check failed: views agree: n1 differs"));
     }
 

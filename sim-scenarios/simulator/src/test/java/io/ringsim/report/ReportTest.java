@@ -171,8 +171,7 @@ class ReportTest {
                         "unit",
                         "reason",
                         "expected",
-                        "violations",
-                        "tolerated");
+                        "violations", "tolerated", "findings");
         assertThat(json.get("expectations").get(0).fieldNames())
                 .toIterable()
                 .containsExactly("name", "status", "passed", "detail");

@@ -8,8 +8,6 @@ import com.google.common.jimfs.Feature;
 import com.google.common.jimfs.Jimfs;
 import io.ringsim.history.RunListener.Progress;
 import io.ringsim.history.RunResult.Verdict;
-import io.ringsim.ring.NodeId;
-import io.ringsim.scenario.Impact;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemException;
@@ -259,46 +257,15 @@ class RunFolderTest {
     }
 
     @Test
-    void readsAnEarlyVerdictWithoutExpectedFlagsAndSessionNodes() throws IOException {
-        var run = Samples.grown(3, 1, 4, 9);
-        var folder = write(run, "");
-        Path verdict = folder.resolve("verdict.json");
-        String early =
-                Files.readString(verdict).replaceAll("\"expected\": true,|\"node\": \"\\w+\",(?=\\s+\"peer\")", "");
-        Files.writeString(verdict, early);
-
-        assertThat(early).doesNotContain("\"expected\": true");
-        assertThat(RunFolder.read(folder).result()).isEqualTo(run.result());
-    }
-
-    @Test
-    void readsAnEarlyVerdictWithoutCheckStatuses() throws IOException {
+    void aFolderOfAnUnknownFormatIsRejectedBeforeItsEventsAreRead() throws IOException {
         var folder = write(Samples.grown(3, 1, 4, 9), "");
-        Path verdict = folder.resolve("verdict.json");
-        Files.writeString(verdict, Files.readString(verdict).replaceAll("\"(status|examined|unit)\": .*", ""));
+        Files.writeString(folder.resolve("verdict.json"), "{ \"schema\": \"ringsim/run/7\" }");
+        Files.writeString(folder.resolve("events.ndjson"), "{ \"type\": 1 }\n");
 
-        var read = RunFolder.read(folder).result();
-
-        assertThat(read.invariants()).isNotEmpty().allMatch(check -> check.examined() == check.checks());
-        assertThat(read.expectations()).isNotEmpty().allMatch(one -> one.passed() && !one.failsRun());
-    }
-
-    @Test
-    void readsEarlyFaultsWithoutTargetsAndImpacts() throws IOException {
-        var folder = write(Samples.grown(3, 1, 4, 7), "");
-        var verdict = folder.resolve("verdict.json");
-        Files.writeString(
-                verdict, Files.readString(verdict).replaceAll(",\\s*\"(target|impact|injection)\": \".*\"", ""));
-        Files.writeString(
-                folder.resolve("events.ndjson"),
-                "{'at':'PT1S','kind':'fault','detail':'n2','fault':'crash','whom':'n2'}\n".replace('\'', '"'));
-
-        var read = RunFolder.read(folder);
-
-        assertThat(read.result().faults()).hasSize(3);
-        assertThat(read.recording().faults())
-                .singleElement()
-                .matches(fault -> fault.had(Impact.STOPPED, new NodeId("n2")));
+        assertThatExceptionOfType(RunFolderException.class)
+                .isThrownBy(() -> RunFolder.read(folder))
+                .withMessageContainingAll(
+                        "verdict.json", "unsupported schema \"ringsim/run/7\"", "run the scenario again");
     }
 
     @Test

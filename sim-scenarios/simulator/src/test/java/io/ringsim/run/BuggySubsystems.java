@@ -1,5 +1,6 @@
 package io.ringsim.run;
 
+import io.ringsim.node.ExposedState;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.ActorContext;
@@ -92,7 +93,7 @@ final class BuggySubsystems implements Subsystems {
     }
 
     @Override
-    public void expose(NodeId self, Supplier<Node.State> state) {
+    public void expose(NodeId self, ExposedState state) {
         well.expose(self, state);
     }
 

@@ -3,6 +3,7 @@ package io.ringsim.run;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.ringsim.node.ExposedState;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
@@ -316,7 +317,7 @@ class CheckResultsTest {
         }
 
         @Override
-        public void expose(NodeId self, Supplier<Node.State> state) {
+        public void expose(NodeId self, ExposedState state) {
             well.expose(self, state);
         }
 

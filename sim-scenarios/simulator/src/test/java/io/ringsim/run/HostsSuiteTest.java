@@ -93,15 +93,18 @@ class HostsSuiteTest {
     void aPowerLossSoonAfterTheRestartOfAKilledHostLosesNoOldWrites() {
         var run = run(parse("""
             ringsim: 1
-            hosts: { count: 3, seeds: 3, nodes: 1, num_tokens: 4 }
+            membership: akka-cluster
+            ring:
+              founding: true
+              datacenters: { dc1: { nodes: 3, racks: [r1, r2, r3], num_tokens: 4 } }
             keyspaces:
               shop: { replication: { class: NetworkTopologyStrategy, dc1: 3 }, tables: { orders: { rows: 10, row: 10B } } }
             model: { commitlog_sync: periodic(10s) }
             workload: { transport: cql, clients: 2, rate: 8/s, for: 1m30s }
             timeline:
-              - { at: 29s, fault: kill, node: host1, restart_after: 20s }
-              - { at: 29s, fault: kill, node: [host2, host3], restart_after: 30s }
-              - { at: 50s, fault: crash, node: host1, restart_after: 1s }
+              - { at: 29s, fault: kill, node: n1, restart_after: 20s }
+              - { at: 29s, fault: kill, node: [n2, n3], restart_after: 30s }
+              - { at: 50s, fault: crash, node: n1, restart_after: 1s }
             """), 42);
 
         assertThat(run.outcome()).as(run.reason()).isEqualTo(RunResult.Verdict.PASSED);
@@ -150,17 +153,20 @@ class HostsSuiteTest {
     void aRingThatReplacesAHostPassesItsChecksAndReplaysFromItsLockFile() {
         var scenario = parse("""
             ringsim: 1
-            hosts: { count: 3, nodes: 1, num_tokens: 2 }
+            membership: akka-cluster
+            ring:
+              founding: true
+              datacenters: { dc1: { nodes: 3, racks: [r1, r2, r3], num_tokens: 2 } }
             keyspaces:
               shop: { replication: { class: SimpleStrategy, replication_factor: 3 }, tables: { orders: { rows: 5, row: 9B } } }
             model: { ring_delay: 2s }
             workload: { transport: cql, clients: 1, rate: 3/s, mix: { writes: 50%, deletes: 20%, batches: 20%, scans: 50%, adds: 50%, queues: 50%, statements: 50% }, keys: { count: 4 } }
             timeline:
-              - { at: 8s, do: create, table: app.t, node: host1, retry: 1s }
-              - { after: previous, do: write, table: app.t, node: host2, rows: 3 }
-              - { after: previous, do: alter, table: app.t, node: host3 }
-              - { at: 12s, fault: lose-disk, node: host2 }
-              - { at: 20s, do: replace, dead: host2, retry: 2s }
+              - { at: 8s, do: create, table: app.t, node: n1, retry: 1s }
+              - { after: previous, do: write, table: app.t, node: n2, rows: 3 }
+              - { after: previous, do: alter, table: app.t, node: n3 }
+              - { at: 12s, fault: lose-disk, node: n2 }
+              - { at: 20s, do: replace, dead: n2, retry: 2s }
             expect: [{ failed_requests: 0, workload: timeline }]
             """);
 
@@ -187,16 +193,19 @@ class HostsSuiteTest {
     void inspectingStoppedNodesLosesNoRowsAndAnExistingSnapshotEndsItsRetries() {
         var scenario = parse("""
             ringsim: 1
-            hosts: { count: 3, nodes: 1, num_tokens: 2 }
+            membership: akka-cluster
+            ring:
+              founding: true
+              datacenters: { dc1: { nodes: 3, racks: [r1, r2, r3], num_tokens: 2 } }
             keyspaces:
               shop: { replication: { class: SimpleStrategy, replication_factor: 3 }, tables: { orders: { rows: 5, row: 9B } } }
             timeline:
-              - { at: 8s, do: snapshot, node: host1, tag: twice, retry: 1s }
-              - { at: 10s, do: snapshot, node: host1, tag: twice, retry: 1s }
-              - { at: 12s, do: create, table: app.t, node: host1, retry: 1s }
-              - { after: previous, do: write, table: app.t, node: host2, rows: 3 }
-              - { at: 25s, fault: kill, node: [host1, host2, host3], restart_after: 2s }
-              - { at: 50s, do: read, table: app.t, node: host3 }
+              - { at: 8s, do: snapshot, node: n1, tag: twice, retry: 1s }
+              - { at: 10s, do: snapshot, node: n1, tag: twice, retry: 1s }
+              - { at: 12s, do: create, table: app.t, node: n1, retry: 1s }
+              - { after: previous, do: write, table: app.t, node: n2, rows: 3 }
+              - { at: 25s, fault: kill, node: [n1, n2, n3], restart_after: 2s }
+              - { at: 50s, do: read, table: app.t, node: n3 }
             expect: [{ failed_requests: 0, workload: timeline }, { settles_within: 1m }]
             """);
         var inspector = new RunListener() {
@@ -222,14 +231,17 @@ class HostsSuiteTest {
     void aHostShutsDownWhileItsStreamSourceIsSilent() {
         var scenario = parse("""
             ringsim: 1
-            hosts: { count: 3, nodes: 1, num_tokens: 2 }
+            membership: akka-cluster
+            ring:
+              founding: true
+              datacenters: { dc1: { nodes: 3, racks: [r1, r2, r3], num_tokens: 2 } }
             keyspaces:
               shop: { replication: { class: SimpleStrategy, replication_factor: 3 }, tables: { orders: { rows: 100, row: 100B } } }
             model: { stream_throughput_outbound: 500B/s }
             timeline:
-              - { at: 20s, do: rebuild, node: host1, retry: 1m }
-              - { at: 23s, fault: crash, node: [host2, host3], restart_after: 10s }
-              - { at: 24s, do: stop, node: host1, restart_after: 2s }
+              - { at: 20s, do: rebuild, node: n1, retry: 1m }
+              - { at: 23s, fault: crash, node: [n2, n3], restart_after: 10s }
+              - { at: 24s, do: stop, node: n1, restart_after: 2s }
             expect: [{ settles_within: 3m }]
             """);
 
@@ -295,16 +307,19 @@ class HostsSuiteTest {
 
     @Tag("full")
     @Test
-    void aSlowDiskAndAModelWorkWithAHostsSection() {
+    void aSlowDiskAndAModelWorkInAFoundingRing() {
         var run = run(parse("""
             ringsim: 1
-            hosts: { count: 3, nodes: 1, num_tokens: 4 }
+            membership: akka-cluster
+            ring:
+              founding: true
+              datacenters: { dc1: { nodes: 3, racks: [r1, r2, r3], num_tokens: 4 } }
+            keyspaces: { shop: { replication: { class: NetworkTopologyStrategy, dc1: 3 }, tables: {} } }
             model: { max_hint_window: 10s }
             timeline:
-              - { at: 0s, do: start, node: [host1, host2, host3] }
-              - { at: 20s, do: create, table: t, node: host1 }
-              - { at: 24s, fault: slow-disk, node: host2, factor: 10, for: 20s }
-              - { at: 25s, do: write, table: t, node: host1, rows: 10 }
+              - { at: 20s, do: create, table: t, node: n1 }
+              - { at: 24s, fault: slow-disk, node: n2, factor: 10, for: 20s }
+              - { at: 25s, do: write, table: t, node: n1, rows: 10 }
             """), 1);
 
         assertThat(run.outcome()).as(run.reason()).isEqualTo(RunResult.Verdict.PASSED);
@@ -316,8 +331,12 @@ class HostsSuiteTest {
         var runner = new RingRunner(parts -> new BuggySubsystems(Bug.NEVER_FORGIVES, parts));
         var scenario = parse("""
             ringsim: 1
-            hosts: { count: 3, nodes: 1, num_tokens: 1 }
-            timeline: [{ at: 20s, fault: pause, node: host2, for: 8s }]
+            membership: akka-cluster
+            ring:
+              founding: true
+              datacenters: { dc1: { nodes: 3, racks: [r1, r2, r3], num_tokens: 1 } }
+            keyspaces: { shop: { replication: { class: NetworkTopologyStrategy, dc1: 3 }, tables: {} } }
+            timeline: [{ at: 20s, fault: pause, node: n2, for: 8s }]
             expect: [{ violated: reachable peers are marked up }]
             """);
 
@@ -331,18 +350,23 @@ class HostsSuiteTest {
     void aRollingRestartOfHostsIsOneStepAndLosesNoRow() {
         var scenario = parse("""
                 ringsim: 1
-                hosts: { count: 3 }
+                membership: akka-cluster
+                ring:
+                  founding: true
+                  nodes_per_host: 2
+                  datacenters: { dc1: { nodes: 6, racks: [r1, r2, r3], num_tokens: 16 } }
+                keyspaces: { shop: { replication: { class: NetworkTopologyStrategy, dc1: 3 }, tables: {} } }
                 timeline:
-                  - { at: 0s, do: create, table: t, node: host1, retry: 2s }
-                  - { after: previous, wait: 5s, do: write, table: t, node: host1, rows: 5 }
-                  - { after: previous, do: rolling-restart, node: [host1, host2], down: 5s }
+                  - { at: 0s, do: create, table: t, node: n1, retry: 2s }
+                  - { after: previous, wait: 5s, do: write, table: t, node: n1, rows: 5 }
+                  - { after: previous, do: rolling-restart, node: [n1, n2, n3, n4], down: 5s }
                 """);
 
         var run = run(scenario, 1);
 
         assertThat(parse(ScenarioWriter.write(scenario))).isEqualTo(scenario);
         assertThat(run.reason()).isEmpty();
-        assertThat(run.steps()).extracting(RunResult.StepRun::label).endsWith("write", "rolling-restart host1 host2");
+        assertThat(run.steps()).extracting(RunResult.StepRun::label).endsWith("write", "rolling-restart n1 n2 n3 n4");
         assertThat(run.operations())
                 .extracting(RunResult.OperationRun::started)
                 .satisfies(starts ->
@@ -354,14 +378,54 @@ class HostsSuiteTest {
     void aHostWithTwoNodesBootstrapsWithoutARestart() {
         var run = run(parse("""
             ringsim: 1
-            hosts: { count: 4, seeds: 3, nodes: 2, num_tokens: 2 }
+            membership: akka-cluster
+            ring:
+              founding: true
+              nodes_per_host: 2
+              datacenters: { dc1: { nodes: 6, racks: [r1, r2, r3, r4], num_tokens: 2 } }
+            keyspaces: { shop: { replication: { class: NetworkTopologyStrategy, dc1: 3 }, tables: {} } }
             model: { ring_delay: 2s }
-            timeline: [{ at: 15s, do: bootstrap, node: host4 }]
+            timeline: [{ at: 15s, do: bootstrap, count: 2, rack: r4 }]
             """), 42);
 
         assertThat(run.outcome()).as(run.reason()).isEqualTo(RunResult.Verdict.PASSED);
         assertThat(run.operations())
                 .extracting(RunResult.OperationRun::operation)
                 .containsExactly("bootstrap", "bootstrap");
+    }
+
+    @Tag("full")
+    @ParameterizedTest
+    @ValueSource(strings = {"ring-replace-by-new-name", "founding-replace-by-new-name"})
+    void aHostWithANewNameReplacesADeadOne(String name) {
+        var run = run(ScenarioReader.read(Golden.resource("scenarios/hosts/" + name + ".yaml")), 42);
+
+        assertThat(run.outcome()).as(run.reason()).isEqualTo(RunResult.Verdict.PASSED);
+        assertThat(run.operations())
+                .extracting(RunResult.OperationRun::operation)
+                .containsExactly("replace");
+    }
+
+    @Tag("full")
+    @Test
+    void eachNodeOfANewHostReplacesItsOwnDeadNode() {
+        var scenario = parse("""
+            ringsim: 1
+            membership: akka-cluster
+            ring: { nodes_per_host: 2, datacenters: { dc1: { nodes: 6, racks: [r1, r2, r3], num_tokens: 2 } } }
+            keyspaces:
+              shop: { replication: { class: NetworkTopologyStrategy, dc1: 3 }, tables: { orders: { rows: 20, row: 9B } } }
+            model: { ring_delay: 2s }
+            timeline:
+              - { at: 1s, fault: kill, node: n3 }
+              - { at: 15s, do: replace, dead: n3, node: n7 }
+              - { at: 15s, do: replace, dead: n4, node: n8 }
+            expect: [{ node: n7, state: NORMAL }, { node: n8, state: NORMAL }]
+            """);
+
+        var run = run(scenario, 1);
+
+        assertThat(run.outcome()).as(run.reason()).isEqualTo(RunResult.Verdict.PASSED);
+        assertThat(run(parse(ScenarioLock.text(scenario, 1)), 1).traceHash()).isEqualTo(run.traceHash());
     }
 }

@@ -2,6 +2,7 @@ package io.ringsim.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ringsim.history.RequestCounts;
 import io.ringsim.file.ScenarioLock;
 import io.ringsim.file.ScenarioReader;
 import io.ringsim.history.RunListener;
@@ -111,6 +112,55 @@ class StatementStepsTest {
     @Test
     void aStatementThatFailsOnAHealthyRingFailsTheRun() {
         assertThat(withBug(Bug.ANSWERS_NO_READ).reason()).startsWith(Check.REQUESTS_SUCCEED.title());
+    }
+
+    /** The ring has no workload, and the first write comes a second after the crash. */
+    @Test
+    void aStatementMustSucceedDuringAFaultThatSparesItsQuorum() {
+        var scenario = parse(WRITES + """
+              - { at: 9s, fault: crash, node: n4 }
+              - { at: 9s, do: alter, table: t, node: n1 }
+            """);
+
+        var run = new RingRunner().run(scenario, 1, RunListener.SILENT);
+
+        assertThat(run.reason()).isEmpty();
+        assertThat(counts(run, "write").required()).isEqualTo(counts(run, "write").sent());
+    }
+
+    @Test
+    void aSchemaChangeMustSucceedWithAMajorityButTruncateNeedsAllNodes() {
+        var scenario = parse(WRITES + """
+              - { at: 20s, fault: crash, node: n4 }
+              - { at: 40s, do: alter, table: t, node: n1 }
+              - { at: 50s, do: truncate, table: t, node: n1 }
+              - { at: 60s, fault: partition, between: [n3, [n1, n2, n4]], for: 30s }
+              - { at: 80s, do: create-index, table: t, node: n1 }
+            """);
+
+        var run = new RingRunner().run(scenario, 1, RunListener.SILENT);
+
+        assertThat(run.reason()).isEmpty();
+        assertThat(counts(run, "alter").required()).isOne();
+        assertThat(counts(run, "truncate").required()).isZero();
+        assertThat(counts(run, "create-index").required()).isZero();
+    }
+
+    @Test
+    void aSlowNetworkDoesNotExcuseAStatementOnARingAtRest() {
+        var scenario = parse(WRITES, "model.network.latency=1200ms");
+
+        assertThat(new RingRunner().run(scenario, 1, RunListener.SILENT).invariants())
+                .filteredOn(RunResult.InvariantRun::failsRun)
+                .map(RunResult.InvariantRun::name)
+                .contains(Check.REQUESTS_SUCCEED.title());
+    }
+
+    private static RequestCounts counts(RunResult run, String statement) {
+        return run.clients().orElseThrow().requests().stream()
+                .filter(counts -> counts.kind().equals(statement + " statement"))
+                .findFirst()
+                .orElseThrow();
     }
 
     @Test

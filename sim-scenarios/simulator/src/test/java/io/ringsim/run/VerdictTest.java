@@ -2,6 +2,7 @@ package io.ringsim.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ringsim.node.ExposedState;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
@@ -233,7 +234,7 @@ class VerdictTest {
         }
 
         @Override
-        public void expose(NodeId self, Supplier<Node.State> state) {
+        public void expose(NodeId self, ExposedState state) {
             well.expose(self, state);
         }
 

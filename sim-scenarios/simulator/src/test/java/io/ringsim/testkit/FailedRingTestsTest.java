@@ -5,8 +5,6 @@ import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.ringsim.check.Invariant;
-import io.ringsim.deployment.RunningRing;
 import io.ringsim.file.ScenarioReader;
 import io.ringsim.history.RunListener;
 import io.ringsim.history.RunResult;
@@ -15,6 +13,8 @@ import io.ringsim.report.ReplayCheck;
 import io.ringsim.report.RunFolder;
 import io.ringsim.run.RingRunner;
 import io.ringsim.run.ScriptedRun;
+import io.ringsim.sim.Invariant;
+import io.ringsim.sim.SimulatedRing;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -46,13 +46,13 @@ class FailedRingTestsTest {
         static final RingScenario RING = RingScenario.ofNodes(4).tokens(4);
 
         @RingTest
-        void asserts(RunningRing ring) {
+        void asserts(SimulatedRing ring) {
             ring.add("n5").bootstrap().awaitPercent(50);
             assertThat(ring.members()).contains("n5");
         }
 
         @RingTest
-        void ignores(RunningRing ring) {
+        void ignores(SimulatedRing ring) {
             var joining = ring.add("n5").bootstrap();
             joining.awaitPercent(30);
             ring.node("n5").crash();
@@ -60,12 +60,12 @@ class FailedRingTestsTest {
         }
 
         @RingTest
-        void awaits(RunningRing ring) {
+        void awaits(SimulatedRing ring) {
             ring.node("n1").remove("n2").await();
         }
 
         @RingTest
-        void timesOut(RunningRing ring) {
+        void timesOut(SimulatedRing ring) {
             var joining = ring.add("n5").bootstrap();
             joining.awaitPercent(10);
             ring.isolate("n5");
@@ -73,13 +73,13 @@ class FailedRingTestsTest {
         }
 
         @RingTest
-        void hangs(RunningRing ring) {
+        void hangs(SimulatedRing ring) {
             ring.node("n1").pause();
             ring.node("n1").decommission().await();
         }
 
         @RingTest
-        void losesData(RunningRing ring) {
+        void losesData(SimulatedRing ring) {
             var node = ring.add("n5");
             node.operate(new Join(node.id(), node.location(), node.tokens()));
         }
@@ -92,7 +92,7 @@ class FailedRingTestsTest {
                 RingScenario.ofNodes(4).tokens(4).profile("4.1").rows(200).set("model.ring_delay", "10s");
 
         @RingTest
-        void grows(RunningRing ring) {
+        void grows(SimulatedRing ring) {
             var clients = ring.clients(QUORUM);
             var joining = ring.add("n5").bootstrap();
             joining.awaitPercent(30);
@@ -107,7 +107,7 @@ class FailedRingTestsTest {
     @Disabled(FIXTURE)
     static class Undeclared {
         @RingTest
-        void runs(RunningRing ring) {}
+        void runs(SimulatedRing ring) {}
     }
 
     @Test
@@ -239,7 +239,7 @@ class FailedRingTestsTest {
     /** Runs a test with seed 7, and returns the messages of its failures. */
     private static String failures(Class<?> type, String method) {
         var request = LauncherDiscoveryRequestBuilder.request()
-                .selectors(DiscoverySelectors.selectMethod(type, method, RunningRing.class.getName()))
+                .selectors(DiscoverySelectors.selectMethod(type, method, SimulatedRing.class.getName()))
                 .configurationParameter("junit.jupiter.conditions.deactivate", "*DisabledCondition")
                 .configurationParameter("ringsim.seed", "7")
                 .build();

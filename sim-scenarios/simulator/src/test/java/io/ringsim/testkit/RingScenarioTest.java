@@ -7,14 +7,17 @@ import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.ringsim.deployment.RunningRing;
+import io.ringsim.node.Node;
 import io.ringsim.operation.Cleanup;
 import io.ringsim.ring.Location;
 import io.ringsim.ring.NodeId;
 import io.ringsim.runtime.SimulationSettings;
 import io.ringsim.runtime.junit.SimulationTest;
+import io.ringsim.sim.SimulatedRing;
+import io.ringsim.spi.RangeStreamer;
 import io.ringsim.workload.Attempt;
 import java.time.Duration;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -24,7 +27,7 @@ class RingScenarioTest {
     static final RingScenario RING = RingScenario.ofNodes(4).tokens(4).seeds(1);
 
     @RingTest
-    void anExpectedFailureCanBeResumed(RunningRing ring) {
+    void anExpectedFailureCanBeResumed(SimulatedRing ring) {
         var joining = ring.add("n5").bootstrap();
         joining.awaitPercent(30);
         assertThat(joining.bytesReceived()).isBetween(1L, joining.progress().total() - 1);
@@ -38,7 +41,7 @@ class RingScenarioTest {
     }
 
     @RingTest
-    void aFailureThatTheTestInspectedOrCaughtIsAccepted(RunningRing ring) {
+    void aFailureThatTheTestInspectedOrCaughtIsAccepted(SimulatedRing ring) {
         assertThatThrownBy(ring.node("n1").remove("n2")::await).hasMessageContaining("remove n2 was refused");
         var again = ring.node("n1").remove("n3");
         ring.await("the refusal", again::isDone, ofMinutes(1));
@@ -46,7 +49,7 @@ class RingScenarioTest {
     }
 
     @RingTest
-    void aDeadNodeIsAMemberUntilItIsReplacedOrRemoved(RunningRing ring) {
+    void aDeadNodeIsAMemberUntilItIsReplacedOrRemoved(SimulatedRing ring) {
         ring.node("n2").crash();
         ring.runFor(ofMinutes(1));
         assertThat(ring.members()).contains("n2");
@@ -60,21 +63,21 @@ class RingScenarioTest {
     }
 
     @RingTest
-    void aSingleReplacementMayReceiveARangeFromSeveralReplicas(RunningRing ring) {
+    void aSingleReplacementMayReceiveARangeFromSeveralReplicas(SimulatedRing ring) {
         ring.node("n2").crash();
         ring.runFor(ofMinutes(1));
         ring.add("n5").replace("n2").await();
     }
 
     @RingTest
-    void aSingleRemovalMayStreamARangeFromSeveralReplicas(RunningRing ring) {
+    void aSingleRemovalMayStreamARangeFromSeveralReplicas(SimulatedRing ring) {
         ring.node("n2").crash();
         ring.runFor(ofMinutes(1));
         ring.node("n1").remove("n2").await();
     }
 
     @RingTest
-    void anOperationDoesNotHangWhileTheTestMayStillUnblockIt(RunningRing ring) {
+    void anOperationDoesNotHangWhileTheTestMayStillUnblockIt(SimulatedRing ring) {
         ring.node("n1").pause();
         var cleanup = ring.node("n1").operate(new Cleanup(new NodeId("n1")));
         ring.runFor(ofMinutes(10));
@@ -84,7 +87,7 @@ class RingScenarioTest {
     }
 
     @RingTest
-    void invalidCallsAreRejectedWithARemedy(RunningRing ring) {
+    void invalidCallsAreRejectedWithARemedy(SimulatedRing ring) {
         assertThatThrownBy(() -> ring.inject("slow-dsk", "node: n1")).hasMessageContaining("slow-disk");
         assertThatThrownBy(() -> ring.inject("slow-disk", "node: n9, factor: 2"))
                 .hasMessageContaining("unknown node n9");
@@ -95,7 +98,7 @@ class RingScenarioTest {
 
     @SimulationTest(seeds = 2, failOnFindings = true)
     void aStandaloneRingHasTheSeedOfItsSimulationTest(SimulationSettings settings) {
-        try (var ring = RunningRing.of(3).profile("4.1").start()) {
+        try (var ring = SimulatedRing.of(3).profile("4.1").start()) {
             ring.node("n2").crash().during(ofSeconds(2));
             ring.runFor(ofSeconds(20));
             ring.add("n4").bootstrap().await();
@@ -111,7 +114,7 @@ class RingScenarioTest {
         static final RingScenario ROWS = RING.rows(100).set("model.commitlog_sync", "batch");
 
         @RingTest
-        void faultsExcuseTheRequestsThatTheyFail(RunningRing ring) {
+        void faultsExcuseTheRequestsThatTheyFail(SimulatedRing ring) {
             var clients = ring.clients(QUORUM);
             ring.runFor(ofSeconds(2));
             ring.isolate("n1", "n2");
@@ -130,7 +133,7 @@ class RingScenarioTest {
         }
 
         @RingTest
-        void clientsCanStartAfterTheRingHasChanged(RunningRing ring) {
+        void clientsCanStartAfterTheRingHasChanged(SimulatedRing ring) {
             ring.add("n5").bootstrap().await();
             ring.settle();
             ring.node("n1").decommission().await();
@@ -148,7 +151,7 @@ class RingScenarioTest {
                 RingScenario.ofNodes(3).profile("0.6").data("100MiB").seeds(1);
 
         @RingTest
-        void aJoiningNodeAsksForItsToken(RunningRing ring) {
+        void aJoiningNodeAsksForItsToken(SimulatedRing ring) {
             ring.add("n4").bootstrap().await();
             assertThat(ring.node("n4").tokens()).hasSize(1);
         }
@@ -161,17 +164,25 @@ class RingScenarioTest {
                 RING.datacenter("west", 2).racks(2).replicating(2).set("model.ring_delay", "5s");
 
         @RingTest
-        void theRingHasTheDeclaredShape(RunningRing ring) {
+        void theRingHasTheDeclaredShape(SimulatedRing ring) {
             assertThat(ring.node("n6").location()).isEqualTo(new Location("west", "r2"));
             assertThatThrownBy(() -> ring.add("n7")).hasMessageContaining("several datacenters");
 
-            ring.add("n7", "west", "r1").bootstrap().await();
+            var sent = new TreeMap<String, Long>();
+            ring.listen((now, event) -> {
+                if (event instanceof Node.Streamed streamed
+                        && streamed.event() instanceof RangeStreamer.SessionEnded ended
+                        && ended.result().bytesSent() > 0) {
+                    sent.merge(streamed.node().value(), ended.result().bytesSent(), Long::sum);
+                }
+            });
+            var joining = ring.add("n7", "west", "r1").bootstrap();
+            joining.await();
             ring.settle();
 
             assertThat(ring.node("n7").tokens()).hasSize(4);
-            assertThat(ring.streams().bytesOut(new NodeId("n5")))
-                    .isEqualTo(ring.streams().bytesIn(new NodeId("n7")))
-                    .isPositive();
+            assertThat(sent).containsOnlyKeys("n5");
+            assertThat(joining.bytesReceived()).isEqualTo(sent.get("n5")).isPositive();
         }
     }
 }

@@ -65,7 +65,7 @@ class ApiUsageTest {
             "com.typesafe.config");
 
     /** The variables that the guides use without a declaration. */
-    private static final String VARIABLES = "Simulation simulation; RunningRing ring; RingHost host; TestRing RING;";
+    private static final String VARIABLES = "Simulation simulation; SimulatedRing ring; RingHost host; TestRing RING;";
 
     @AfterAll
     static void closeFiles() throws IOException {
@@ -104,7 +104,7 @@ class ApiUsageTest {
         var block = asClass("page", "Block", """
                 var settings = RingSettings.defaults();
                 ring.nodeStates().stream().map(state -> state.knowledge());
-                List.of(ring).stream().map(RunningRing::design);
+                List.of(ring.clients().history()).stream().map(History::attempts);
                 new History(null, null, null, null, null, null);
                 ring.node("n1").decommission();
                 """);
@@ -114,8 +114,8 @@ class ApiUsageTest {
                 .containsExactly(
                         "page: io.ringsim.node.Node$State#knowledge",
                         "page: io.ringsim.setup.RingSettings",
-                        "page: io.ringsim.deployment.RunningRing#design",
-                        "page: io.ringsim.workload.History#History");
+                        "page: io.ringsim.workload.History#History",
+                        "page: io.ringsim.workload.History#attempts");
     }
 
     /** Wraps a block of members or statements in a class that imports all of RingSim, preferring the API types. */

@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Tag;
@@ -83,6 +84,24 @@ class ArchitectureTest {
             }
         }
         assertThat(knowing).isEmpty();
+    }
+
+    /** Any other class asks {@code Deployment} or {@code MembershipKind} for the property that it depends on. */
+    @Test
+    void atMostTenFilesAskWhetherARunHasHosts() {
+        var questions = Pattern.compile("io\\.ringsim\\..*\\.(hasHosts\\(\\)|AKKA_CLUSTER|RingNode\\.host\\(\\))");
+        var asking = new TreeSet<String>();
+        for (var ours : OURS) {
+            boolean asks = ours.getAccessesFromSelf().stream()
+                    .anyMatch(access ->
+                            questions.matcher(access.getTarget().getFullName()).matches());
+            boolean testsType = ours.getInstanceofChecks().stream()
+                    .anyMatch(check -> check.getRawType().isAssignableTo("io.ringsim.deployment.Deployment"));
+            if (asks || testsType) {
+                asking.add(ours.getName().replaceFirst("\\$.*", ""));
+            }
+        }
+        assertThat(asking).contains("io.ringsim.check.HostChecks").hasSizeLessThanOrEqualTo(10);
     }
 
     @Test

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 /** Generates the reference of scenario keys from the JSON Schema. */
 class ScenarioReferenceTest {
     private static final List<String> MAPPINGS =
-            List.of("ring", "datacenter", "import", "keyspace", "table", "model", "workload", "hosts");
+            List.of("ring", "datacenter", "import", "keyspace", "table", "model", "workload");
     private static final List<String> STEP_KEYS = List.of(
             "name",
             "at",

@@ -119,7 +119,7 @@ final class DryRun {
     }
 
     private List<PlannedStep> plan(Scenario scenario, long seed) {
-        return scenario.ring().hosts().isPresent()
+        return scenario.ring().hosting().isFounding()
                 ? scenario.timeline().stream()
                         .map(step -> new PlannedStep(text(scenario, step), Optional.empty()))
                         .toList()

@@ -25,7 +25,7 @@ final class HostLogCollector implements RunListener, AutoCloseable {
 
     @Override
     public void onRing(RunningRing ring) {
-        if (!ring.hasHosts() || !(LoggerFactory.getLogger("io.ringsim") instanceof Logger logger)) {
+        if (!ring.membership().writesLogs() || !(LoggerFactory.getLogger("io.ringsim") instanceof Logger logger)) {
             return;
         }
         var appender = new AppenderBase<ILoggingEvent>() {

@@ -76,7 +76,7 @@ record RecordingRunner(Shell shell, Path out, BooleanSupplier isInterrupted) {
     private RunFolder open(VariantFolder variant, long seed, RunListener listener) {
         var scenario = variant.scenario();
         var allocated = RunListener.SetUp.ALLOCATING_TOKENS.reportingTo(
-                listener, scenario.ring().members().size());
+                listener, scenario.ring().nodes().size());
         return RunFolder.open(
                 out, variant.run(seed), scenario.name(), seed, ScenarioLock.text(scenario, seed, allocated));
     }

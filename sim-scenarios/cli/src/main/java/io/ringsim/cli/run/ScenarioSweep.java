@@ -192,7 +192,7 @@ final class ScenarioSweep {
     private RunResult runLocally(Scenario scenario, long seed, RunListener listener) {
         var member = Objects.requireNonNull(memberOf.get(scenario));
         boolean isKept = isKept(member, seed);
-        var lock = isKept && scenario.hasHosts() ? logger.writeLock() : logger.readLock();
+        var lock = isKept && scenario.membership().writesLogs() ? logger.writeLock() : logger.readLock();
         lock.lock();
         try {
             return isKept

@@ -92,7 +92,7 @@ public final class StoredRunStatus implements RunListener, RingObserver {
 
     @Override
     public void onRing(RunningRing ring) {
-        ring.inspectAt(time, now -> {
+        ring.probes().inspectAt(time, now -> {
             result = capture(ring, now);
             isCaptured = true;
         });

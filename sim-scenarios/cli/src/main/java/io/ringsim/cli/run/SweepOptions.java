@@ -82,7 +82,7 @@ final class SweepOptions {
 
     /** Returns the number of seeds of each variant that get a run folder even if they pass. */
     int keptSeeds(Scenario scenario, int variants) {
-        int defaultCount = scenario.hasHosts() ? 1 : Math.max(1, Math.min(KEPT_SEEDS, KEPT_RUNS / variants));
+        int defaultCount = scenario.membership().isSlow() ? 1 : Math.max(1, Math.min(KEPT_SEEDS, KEPT_RUNS / variants));
         return keep.orElse(stopsAtFirst ? 0 : defaultCount);
     }
 

@@ -2,7 +2,6 @@ package io.ringsim.cli.terminal;
 
 import io.ringsim.agent.Agent;
 import io.ringsim.scenario.Scenario;
-import io.ringsim.setup.MembershipKind;
 import java.lang.instrument.Instrumentation;
 import org.jspecify.annotations.Nullable;
 
@@ -24,7 +23,7 @@ public final class LauncherAgent {
 
     /** Installs the agent if the scenario needs it, and returns the scenario. */
     public static Scenario installFor(Scenario scenario) {
-        if (scenario.membership() == MembershipKind.AKKA_CLUSTER) {
+        if (scenario.membership().needsAgent()) {
             install();
         }
         return scenario;

@@ -18,7 +18,10 @@ class DefaultProfileTest {
         var file = folder.resolve("first.yaml");
         CommandResult.with("init", file.toString());
 
-        assertThat(profileOf("ringsim: 1\nhosts: { count: 3 }")).isEqualTo(Profile.RINGSIM);
+        assertThat(
+                        profileOf(
+                                "ringsim: 1\nmembership: akka-cluster\nring: { datacenters: { dc1: { nodes: 3 } } }\nkeyspaces: {}"))
+                .isEqualTo(Profile.RINGSIM);
         assertThat(ScenarioReader.read(file).profile()).isEqualTo(Profile.RINGSIM);
         assertThat(profileOf(ServeCommand.SMALL_RING)).isEqualTo(Profile.RINGSIM);
     }

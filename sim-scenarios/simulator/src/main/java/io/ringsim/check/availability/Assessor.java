@@ -1,6 +1,8 @@
 package io.ringsim.check.availability;
 
-import io.ringsim.check.availability.Assessment.Standing;
+import java.util.ArrayList;
+import io.ringsim.check.exemption.Assessment;
+import io.ringsim.check.exemption.Assessment.Standing;
 import io.ringsim.data.TableId;
 import io.ringsim.deployment.RunningRing;
 import io.ringsim.metadata.RingTopology;
@@ -92,6 +94,26 @@ final class Assessor {
         return assessment;
     }
 
+    /**
+     * Returns the majority that a coordinator needs now to change the schema, or to confirm that a table is missing. A
+     * voter that has lost its disk counts again only after a majority has admitted it.
+     */
+    List<Need> votes(NodeId coordinator) {
+        var entry = ring.peek(ring.node(coordinator))
+                .flatMap(state -> state.record().metadata().committed());
+        if (entry.isEmpty()) {
+            return List.of();
+        }
+        var able = new ArrayList<NodeId>();
+        for (var voter : entry.get().voterNames()) {
+            var state = ring.peek(ring.node(voter));
+            if (state.isEmpty() || state.get().record().metadata().isVoter(voter)) {
+                able.add(voter);
+            }
+        }
+        return List.of(Need.ofVoters(entry.get().voters().size(), able));
+    }
+
     /** Returns whether the request is a counter update that the coordinator passes to a replica, which leads it. */
     boolean isForwarded(ObservedRequest call, NodeId coordinator, Duration began) {
         return call.kind() == RequestType.COUNTER
@@ -128,15 +150,22 @@ final class Assessor {
         var states = timelines.statesSince(coordinator, began);
         var datacenter = ring.node(coordinator).location().datacenter();
         var needs = new LinkedHashSet<Need>();
-        states.forEach(state -> needs.addAll(Need.of(
-                call,
-                placement(call, state),
-                coordinator,
-                datacenter,
-                speculations.delay(call, coordinator, began).isPresent())));
+        for (var state : states) {
+            if (call.kind() == RequestType.SCHEMA) {
+                needs.add(Need.ofSchemaChange(call, state.knowledge().view()));
+            } else if (state.schema().keyspace(call.keyspace()).isPresent()) {
+                boolean speculates = speculations.delay(call, coordinator, began).isPresent();
+                needs.addAll(Need.of(call, placement(call, state), coordinator, datacenter, speculates));
+            }
+        }
+        needs.addAll(call.votes());
         for (var need : needs) {
-            assessment.add(need, replica -> {
+            assessment.add(need.count(), need.nodes(), need.spare(), replica -> {
                 var standing = standing(states, replica, need.pending().contains(replica), began);
+                boolean mayLoseVotes = !call.votes().isEmpty() && health.mayLoseVotes(coordinator, replica, began);
+                if (standing == Standing.HEALTHY && mayLoseVotes) {
+                    return Standing.SUSPECT;
+                }
                 if (standing != Standing.HEALTHY || !isSlow.test(coordinator, replica)) {
                     return standing;
                 }

@@ -1,7 +1,12 @@
 package io.ringsim.check.availability;
 
+import io.ringsim.deployment.RingNode;
+import io.ringsim.check.exemption.RequestRules;
+import io.ringsim.check.exemption.Rule;
+import io.ringsim.check.exemption.Exemption;
+import io.ringsim.check.exemption.Assessment;
 import io.ringsim.check.InvariantChecks;
-import io.ringsim.check.availability.Assessment.Standing;
+import io.ringsim.check.exemption.Assessment.Standing;
 import io.ringsim.client.RequestListener.Outcome;
 import io.ringsim.client.RequestListener.Result;
 import io.ringsim.coordinator.CoordinatorSettings;
@@ -41,28 +46,10 @@ import java.util.stream.Stream;
  * Checks that a request succeeds if its coordinator and enough replicas are up, mutually reachable and healthy. Each
  * request is judged when it ends, so the check also applies while other nodes are down or partitioned.
  *
- * <p>Some failures are tolerated although enough replicas were healthy, and each is reported: a modelled disk or link
- * was measurably too slow, Paxos requests competed, or the failure detector was wrong during a fault.
+ * <p>This is the only judge of that question, for the requests of workloads and for the statements of steps. {@link
+ * RequestRules} has the failures that are tolerated although enough replicas were healthy.
  */
 public final class AvailabilityChecker implements RequestObserver, RingObserver {
-    /** Whether a request had to succeed and, if not, why. */
-    private enum Verdict {
-        REQUIRED(""),
-        FAULTY_COORDINATOR("the coordinator was not healthy"),
-        TOO_FEW("too few replicas were healthy"),
-        UNKNOWN_TABLE("a schema change of the table had not reached all nodes"),
-        FALSE_CONVICTION("a fault on other links made the coordinator mark a healthy replica down"),
-        FAULTY_REPLICA("the coordinator may have waited for a replica that was faulty but not marked down"),
-        OVERLOAD("modelled overload: a CPU, disk or link was too slow for the timeout"),
-        CONTENTION("Paxos contention: another request competed for the partition");
-
-        private final String reason;
-
-        Verdict(String reason) {
-            this.reason = reason;
-        }
-    }
-
     /**
      * A request that has been sent.
      *
@@ -74,17 +61,42 @@ public final class AvailabilityChecker implements RequestObserver, RingObserver 
             Duration began,
             Map<NodeId, Long> diskTimes,
             Optional<Contention.Round> round,
-            boolean isFinalRead) {}
+            boolean isFinalRead) {
+        Sent needing(List<Need> votes) {
+            return new Sent(call.needing(votes), coordinator, began, diskTimes, round, isFinalRead);
+        }
+    }
 
-    /** The verdict on a request, and the health of the replicas on which it rests. */
-    private record Judgement(Verdict verdict, Optional<Assessment> replicas) {}
+    /**
+     * Whether a request had to succeed and, if not, why.
+     *
+     * @param shortage what the request lacked, so that nothing was promised for it
+     * @param exemption the rule under which it was allowed to fail although it lacked nothing
+     */
+    private record Judgement(Optional<String> shortage, Optional<Exemption> exemption, Optional<Assessment> replicas) {
+        static Judgement lacking(String shortage, Optional<Assessment> replicas) {
+            return new Judgement(Optional.of(shortage), Optional.empty(), replicas);
+        }
 
-    private record Failure(Duration began, Verdict verdict, Violation violation) {}
+        static Judgement of(Optional<Exemption> exemption, Assessment replicas) {
+            return new Judgement(Optional.empty(), exemption, Optional.of(replicas));
+        }
+
+        boolean isRequired() {
+            return shortage.isEmpty() && exemption.isEmpty();
+        }
+
+        boolean isUnder(Rule rule) {
+            return exemption.isPresent() && exemption.get().rule() == rule;
+        }
+    }
+
+    private record Failure(Duration began, Judgement judgement, Violation violation) {}
 
     /** A saturated ring fails most requests. The client metrics count them all, but a result cannot describe each. */
     private static final int LISTED_MAX = 1_000;
 
-    private final Map<Verdict, Integer> tolerated = new EnumMap<>(Verdict.class);
+    private final Map<Rule, Integer> tolerated = new EnumMap<>(Rule.class);
     private final RunningRing ring;
     private final InvariantChecks invariants;
     private final RingHealth health;
@@ -105,27 +117,25 @@ public final class AvailabilityChecker implements RequestObserver, RingObserver 
             RunningRing ring,
             RingSettings settings,
             RingHealth health,
-            NodeTimelines timelines,
             InvariantChecks invariants) {
         this.ring = ring;
         this.invariants = invariants;
         this.health = health;
         this.speculations = new Speculations(ring);
-        this.assessor = new Assessor(ring, health, timelines, speculations);
+        this.assessor = new Assessor(ring, health, health.recordAllStates(), speculations);
         this.delays = new MessageDelays(() -> ring.now().toNanos());
         this.syncDelayNanos = settings.engine().sync() instanceof SyncMode.Group group
                 ? group.window().toNanos()
                 : 0;
     }
 
-    /** Creates the observer for the requests of all workloads. */
+    /** Creates the observer for the requests of all workloads and steps. */
     public static AvailabilityChecker watch(
-            NodeTimelines timelines,
             RunningRing ring,
             RingSettings settings,
             RingHealth health,
             InvariantChecks invariants) {
-        var availability = new AvailabilityChecker(ring, settings, health, timelines, invariants);
+        var availability = new AvailabilityChecker(ring, settings, health, invariants);
         ring.network().observe(availability.delays);
         ring.listen(availability);
 
@@ -147,10 +157,45 @@ public final class AvailabilityChecker implements RequestObserver, RingObserver 
         return outcome -> onEnd(sent, outcome);
     }
 
-    /** Returns the test, to be made when a statement to rows ends, of whether it had to succeed. Reports nothing. */
+    /**
+     * Returns the test, to be made when the statement of a step ends, of whether it had to succeed. The test reports a
+     * failure that a rule tolerates. The caller reports the others, because only it knows which tables should exist.
+     *
+     * @param statement the statement; a TRUNCATE has the level ALL
+     */
     public Predicate<Outcome> requirement(NodeId coordinator, CqlRequest statement) {
+        if (ring.find(coordinator).filter(RingNode::acceptsClients).isEmpty()) {
+            return outcome -> false;
+        }
         var sent = begin(ObservedRequest.of(statement, ring.design().partitioner()), coordinator, false);
-        return outcome -> judge(sent, outcome.result(), true).verdict() == Verdict.REQUIRED;
+        var votesAtStart = assessor.votes(coordinator);
+        return outcome -> {
+            // A process that ends fails its open statements before its timeline shows the end.
+            if (!ring.node(coordinator).isRunning()) {
+                return false;
+            }
+            boolean usesLog = statement.type() == RequestType.SCHEMA || !assessor.isKnown(statement.table(), sent.began());
+            return isRequiredOfStep(usesLog ? sent.needing(votesAtStart).needing(assessor.votes(coordinator)) : sent, outcome);
+        };
+    }
+
+    /**
+     * A step sends few requests, so on a ring at rest it must succeed whenever enough nodes are healthy: neither the speed
+     * of the model nor a node that lacks the table excuses it.
+     */
+    private boolean isRequiredOfStep(Sent sent, Outcome outcome) {
+        var judgement = judge(sent, outcome.result(), true);
+        if (judgement.isRequired()) {
+            return true;
+        }
+        boolean isAtRest = assessor.isHealthy(sent.coordinator(), sent.began()) && health.isAtRestSince(sent.began());
+        if (isAtRest && !assess(sent).hasTooFew()) {
+            return true;
+        }
+        if (outcome.result() != Result.OK) {
+            onFailure(sent, judgement, describe(sent, judgement, Optional.of(outcome)));
+        }
+        return false;
     }
 
     private Sent begin(ObservedRequest call, NodeId coordinator, boolean isFinalRead) {
@@ -219,16 +264,15 @@ public final class AvailabilityChecker implements RequestObserver, RingObserver 
         var result = outcome.map(Outcome::result).orElse(Result.TIMEOUT);
         var judgement = judge(sent, result, outcome.isPresent());
         speculations.ended(sent.call(), sent.coordinator(), ring.now().minus(sent.began()));
-        var verdict = judgement.verdict();
         var kind = sent.call().kind();
         if (!sent.isFinalRead()) {
-            count(sent, result, verdict);
+            count(sent, result, judgement);
         }
         var until = outcome.isPresent() ? ring.now() : ring.now().plus(writeTimeout(sent));
         sent.round().ifPresent(round -> contention(sent.call()).ended(round, until));
         if (result != Result.OK) {
-            onFailure(sent, verdict, describe(sent, judgement, outcome));
-        } else if (verdict == Verdict.REQUIRED) {
+            onFailure(sent, judgement, describe(sent, judgement, outcome));
+        } else if (judgement.isRequired()) {
             invariants.report(Check.REQUESTS_SUCCEED, CheckResult.of(1, List.of()));
         }
         if (result == Result.OK && kind == RequestType.CONDITIONAL) {
@@ -238,85 +282,99 @@ public final class AvailabilityChecker implements RequestObserver, RingObserver 
         }
     }
 
-    private void count(Sent sent, Result result, Verdict verdict) {
+    private void count(Sent sent, Result result, Judgement judgement) {
         var kind = sent.call().kind();
         var one = new RequestCounts(
                 kind.toString(),
                 1,
                 result == Result.OK ? 1 : 0,
-                verdict == Verdict.REQUIRED ? 1 : 0,
-                verdict == Verdict.OVERLOAD ? 1 : 0,
-                verdict == Verdict.CONTENTION ? 1 : 0);
+                judgement.isRequired() ? 1 : 0,
+                judgement.isUnder(Rule.OVERLOAD) ? 1 : 0,
+                judgement.isUnder(Rule.PAXOS_CONTENTION) ? 1 : 0);
         counts.merge(kind, one, RequestCounts::plus);
     }
 
-    private void onFailure(Sent sent, Verdict verdict, Violation failure) {
+    private void onFailure(Sent sent, Judgement judgement, Violation failure) {
         var call = sent.call();
-        var result = switch (verdict) {
-            case REQUIRED -> CheckResult.of(1, List.of(failure));
-            case FALSE_CONVICTION, FAULTY_REPLICA, OVERLOAD, CONTENTION ->
-                tolerated.merge(verdict, 1, Integer::sum) > LISTED_MAX
-                        ? CheckResult.skipped("only the first " + Amounts.count(LISTED_MAX)
-                                + " failures are listed for the reason: " + verdict.reason)
-                        : new CheckTally()
-                                .tolerate(failure.message(), verdict.reason)
-                                .result();
-            case FAULTY_COORDINATOR, TOO_FEW, UNKNOWN_TABLE ->
-                CheckResult.skipped("requests failed while " + verdict.reason);
-        };
-        invariants.reportAlways(Check.REQUESTS_SUCCEED, result);
+        invariants.reportAlways(Check.REQUESTS_SUCCEED, resultOf(judgement, failure));
         // A competitor whose message was dropped or delayed can have won the round and still not be decided.
-        if (verdict == Verdict.CONTENTION
+        if (judgement.isUnder(Rule.PAXOS_CONTENTION)
                 && call.kind() == RequestType.CONDITIONAL
                 && !health.isAnyRequestDisturbed(sent.began().minus(writeTimeout(sent)))) {
             invariants.reportAlways(
                     Check.CONDITIONAL_WRITES_PROGRESS, contention(call).timedOut(sent.began(), failure));
         }
         if (call.kind() == RequestType.READ) {
-            lastFailedReads.put(Clients.name(call.keys().get(0)), new Failure(sent.began(), verdict, failure));
+            lastFailedReads.put(Clients.name(call.keys().get(0)), new Failure(sent.began(), judgement, failure));
         }
     }
 
+    private CheckResult resultOf(Judgement judgement, Violation failure) {
+        if (judgement.shortage().isPresent()) {
+            return CheckResult.skipped("requests failed while " + judgement.shortage().get());
+        }
+        if (judgement.exemption().isEmpty()) {
+            return CheckResult.of(1, List.of(failure));
+        }
+        var exemption = judgement.exemption().get();
+        if (tolerated.merge(exemption.rule(), 1, Integer::sum) > LISTED_MAX) {
+            return CheckResult.skipped(
+                    "only the first " + Amounts.count(LISTED_MAX) + " failures are listed for the reason: " + exemption);
+        }
+        return new CheckTally().tolerate(failure.message(), exemption.toString()).result();
+    }
+
+    private Assessment assess(Sent sent) {
+        return assessor.assess(sent.call(), sent.coordinator(), sent.began(), (from, to) -> false);
+    }
+
+    /** Judges a request that has just ended. One that succeeded is judged as if it had waited, for the metrics. */
     private Judgement judge(Sent sent, Result result, boolean isAnswered) {
         var call = sent.call();
         if (!assessor.isHealthy(sent.coordinator(), sent.began())) {
-            return new Judgement(Verdict.FAULTY_COORDINATOR, Optional.empty());
+            return Judgement.lacking("the coordinator was not healthy", Optional.empty());
         }
-        if (!assessor.isKnown(call.table(), sent.began())) {
-            return new Judgement(Verdict.UNKNOWN_TABLE, Optional.empty());
+        if (call.kind() != RequestType.SCHEMA && !assessor.isKnown(call.table(), sent.began())) {
+            return Judgement.lacking("a schema change of the table had not reached all nodes", Optional.empty());
         }
-        var replicas = assessor.assess(call, sent.coordinator(), sent.began(), (from, to) -> false);
+        var replicas = assess(sent);
         if (replicas.hasTooFew()) {
-            return new Judgement(
-                    replicas.hasTooFewWithConvicted() ? Verdict.TOO_FEW : Verdict.FALSE_CONVICTION,
-                    Optional.of(replicas));
+            var conviction = RequestRules.falseConviction(replicas);
+            return conviction.isPresent()
+                    ? Judgement.of(conviction, replicas)
+                    : Judgement.lacking("too few replicas were healthy", Optional.of(replicas));
         }
-        // A faulty replica explains a timeout but no other error, unless it leads the request.
-        boolean mayHaveWaited = result == Result.OK
-                || result == Result.TIMEOUT
-                || assessor.isForwarded(call, sent.coordinator(), sent.began());
-        if (!replicas.isRequired() && mayHaveWaited) {
-            return new Judgement(Verdict.FAULTY_REPLICA, Optional.of(replicas));
-        }
-        if (result != Result.TIMEOUT) {
-            return new Judgement(Verdict.REQUIRED, Optional.of(replicas));
+        boolean hasTimedOut = result == Result.TIMEOUT;
+        boolean mayHaveWaited =
+                result == Result.OK || hasTimedOut || assessor.isForwarded(call, sent.coordinator(), sent.began());
+        var undetected = RequestRules.undetectedFault(replicas, mayHaveWaited);
+        if (undetected.isPresent()) {
+            return Judgement.of(undetected, replicas);
         }
         var waited = ring.now().minus(sent.began());
-        if (!isAnswered || hasOutlastedATimeout(sent, waited)) {
-            // A replica that is asked in place of a faulty one has only the rest of the time.
-            var available = waited.minus(speculations
-                    .delay(call, sent.coordinator(), sent.began())
-                    .filter(any -> !replicas.nodes(Standing.SUSPECT).isEmpty())
-                    .orElse(Duration.ZERO));
-            var measured = assessor.assess(
-                    call, sent.coordinator(), sent.began(), (from, to) -> isSlow(sent, from, to, available));
-            if (!measured.isRequired() || isSlow(sent, sent.coordinator(), sent.coordinator(), available)) {
-                boolean isRecovering = measured.nodes(Standing.OVERLOADED).isEmpty() && !measured.isRequired();
-                return new Judgement(isRecovering ? Verdict.FAULTY_REPLICA : Verdict.OVERLOAD, Optional.of(measured));
+        if (hasTimedOut && (!isAnswered || hasOutlastedATimeout(sent, waited))) {
+            var bySpeed = judgeSpeed(sent, replicas, waited);
+            if (!bySpeed.isRequired()) {
+                return bySpeed;
             }
         }
         boolean isContended = sent.round().filter(Contention.Round::isContended).isPresent();
-        return new Judgement(isContended ? Verdict.CONTENTION : Verdict.REQUIRED, Optional.of(replicas));
+        return Judgement.of(RequestRules.paxosContention(hasTimedOut, isContended), replicas);
+    }
+
+    /** Judges a timeout by the measured delays. A slow replica is overloaded, or is still recovering from a fault. */
+    private Judgement judgeSpeed(Sent sent, Assessment replicas, Duration waited) {
+        // A replica that is asked in place of a faulty one has only the rest of the time.
+        var speculation = replicas.nodes(Standing.SUSPECT).isEmpty()
+                ? Optional.<Duration>empty()
+                : speculations.delay(sent.call(), sent.coordinator(), sent.began());
+        var available = waited.minus(speculation.orElse(Duration.ZERO));
+        var measured = assessor.assess(
+                sent.call(), sent.coordinator(), sent.began(), (from, to) -> isSlow(sent, from, to, available));
+        boolean isCoordinatorSlow = isSlow(sent, sent.coordinator(), sent.coordinator(), available);
+        var exemption =
+                RequestRules.undetectedFault(measured, true).or(() -> RequestRules.overload(measured, isCoordinatorSlow));
+        return Judgement.of(exemption, measured);
     }
 
     /**
@@ -359,11 +417,15 @@ public final class AvailabilityChecker implements RequestObserver, RingObserver 
         for (var key : history.unread()) {
             var last = lastFailedReads.get(key);
             if (last == null || last.began().compareTo(since) < 0) {
-                tally.tolerate("key " + key + " was not read", "no member was running");
-            } else if (last.verdict() == Verdict.REQUIRED) {
-                tally.examined(1).violation(last.violation());
+                var exemption = RequestRules.unreadableKey(Optional.of("no member was running"));
+                tally.tolerate("key " + key + " was not read", exemption.orElseThrow().toString());
+                continue;
+            }
+            var exemption = RequestRules.unreadableKey(last.judgement().shortage()).or(last.judgement()::exemption);
+            if (exemption.isPresent()) {
+                tally.tolerate(last.violation().message(), exemption.get().toString());
             } else {
-                tally.tolerate(last.violation().message(), last.verdict().reason);
+                tally.examined(1).violation(last.violation());
             }
         }
         invariants.report(Check.FINAL_READS_SUCCEED, tally.result());

@@ -98,6 +98,24 @@ record Need(int count, List<NodeId> members, List<NodeId> pending, int spare) {
         return needs.stream().distinct().toList();
     }
 
+    /**
+     * Returns what a schema change needs besides its votes. Its response waits for each node that is marked up, and
+     * TRUNCATE, which has the level ALL, is rejected if any node is down.
+     */
+    static Need ofSchemaChange(ObservedRequest call, RingView view) {
+        var members = List.copyOf(view.ring().nodes());
+        var joining = view.futureRings().keySet().stream()
+                .filter(node -> !members.contains(node))
+                .toList();
+        int count = call.levels().contains(ConsistencyLevel.ALL) ? members.size() + joining.size() : 0;
+        return new Need(count, members, joining, 0);
+    }
+
+    /** Returns the need for a majority of the voters of the metadata log, of which only the given ones can vote. */
+    static Need ofVoters(int voters, List<NodeId> able) {
+        return new Need(voters / 2 + 1, able, List.of(), ANY_NUMBER);
+    }
+
     private List<Need> inAllRings(
             ConsistencyLevel level, Placement placement, String datacenter, Token token, boolean isRead) {
         var current = new Need(0, members, List.of(), spare);

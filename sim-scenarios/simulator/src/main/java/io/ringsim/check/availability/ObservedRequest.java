@@ -25,19 +25,31 @@ import java.util.stream.Stream;
  * @param levels the consistency level, followed by that of the commit for a conditional write
  * @param keys the partitions; empty for a scan
  * @param ranges the ranges that a scan has yet to read; empty for all other kinds
+ * @param votes the majorities of the metadata log that the request needs; empty unless it depends on the log
  */
 record ObservedRequest(
-        RequestType kind, TableId table, List<ConsistencyLevel> levels, List<Key> keys, List<TokenRange> ranges) {
+        RequestType kind, TableId table, List<ConsistencyLevel> levels, List<Key> keys, List<TokenRange> ranges, List<Need> votes) {
+    ObservedRequest(
+            RequestType kind, TableId table, List<ConsistencyLevel> levels, List<Key> keys, List<TokenRange> ranges) {
+        this(kind, table, levels, keys, ranges, List.of());
+    }
+
+    /** Returns a copy that also needs the given majorities. */
+    ObservedRequest needing(List<Need> more) {
+        var all = Stream.concat(votes.stream(), more.stream()).toList();
+        return new ObservedRequest(kind, table, levels, keys, ranges, all);
+    }
+
     /**
      * Returns the most messages that follow one another in the request, or in each subrange of a scan. This includes read
      * repair, short read retries, and the completion of an earlier Paxos round.
      */
     int hops() {
         return switch (kind) {
-            case WRITE, SCHEMA -> 2;
+            case WRITE -> 2;
             case BATCH, COUNTER -> 4;
             case READ, SCAN -> 8;
-            case CONDITIONAL, SERIAL_READ -> 20;
+            case CONDITIONAL, SERIAL_READ, SCHEMA -> 20;
         };
     }
 
@@ -84,7 +96,7 @@ record ObservedRequest(
                 "no availability rule for " + command.getClass().getSimpleName());
     }
 
-    /** Describes a CQL statement that reads or writes rows. */
+    /** Describes a CQL statement. */
     static ObservedRequest of(CqlRequest statement, Partitioner partitioner) {
         var ranges = statement.type() == RequestType.SCAN
                 ? RangeQuery.all(statement.table(), partitioner, 1).remainingRanges()
@@ -115,6 +127,9 @@ record ObservedRequest(
 
     /** Formats the keys or ranges: {@code key k7 at token 42}. */
     String subject() {
+        if (kind == RequestType.SCHEMA) {
+            return "table " + table;
+        }
         return Stream.concat(
                         keys.stream().map(key -> "key " + Clients.name(key) + " at token " + key.token()),
                         ranges.stream().map(range -> "range " + range))

@@ -1,25 +1,27 @@
 package io.ringsim.check.availability;
 
-import io.ringsim.network.simulated.LinkSet;
+import io.ringsim.workload.NodeTimelines;
+import io.ringsim.deployment.RingNode;
+import io.ringsim.deployment.RingObserver;
+import io.ringsim.deployment.RunningRing;
+import io.ringsim.history.FaultHistory;
+import io.ringsim.history.FaultHistory.Period;
+import io.ringsim.node.Node;
 import io.ringsim.ring.NodeId;
-import io.ringsim.scenario.FaultTarget;
 import io.ringsim.scenario.Impact;
 import io.ringsim.scenario.Model;
 import io.ringsim.scenario.ModelPlugins;
-import io.ringsim.scenario.Scenario;
+import io.ringsim.spi.Membership;
+import io.ringsim.node.Mode;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.EnumSet;
-import java.util.HashMap;
-import java.util.HashSet;
-import java.util.List;
-import java.util.Map;
 import java.util.Set;
-import java.util.function.Predicate;
-import org.jspecify.annotations.Nullable;
 
-/** The simulator's record of when faults affected each node and link. It does not depend on any node's knowledge. */
-public final class RingHealth {
+/** Derives from the {@link FaultHistory} which nodes and links were able to serve requests, and since when. */
+public final class RingHealth implements RingObserver {
+    /** How long nothing must have changed before a ring counts as settled. Longer than detecting a failed host. */
+    public static final Duration SETTLING = Duration.ofSeconds(30);
+
     /** At least twice the number of gossip rounds that the failure detector needs to mark a silent node down. */
     private static final int DETECTION_ROUNDS = 60;
 
@@ -28,53 +30,29 @@ public final class RingHealth {
     /** The time that a store may take after a disk fault to retry its flushes and work off its backlog. */
     private static final Duration DISK_RECOVERY = Duration.ofSeconds(10);
 
-    /** The impacts that can fail the requests to a node. A stopped node is known from its own timeline. */
-    private static final Set<Impact> ON_NODES = EnumSet.of(Impact.DISK, Impact.FILES, Impact.PAUSED);
-
     /** The impacts that can fail the requests on a link. */
     private static final Set<Impact> ON_LINKS =
             EnumSet.of(Impact.PARTITION, Impact.HOLD, Impact.LOSS, Impact.DELAY, Impact.BANDWIDTH, Impact.REORDER);
 
-    /** A fault, and the time during which it had an impact. */
-    private static final class Period {
-        private final Impact impact;
-        private final Set<NodeId> nodes;
-        private final LinkSet links;
-        private final boolean oneWay;
-        private final Duration from;
-        private @Nullable Duration until;
+    /** The impacts that do not keep a ring from settling. A stopped node is known from its own timeline. */
+    private static final Set<Impact> HARMLESS =
+            EnumSet.of(Impact.NONE, Impact.STOPPED, Impact.CORRUPTION, Impact.STREAM_MESSAGES);
 
-        private Period(Impact impact, FaultTarget target, Duration from) {
-            this.impact = impact;
-            this.nodes = new HashSet<>(target.nodes());
-            this.links = target.links();
-            this.oneWay = target.oneWay();
-            this.from = from;
-        }
-
-        private boolean reaches(Duration time) {
-            return until == null || until.compareTo(time) >= 0;
-        }
-
-        private boolean lastsSince(Duration time) {
-            return until == null && from.compareTo(time) <= 0;
-        }
-    }
-
-    private record Direction(NodeId from, NodeId to) {}
-
-    private final List<NodeId> nodes;
+    private final RunningRing ring;
+    private final FaultHistory faults;
+    private final NodeTimelines timelines = new NodeTimelines();
     private final boolean isLossless;
     private final Duration detectionTime;
-    private final List<Period> periods = new ArrayList<>();
 
-    /** The latest time at which a dropped or delayed message could disturb the requests on each link. */
-    private final Map<Direction, Duration> disturbances = new HashMap<>();
+    /** The last time at which a node changed its mode, its process or its marks. */
+    private Duration lastChange = SETTLING.negated();
 
-    public RingHealth(Scenario scenario) {
-        this.nodes = new ArrayList<>(scenario.nodes());
-        this.isLossless = scenario.model().isLossless();
-        this.detectionTime = detectionTime(scenario.model());
+    /** Creates the view of a run, which the caller must register with the ring. */
+    public RingHealth(RunningRing ring, FaultHistory faults, Model model) {
+        this.ring = ring;
+        this.faults = faults;
+        this.isLossless = model.isLossless();
+        this.detectionTime = detectionTime(model);
     }
 
     /** Returns the time within which every node must notice that a peer has failed or recovered. */
@@ -84,71 +62,100 @@ public final class RingHealth {
         return model.gossipInterval().multipliedBy((long) Math.ceil(rounds)).plus(silence.orElse(Duration.ZERO));
     }
 
-    /** Records a node that the scenario did not declare. */
-    public void added(NodeId node) {
-        nodes.add(node);
+    /**
+     * Starts to record every state of every node, and returns the record. Until then, it has only the changes of modes and
+     * processes, because the views of a large ring take much memory.
+     */
+    NodeTimelines recordAllStates() {
+        // The current states date from before this instant, so no older state counts for a request that is sent now.
+        var before = ring.now().minusNanos(1);
+        ring.nodes().forEach(node -> ring.peek(node).ifPresent(state -> timelines.record(before, state)));
+        ring.observeStates(state -> timelines.record(ring.now(), state));
+        return timelines;
     }
 
     Duration detectionTime() {
         return detectionTime;
     }
 
-    /** The callback for the end of a fault. */
-    @FunctionalInterface
-    public interface Ending {
-        void at(Duration now);
-    }
-
-    /** Records the start of a fault, and returns the callback for its end. */
-    public Ending began(Impact impact, FaultTarget target, Duration now) {
-        var period = new Period(impact, target, now);
-        periods.add(period);
-        return end -> period.until = impact == Impact.DISK ? end.plus(DISK_RECOVERY) : end;
-    }
-
-    /** Records an instantaneous fault. */
-    public void happened(Impact impact, FaultTarget target, Duration now) {
-        if (impact == Impact.FILES) {
-            periods.add(new Period(impact, target, now));
+    @Override
+    public void onEvent(Duration now, Node.Event event) {
+        if (event instanceof Node.ModeChanged changed) {
+            lastChange = now;
+            ring.peek(ring.node(changed.node())).ifPresent(state -> timelines.record(now, state));
         }
     }
 
-    /** Records a dropped or delayed message of a request. Failure detectors do not depend on such messages. */
-    public void disturbed(NodeId from, NodeId to, Duration until) {
-        disturbances.merge(new Direction(from, to), until, (one, other) -> one.compareTo(other) >= 0 ? one : other);
+    @Override
+    public void onMembershipEvent(Duration now, NodeId node, Membership.Event event) {
+        if (event instanceof Membership.PeersUp || event instanceof Membership.PeersDown) {
+            lastChange = now;
+        }
+    }
+
+    @Override
+    public void onProcessChanged(Duration now, RingNode node) {
+        lastChange = now;
+        if (ring.peek(node).isEmpty()) {
+            timelines.stopped(now, node.id());
+        }
+    }
+
+    /**
+     * Returns whether, since {@link #SETTLING} before the given time, no node has changed its mode, process or marks, and
+     * no fault has affected a running node or a link.
+     */
+    public boolean isSettledSince(Duration time) {
+        var since = time.minus(SETTLING);
+        return lastChange.compareTo(since) <= 0
+                && !faults.any(fault -> !HARMLESS.contains(fault.impact()) && isAfter(fault, since));
+    }
+
+    /** Returns whether the ring has been settled since the given time, with intact files and all running nodes in service. */
+    boolean isAtRestSince(Duration time) {
+        return isSettledSince(time)
+                && !faults.any(fault -> fault.impact() == Impact.FILES)
+                && ring.nodes().stream()
+                        .filter(node -> node.isPresent() && node.isRunning())
+                        .allMatch(node -> node.mode() == Mode.NORMAL && node.isUp());
     }
 
     /** Returns whether a dropped or delayed message has disturbed any request at or after the given time. */
     boolean isAnyRequestDisturbed(Duration since) {
-        return disturbances.values().stream().anyMatch(until -> until.compareTo(since) >= 0);
-    }
-
-    private boolean isDisturbed(NodeId from, NodeId to, Duration since) {
-        var until = disturbances.get(new Direction(from, to));
-        return until != null && until.compareTo(since) >= 0;
+        return faults.isAnyRequestDisturbed(since);
     }
 
     /** Returns whether a fault has affected the node's process or disk at or after the given time. */
     boolean isAffected(NodeId node, Duration since) {
-        return any(period -> period.reaches(since) && ON_NODES.contains(period.impact) && period.nodes.contains(node));
+        return faults.any(fault -> switch (fault.impact()) {
+            case FILES -> fault.isOn(node);
+            case DISK -> fault.isOn(node) && isAfter(fault, since.minus(DISK_RECOVERY));
+            case PAUSED -> fault.isOn(node) && isAfter(fault, since);
+            default -> false;
+        });
     }
 
     /** Returns whether a fault has affected either direction of a link at or after the given time. */
     boolean isAffected(NodeId one, NodeId other, Duration since) {
-        if (isDisturbed(one, other, since) || isDisturbed(other, one, since)) {
+        if (faults.areRequestsDisturbed(one, other, since) || faults.areRequestsDisturbed(other, one, since)) {
             return true;
         }
         return !one.equals(other)
-                && any(period -> period.reaches(since)
-                        && ON_LINKS.contains(period.impact)
-                        && (period.links.contains(one, other) || period.links.contains(other, one)));
+                && faults.any(fault -> isOnLinks(fault) && isAfter(fault, since) && fault.isOn(one, other));
+    }
+
+    /** Returns whether a fault on one type of request, such as votes, has acted on a link at or after the given time. */
+    boolean mayLoseVotes(NodeId one, NodeId other, Duration since) {
+        return faults.any(fault -> fault.impact() == Impact.REQUEST_MESSAGES
+                && fault.hasMatched()
+                && isAfter(fault, since)
+                && fault.isOn(one, other));
     }
 
     /** Returns whether no message has passed between two nodes from the given time until now. */
     boolean areSeparated(NodeId one, NodeId other, Duration since) {
-        return any(period -> period.lastsSince(since)
-                && isComplete(period)
-                && (period.impact == Impact.PAUSED ? period.nodes.contains(other) : period.links.contains(one, other)));
+        return faults.any(fault -> isCompleteSince(fault, since)
+                && (fault.impact() == Impact.PAUSED ? fault.isOn(other) : fault.links().contains(one, other)));
     }
 
     /**
@@ -158,22 +165,29 @@ public final class RingHealth {
      */
     boolean isSteady(Duration since) {
         return isLossless
-                && !any(period -> period.reaches(since)
-                        && (ON_LINKS.contains(period.impact) || period.impact == Impact.PAUSED)
-                        && !(period.lastsSince(since) && isComplete(period)));
+                && !faults.any(fault -> (isOnLinks(fault) || fault.impact() == Impact.PAUSED)
+                        && isAfter(fault, since)
+                        && !isCompleteSince(fault, since));
     }
 
-    private boolean isComplete(Period period) {
-        boolean blocksAll = period.impact == Impact.PARTITION || period.impact == Impact.HOLD;
-        return period.impact == Impact.PAUSED || (blocksAll && !period.oneWay && period.nodes.containsAll(nodes));
+    /** Lost membership messages mislead failure detectors as lost packets do. */
+    private static boolean isOnLinks(Period fault) {
+        return ON_LINKS.contains(fault.impact())
+                || (fault.impact() == Impact.MEMBERSHIP_MESSAGES && fault.hasMatched());
     }
 
-    private boolean any(Predicate<Period> test) {
-        for (var period : periods) {
-            if (test.test(period)) {
-                return true;
-            }
+    private static boolean isAfter(Period fault, Duration since) {
+        return fault.ended().compareTo(since) >= 0;
+    }
+
+    /** Returns whether a fault has split all nodes into sides that exchange no message, from the given time until now. */
+    private boolean isCompleteSince(Period fault, Duration since) {
+        if (!fault.isActive() || fault.started().compareTo(since) > 0) {
+            return false;
         }
-        return false;
+        boolean blocksBothWays = (fault.impact() == Impact.PARTITION || fault.impact() == Impact.HOLD)
+                && !fault.target().oneWay();
+        return fault.impact() == Impact.PAUSED
+                || (blocksBothWays && ring.nodes().stream().allMatch(node -> fault.isOn(node.id())));
     }
 }

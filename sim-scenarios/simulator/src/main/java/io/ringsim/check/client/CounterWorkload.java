@@ -20,6 +20,7 @@ import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Partitioner;
 import io.ringsim.runtime.Randomness;
 import io.ringsim.verdict.RequestRef;
+import io.ringsim.workload.SideWorkload.Inconsistent;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

@@ -25,6 +25,7 @@ import io.ringsim.ring.TokenRange;
 import io.ringsim.runtime.Clock;
 import io.ringsim.runtime.Randomness;
 import io.ringsim.verdict.RequestRef;
+import io.ringsim.workload.SideWorkload.Inconsistent;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;

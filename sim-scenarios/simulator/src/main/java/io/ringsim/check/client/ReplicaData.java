@@ -158,7 +158,7 @@ public final class ReplicaData {
         for (var operation : ring.operations()) {
             operation
                     .request(TakeSnapshot.class)
-                    .filter(request -> operation.hasCompleted()
+                    .filter(request -> operation.isCompleted()
                             && request.scope().includes(clients.table().table()))
                     .ifPresent(request -> checkSnapshot(request, operation.started(), tally));
         }

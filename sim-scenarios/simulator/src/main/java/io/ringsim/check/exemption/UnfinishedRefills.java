@@ -26,7 +26,7 @@ public record UnfinishedRefills(List<RingOperation> operations) {
                 .filter(operation -> operation.has(Effect.REFILLS_REPLICAS))
                 .forEach(operation -> last.put(operation.toString(), operation));
         return new UnfinishedRefills(last.values().stream()
-                .filter(operation -> !operation.hasCompleted())
+                .filter(operation -> !operation.isCompleted())
                 .toList());
     }
 
@@ -50,7 +50,7 @@ public record UnfinishedRefills(List<RingOperation> operations) {
                             .filter(refill -> refill.is(Repair.class)
                                     || (refill.is(Rebuild.class) && sharesGapsOf(ring, node, refill.node())))
                             .filter(refill -> refill.started().compareTo(gain.started()) >= 0)
-                            .map(refill -> reason(refill.hasCompleted() ? gain : refill));
+                            .map(refill -> reason(refill.isCompleted() ? gain : refill));
                 })
                 .findFirst();
     }

@@ -2,7 +2,7 @@ package io.ringsim.check.expectation;
 
 import static io.ringsim.check.expectation.ExpectationKind.key;
 
-import io.ringsim.check.Invariant;
+import io.ringsim.check.RingInvariants;
 import io.ringsim.scenario.Expectation;
 import io.ringsim.scenario.Observations;
 import io.ringsim.verdict.Violation;
@@ -28,8 +28,8 @@ public record ReplicasAgree() implements Expectation {
     @Override
     public Finding evaluate(Observations run) {
         var violations = Stream.of(
-                        Invariant.replicasHoldTheirRanges(), Invariant.replicasAgree(), Invariant.bytesAreConserved())
-                .flatMap(invariant -> invariant.check(run.ring()).violations().stream())
+                        RingInvariants.replicasHoldTheirRanges(run.ring()), RingInvariants.replicasAgree(run.ring()), RingInvariants.bytesAreConserved(run.ring()))
+                .flatMap(result -> result.violations().stream())
                 .distinct()
                 .toList();
         var detail = violations.stream().map(Violation::message).collect(Collectors.joining("; "));

@@ -2,7 +2,7 @@ package io.ringsim.check.expectation;
 
 import static io.ringsim.check.expectation.ExpectationKind.key;
 
-import io.ringsim.check.Invariant;
+import io.ringsim.check.RingInvariants;
 import io.ringsim.scenario.Expectation;
 import io.ringsim.scenario.Observations;
 import io.ringsim.scenario.syntax.Form;
@@ -42,7 +42,7 @@ public record ViewsAgree(Optional<Duration> within) implements Expectation {
         if (!early.isEmpty()) {
  return differing(name, false, "ring views still differed at the deadline: " + String.join("; ", early)).since(within);
  }
- var violations = Invariant.viewsAgree().violations(run.ring());
+ var violations = RingInvariants.problems(RingInvariants.viewsAgree(run.ring()));
  return violations.isEmpty() ? new Finding(name, true, true, "") : differing(name, true, String.join("; ", violations));
  }
 

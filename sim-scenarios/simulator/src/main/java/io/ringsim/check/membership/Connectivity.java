@@ -1,5 +1,7 @@
 package io.ringsim.check.membership;
 
+import io.ringsim.history.FaultHistory.Period;
+import io.ringsim.history.FaultHistory;
 import io.ringsim.network.simulated.LinkSet;
 import io.ringsim.ring.NodeId;
 import java.time.Duration;
@@ -14,12 +16,15 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The simulator's record of which nodes were able to exchange heartbeats, and when. It does not depend on any node's
- * view.
+ * Which nodes were able to exchange heartbeats, and when, according to their processes and the {@link FaultHistory}. It
+ * does not depend on any node's view.
  */
 final class Connectivity {
     /** A time before the run, and before the start of any period that a check looks at. */
     static final Duration LONG_AGO = Duration.ofDays(-1_000_000);
+
+    /** The messages of the longest exchange: Syn, Ack and Ack2. */
+    private static final int HOPS = 3;
 
     /** What a node's process is doing. */
     enum Activity {
@@ -31,27 +36,16 @@ final class Connectivity {
         STOPPED
     }
 
-    /** A period during which a fault lost or delayed the heartbeats on some links. */
-    static final class Disturbance {
-        private final LinkSet links;
-        private final boolean blocksAll;
-        private final Duration lag;
-        private final Duration began;
-        private @Nullable Duration ended;
-
-        private Disturbance(LinkSet links, boolean blocksAll, Duration lag, Duration began) {
-            this.links = links;
-            this.blocksAll = blocksAll;
-            this.lag = lag;
-            this.began = began;
-        }
-
-        void end(Duration now) {
-            ended = now;
-        }
-
-        boolean blocksAll() {
-            return blocksAll;
+    /**
+     * The effect of a fault on the heartbeats of some links.
+     *
+     * @param fault the fault; null for the loss or latency of the network itself, which lasts for the whole run
+     * @param blocksAll whether no heartbeat passes
+     * @param lag how long messages can still be late after the fault has ended
+     */
+    record Disturbance(@Nullable Period fault, LinkSet links, boolean blocksAll, Duration lag) {
+        private Duration began() {
+            return fault == null ? Duration.ZERO : fault.started();
         }
 
         boolean affects(NodeId one, NodeId other) {
@@ -60,17 +54,17 @@ final class Connectivity {
 
         /** Returns how long the fault had affected heartbeats by the given time. */
         Duration lengthBefore(Duration time) {
-            return began.compareTo(time) >= 0
+            return began().compareTo(time) >= 0
                     ? Duration.ZERO
-                    : min(time, ended == null ? time : ended).minus(began).plus(lag);
+                    : min(time, fault == null ? time : fault.ended()).minus(began()).plus(lag);
         }
 
         private Duration lastEffect(Duration now) {
-            return ended == null ? now : min(now, ended.plus(lag));
+            return fault == null || fault.isActive() ? now : min(now, fault.ended().plus(lag));
         }
 
         private boolean blocksNow() {
-            return blocksAll && ended == null;
+            return blocksAll && fault != null && fault.isActive();
         }
     }
 
@@ -90,22 +84,44 @@ final class Connectivity {
     private final SortedSet<NodeId> stopped = new TreeSet<>();
     private final List<Disturbance> disturbances = new ArrayList<>();
 
-    /** Creates the record of a ring whose initial members have always been active. */
-    Connectivity(Collection<NodeId> members) {
+    private final FaultHistory faults;
+    private final Duration harmlessDelay;
+
+    /** The number of faults whose effect is in {@code disturbances}. */
+    private int faultsSeen;
+
+    /**
+     * Creates the record of a ring whose initial members have always been active.
+     *
+     * @param harmlessDelay the longest message delay that cannot be a cause for marking a peer down
+     */
+    Connectivity(Collection<NodeId> members, FaultHistory faults, Duration harmlessDelay) {
+        this.faults = faults;
+        this.harmlessDelay = harmlessDelay;
         members.forEach(
                 node -> lives.put(node, new Life(Activity.ACTIVE, LONG_AGO, LONG_AGO, LONG_AGO, Duration.ZERO)));
     }
 
-    /**
-     * Records the start of a fault.
-     *
-     * @param blocksAll whether no heartbeat passes
-     * @param lag how long messages can still be late after the fault has ended
-     */
-    Disturbance disturb(LinkSet links, boolean blocksAll, Duration lag, Duration now) {
-        var disturbance = new Disturbance(links, blocksAll, lag, now);
-        disturbances.add(disturbance);
-        return disturbance;
+    /** Records that the network's own loss or latency can affect any heartbeat. */
+    void disturbAllLinks() {
+        disturbances.add(new Disturbance(null, LinkSet.all(), false, Duration.ZERO));
+    }
+
+    /** Returns the effect of a fault on heartbeats. Duplication, reordering and corruption have none. */
+    private Optional<Disturbance> effectOf(Period fault) {
+        var links = fault.links();
+        return switch (fault.impact()) {
+            case PARTITION, HOLD -> Optional.of(new Disturbance(fault, links, true, Duration.ZERO));
+            case PAUSED ->
+                Optional.of(new Disturbance(fault, LinkSet.around(fault.target().nodes()), true, Duration.ZERO));
+            case LOSS, BANDWIDTH, MEMBERSHIP_MESSAGES -> Optional.of(new Disturbance(fault, links, false, fault.delay()));
+            case DELAY ->
+                fault.delay().compareTo(harmlessDelay) > 0
+                        ? Optional.of(new Disturbance(fault, links, false, fault.delay().multipliedBy(HOPS)))
+                        : Optional.empty();
+            case STOPPED, DOWN -> Optional.empty(); // the activity of the node shows them
+            case NONE, RESET, DISK, FILES, REORDER, CORRUPTION, STREAM_MESSAGES, REQUEST_MESSAGES -> Optional.empty();
+        };
     }
 
     void set(NodeId node, Activity activity, Duration now) {
@@ -139,6 +155,10 @@ final class Connectivity {
     }
 
     List<Disturbance> disturbances() {
+        var all = faults.all();
+        while (faultsSeen < all.size()) {
+            effectOf(all.get(faultsSeen++)).ifPresent(disturbances::add);
+        }
         return disturbances;
     }
 
@@ -174,7 +194,7 @@ final class Connectivity {
     /** Returns the last time at which a fault affected either direction of a link, or {@link #LONG_AGO}. */
     Duration lastDisturbed(NodeId one, NodeId other, Duration now) {
         var last = LONG_AGO;
-        for (var disturbance : disturbances) {
+        for (var disturbance : disturbances()) {
             if (!one.equals(other) && disturbance.affects(one, other)) {
                 last = max(last, disturbance.lastEffect(now));
             }
@@ -184,9 +204,9 @@ final class Connectivity {
 
     /** Returns since when no message has passed in one direction, if none passes now. */
     Optional<Duration> blockedSince(NodeId from, NodeId to) {
-        for (var disturbance : disturbances) {
+        for (var disturbance : disturbances()) {
             if (disturbance.blocksNow() && disturbance.links.contains(from, to)) {
-                return Optional.of(disturbance.began);
+                return Optional.of(disturbance.began());
             }
         }
         return Optional.empty();
@@ -194,9 +214,9 @@ final class Connectivity {
 
     /** Returns since when no request and response have passed between two nodes, if none pass now. */
     Optional<Duration> severedSince(NodeId one, NodeId other) {
-        for (var disturbance : disturbances) {
+        for (var disturbance : disturbances()) {
             if (disturbance.blocksNow() && disturbance.affects(one, other)) {
-                return Optional.of(disturbance.began);
+                return Optional.of(disturbance.began());
             }
         }
         return Optional.empty();
@@ -211,7 +231,7 @@ final class Connectivity {
     }
 
     boolean isAnyLinkBlocked() {
-        return disturbances.stream().anyMatch(Disturbance::blocksNow);
+        return disturbances().stream().anyMatch(Disturbance::blocksNow);
     }
 
     static Duration min(Duration one, Duration other) {

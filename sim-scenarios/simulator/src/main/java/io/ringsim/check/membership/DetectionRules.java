@@ -4,6 +4,8 @@ import static io.ringsim.check.membership.Connectivity.LONG_AGO;
 import static io.ringsim.check.membership.Connectivity.max;
 import static io.ringsim.check.membership.Connectivity.min;
 
+import java.util.Collection;
+import io.ringsim.history.FaultHistory;
 import io.ringsim.check.membership.Connectivity.Activity;
 import io.ringsim.gossip.cassandra.GossipSettings;
 import io.ringsim.gossip.simulated.ClusterSettings;
@@ -50,7 +52,8 @@ final class DetectionRules {
     /** The bound that a custom failure detector declares, which replaces the bounds of phi accrual. */
     private final Optional<Duration> maxSilence;
 
-    DetectionRules(RingSettings settings, Connectivity links) {
+    /** Creates the rules for a ring with the given initial members. */
+    DetectionRules(RingSettings settings, Collection<NodeId> members, FaultHistory faults) {
         this.kind = settings.membership();
         this.gossip = settings.gossip();
         this.akka = kind == MembershipKind.AKKA_CLUSTER
@@ -59,11 +62,15 @@ final class DetectionRules {
         this.round = kind == MembershipKind.GOSSIP
                 ? gossip.interval()
                 : max(akka.interval(), settings.cluster().gossipInterval());
-        this.links = links;
+        this.links = new Connectivity(members, faults, harmlessDelay());
         this.maxSilence = (kind == MembershipKind.GOSSIP
                         ? gossip.failureDetection().custom()
                         : akka.custom())
                 .map(custom -> custom.get().maxSilence());
+    }
+
+    Connectivity links() {
+        return links;
     }
 
     /** Returns the longest message delay that cannot be a cause for marking a peer down. */

@@ -1,12 +1,12 @@
 package io.ringsim.check.membership;
 
+import io.ringsim.history.FaultHistory;
 import io.ringsim.check.InvariantChecks;
 import io.ringsim.check.membership.Connectivity.Activity;
 import io.ringsim.data.Amounts;
 import io.ringsim.deployment.RingNode;
 import io.ringsim.deployment.RingObserver;
 import io.ringsim.deployment.RunningRing;
-import io.ringsim.deployment.SimulatedHost;
 import io.ringsim.network.simulated.Latency;
 import io.ringsim.network.simulated.LinkSet;
 import io.ringsim.node.Mode;
@@ -39,9 +39,6 @@ import java.util.TreeSet;
  * timers, and does not change the schedule of the simulation.
  */
 public final class MembershipChecks implements RingObserver {
-    /** The messages of the longest exchange: Syn, Ack and Ack2. */
-    private static final int HOPS = 3;
-
     private final RunningRing ring;
     private final InvariantChecks invariants;
 
@@ -55,8 +52,6 @@ public final class MembershipChecks implements RingObserver {
     /** The newest state of each node that any process has seen. */
     private final SortedMap<NodeId, Endpoint> latest = new TreeMap<>();
 
-    private final SortedMap<NodeId, Connectivity.Disturbance> pauses = new TreeMap<>();
-
     /** The violations of failure detection so far, so that each is reported once. */
     private final SortedSet<String> reported = new TreeSet<>();
 
@@ -65,13 +60,13 @@ public final class MembershipChecks implements RingObserver {
     private long downMarks;
     private long detections;
 
-    public MembershipChecks(RunningRing ring, RingSettings settings, Model model, InvariantChecks invariants) {
+    public MembershipChecks(RunningRing ring, RingSettings settings, Model model, FaultHistory faults, InvariantChecks invariants) {
         var members = new TreeSet<>(ring.design().ring().nodes());
         this.ring = ring;
         this.invariants = invariants;
 
-        this.links = new Connectivity(members);
-        this.rules = new DetectionRules(settings, links);
+        this.rules = new DetectionRules(settings, members, faults);
+        this.links = rules.links();
         for (var node : members) {
             if (ring.node(node).isRunning()) {
                 views.put(node, new MembershipView(members));
@@ -81,11 +76,12 @@ public final class MembershipChecks implements RingObserver {
         }
         this.isNetworkReliable = model.networks().noneMatch(this::isUnreliable);
         if (!isNetworkReliable) {
-            links.disturb(LinkSet.all(), false, Duration.ZERO, Duration.ZERO);
+            links.disturbAllLinks();
             var reason = "the network's own loss or latency can affect any heartbeat";
             invariants.skip(Check.REACHABLE_PEERS_ARE_UP, reason);
             invariants.skip(Check.UNREACHABLE_PEERS_ARE_DOWN, reason);
         }
+        faults.beforeChange(this::review);
     }
 
     private boolean isUnreliable(Model.Network network) {
@@ -100,34 +96,6 @@ public final class MembershipChecks implements RingObserver {
         return latency instanceof Latency.LogNormal skewed
                 ? skewed.p99()
                 : latency instanceof Latency.Uniform uniform ? uniform.max() : latency.median();
-    }
-
-    /** Records the start of a fault, and returns the action that records its end. */
-    public Runnable onFault(Fault fault) {
-        review();
-        var disturbance = disturbance(fault);
-        return () -> disturbance.ifPresent(ending -> {
-            review();
-            ending.end(ring.now());
-        });
-    }
-
-    /** Records the effect of a fault on heartbeats. Duplication, reordering and corruption have none. */
-    private Optional<Connectivity.Disturbance> disturbance(Fault fault) {
-        var now = ring.now();
-        var affected = fault.linkSet();
-        return switch (fault.impact()) {
-            case PARTITION, HOLD -> Optional.of(links.disturb(affected, true, Duration.ZERO, now));
-            case LOSS, BANDWIDTH, MEMBERSHIP_MESSAGES ->
-                Optional.of(links.disturb(affected, false, fault.delay(), now));
-            case DELAY ->
-                fault.delay().compareTo(rules.harmlessDelay()) > 0
-                        ? Optional.of(
-                                links.disturb(affected, false, fault.delay().multipliedBy(HOPS), now))
-                        : Optional.empty();
-            case STOPPED, DOWN, PAUSED -> Optional.empty(); // onProcessChanged records them
-            case NONE, RESET, DISK, FILES, REORDER, CORRUPTION, STREAM_MESSAGES, REQUEST_MESSAGES -> Optional.empty();
-        };
     }
 
     @Override
@@ -146,18 +114,12 @@ public final class MembershipChecks implements RingObserver {
         } else {
             views.computeIfAbsent(id, any -> new MembershipView(Collections.emptySortedSet()));
         }
-        if (node.isPaused() && node.isRunning()) {
-            pauses.put(id, links.disturb(LinkSet.around(List.of(id)), true, Duration.ZERO, now));
-        } else {
-            Optional.ofNullable(pauses.remove(id)).ifPresent(pause -> pause.end(now));
-        }
         updateActivity(id, now);
     }
 
     private void updateActivity(NodeId node, Duration now) {
         var view = views.get(node);
-        boolean isDraining =
-                ring.node(node).host().filter(SimulatedHost::isShuttingDown).isPresent();
+        boolean isDraining = ring.deployment().isShuttingDown(ring.node(node));
         var activity = view == null && !isDraining
                 ? Activity.STOPPED
                 : view != null && takesPart(node) ? Activity.ACTIVE : Activity.IDLE;
@@ -173,7 +135,7 @@ public final class MembershipChecks implements RingObserver {
         var state = latest.get(node);
         return mode != Mode.STARTING
                 && !mode.hasLeft()
-                && !pauses.containsKey(node)
+                && !ring.node(node).isPaused()
                 && (state == null || state.status().isTakingPart());
     }
 

@@ -2,6 +2,8 @@ package io.ringsim.check.statement;
 
 import static java.util.Objects.requireNonNull;
 
+import io.ringsim.check.availability.RingHealth;
+import io.ringsim.check.exemption.RequestRules;
 import io.ringsim.check.InvariantChecks;
 import io.ringsim.check.MetadataChecks;
 import io.ringsim.check.availability.AvailabilityChecker;
@@ -68,7 +70,8 @@ public final class Statements {
     private final RunLog log;
     private final InvariantChecks invariants;
     private final Health health;
-    private final Supplier<Optional<AvailabilityChecker>> availability;
+    private final RingHealth ringHealth;
+    private final Supplier<AvailabilityChecker> availability;
     private final List<Call> calls = new ArrayList<>();
     private final List<OwedWrites.Write> writes = new ArrayList<>();
     private final List<MeasuredRequest> measured = new ArrayList<>();
@@ -85,21 +88,23 @@ public final class Statements {
     /**
      * Creates the client.
      *
-     * @param availability returns the checker of the workloads, if there is one
+     * @param availability returns the judge of whether a request had to succeed
      */
     public Statements(
             Scenario scenario,
             RunningRing ring,
             RunLog log,
             InvariantChecks invariants,
-            Supplier<Optional<AvailabilityChecker>> availability) {
+            RingHealth ringHealth,
+            Supplier<AvailabilityChecker> availability) {
+        this.ringHealth = ringHealth;
         this.availability = availability;
         this.scenario = scenario;
         this.clientTimeout = scenario.clientTimeout();
         this.ring = ring;
         this.log = log;
         this.invariants = invariants;
-        this.health = new Health(ring, log::faults);
+        this.health = new Health(ring, log.faults());
         ring.listen(health);
     }
 
@@ -152,12 +157,9 @@ public final class Statements {
                 after(retry.get(), () -> attempt(step, key, retry, arrival, retries + 1, ended));
                 return;
             }
-            var type = step.kind().changesTable()
-                    ? RequestType.SCHEMA
-                    : step.kind().changesRows() ? RequestType.WRITE : RequestType.SCAN;
             measured.add(new MeasuredRequest(
                     Statement.WORKLOAD,
-                    type,
+                    typeOf(step.kind()),
                     ConsistencyLevel.QUORUM,
                     ring.find(step.node())
                             .map(node -> node.location().datacenter())
@@ -193,14 +195,11 @@ public final class Statements {
                         Instant.EPOCH, ring.simulation().clock().instant()));
         lastTimestamp = timestamp;
         var replicas = kind.changesRows() ? OwedWrites.replicas(ring, via, table.id(), key) : List.<NodeId>of();
-        var byReplicas = requirement(call, level);
+        var isRequired = availability.get().requirement(via, request(call, level));
         Consumer<CqlReply> end = reply -> {
             var ended = call.ended(ring.now(), reply);
             calls.add(ended);
-            required.set(
-                    ended.number(),
-                    byReplicas.test(reply.outcome())
-                            || (health.requires(ended) && (level == ConsistencyLevel.QUORUM || areAllRunning())));
+            required.set(ended.number(), isRequired.test(reply.outcome()));
             if (kind.changesRows()) {
                 writes.add(new OwedWrites.Write(ended, timestamp, replicas));
             }
@@ -228,27 +227,22 @@ public final class Statements {
                         () -> query(via, call.cql(), level, timestamp, end));
     }
 
-    /** Returns the test of whether the replicas of a request to rows were healthy, whatever happens elsewhere in the ring. */
-    private Predicate<RequestListener.Outcome> requirement(Call call, ConsistencyLevel level) {
-        boolean isWrite = call.kind().changesRows();
-        var keys = isWrite ? List.of(OwedWrites.keyOf(ring, call.key())) : List.<Key>of();
-        var request = new CqlRequest(
+    /** Describes a call for the judge of availability. TRUNCATE needs all nodes, whatever the client's level. */
+    private CqlRequest request(Call call, ConsistencyLevel level) {
+        return new CqlRequest(
                 call.cql(),
-                isWrite ? RequestType.WRITE : RequestType.SCAN,
+                typeOf(call.kind()),
                 call.table().id(),
-                keys,
-                level,
+                call.kind().changesRows() ? List.of(OwedWrites.keyOf(ring, call.key())) : List.of(),
+                call.kind() == Statement.Kind.TRUNCATE ? ConsistencyLevel.ALL : level,
                 CqlRequest.Paging.NONE);
-        return availability
-                .get()
-                .filter(any -> !call.kind().changesTable()
-                        && ring.find(call.via())
-                                .filter(RingNode::acceptsClients)
-                                .isPresent())
-                .map(checker -> checker.requirement(call.via(), request))
-                // A process that ends fails its open statements before the checker hears of it.
-                .map(test -> test.and(outcome -> ring.node(call.via()).isRunning()))
-                .orElse(outcome -> false);
+    }
+
+    private static RequestType typeOf(Statement.Kind kind) {
+        if (kind.changesTable()) {
+            return RequestType.SCHEMA;
+        }
+        return kind.changesRows() ? RequestType.WRITE : RequestType.SCAN;
     }
 
     /** Sends a statement, and calls back exactly once. */
@@ -292,14 +286,14 @@ public final class Statements {
      * @param runFor runs the ring for a time, and returns false if the run has been interrupted
      */
     public void finish(Predicate<Duration> runFor) {
-        if ((calls.isEmpty() && scenario.ring().hosts().isEmpty())
+        if ((calls.isEmpty() && !scenario.ring().hosting().isFounding())
                 || scenario.keyspaces().isEmpty()) {
             return;
         }
-        if (!await(() -> health.isSteadySince(ring.now()), HINTS_MAX, runFor)) {
+        if (!await(() -> ringHealth.isSettledSince(ring.now()), HINTS_MAX, runFor)) {
             return;
         }
-        if (!health.isSteadySince(ring.now())) {
+        if (!ringHealth.isSettledSince(ring.now())) {
             var violation = Violation.of(
                     ViolationKind.RING_UNSTEADY,
                     "nodes still change their modes or marks " + Amounts.duration(HINTS_MAX) + " after the last fault");
@@ -322,7 +316,7 @@ public final class Statements {
                 .forEach(node ->
                         send(Statement.Kind.CREATE, probe, Call.ALL_KEYS, node, ConsistencyLevel.QUORUM, call -> {}));
         awaitResponses(runFor);
-        if (!runFor.test(TableHistory.SPREADING)) {
+        if (!runFor.test(RequestRules.SCHEMA_SPREADING)) {
             return;
         }
         nodes.forEach(node ->
@@ -338,7 +332,7 @@ public final class Statements {
                         send(Statement.Kind.READ, table, Call.ALL_KEYS, node, ConsistencyLevel.ALL, call -> {})));
         awaitResponses(runFor);
         // The last schema change may have completed an earlier one of unknown outcome.
-        if (await(() -> MetadataChecks.schemas(ring).violations().isEmpty(), Health.RECOVERY, runFor)) {
+        if (await(() -> MetadataChecks.schemas(ring).violations().isEmpty(), RingHealth.SETTLING, runFor)) {
 
             histories().values().forEach(table -> invariants.report(Check.SCHEMA_CHANGES_SURVIVE, table.checkSchema()));
         }
@@ -399,9 +393,7 @@ public final class Statements {
                             RequestCounts::plus));
         }
         if (required.cardinality() < calls.size()) {
-            invariants.skip(
-                    Check.REQUESTS_SUCCEED,
-                    "statements during a fault, or within " + Amounts.duration(Health.RECOVERY) + " of a change");
+            invariants.skip(Check.REQUESTS_SUCCEED, "statements whose coordinator or replicas were not healthy");
         }
         return List.copyOf(counts.values());
     }

@@ -1,5 +1,7 @@
 package io.ringsim.check.statement;
 
+import io.ringsim.check.exemption.Exemption;
+import io.ringsim.check.exemption.RequestRules;
 import io.ringsim.data.Amounts;
 import io.ringsim.data.TableId;
 import io.ringsim.scenario.Statement.Kind;
@@ -27,9 +29,6 @@ import java.util.stream.Stream;
  * any time until the ring has settled. A response is a violation only if no such order explains it.
  */
 final class TableHistory {
-    /** How long after a change of the table other requests to it may fail, while the change reaches all nodes. */
-    static final Duration SPREADING = Duration.ofSeconds(5);
-
     /** The results of checking the reads. */
     record Reads(CheckResult writes, CheckResult deletes) {}
 
@@ -322,7 +321,7 @@ final class TableHistory {
      * Checks that the requests to a healthy ring succeeded. A request may fail while
      * another one changes the table. Schema changes may also fail while any other one is in progress.
      *
-     * @param isDue selects the requests during which the ring was healthy
+     * @param isDue selects the requests that had to succeed, as far as the health of the ring decides that
      * @param all the requests to all tables
      */
     Availability checkAvailability(Predicate<Call> isDue, List<Call> all) {
@@ -335,11 +334,11 @@ final class TableHistory {
             if (!isDue.test(call) || (isInvalid && (call.kind() == Kind.CREATE || !certainlyExists(call)))) {
                 continue;
             }
-            var conflicting = call.kind().changesTable() ? allChanges : changes;
-            if (!call.isAcknowledged()
-                    && conflicting.stream()
-                            .anyMatch(other -> other.number() != call.number() && overlaps(other, call))) {
-                tally.tolerate(call + " failed: " + call.response().error(), "a schema change was in progress");
+            var exemption = call.isAcknowledged()
+                    ? Optional.<Exemption>empty()
+                    : concurrentChange(call, call.kind().changesTable() ? allChanges : changes);
+            if (exemption.isPresent()) {
+                tally.tolerate(call + " failed: " + call.response().error(), exemption.get().toString());
             } else {
                 required.add(call);
             }
@@ -366,7 +365,11 @@ final class TableHistory {
                         isBefore(create.end(), during.start()) && !mayHappen(Kind.DROP, create.start(), during.end()));
     }
 
-    private static boolean overlaps(Call change, Call call) {
-        return !isBefore(call.end(), change.start()) && !isBefore(change.end().plus(SPREADING), call.start());
+    private static Optional<Exemption> concurrentChange(Call call, List<Call> conflicting) {
+        return conflicting.stream()
+                .filter(other -> other.number() != call.number())
+                .flatMap(other ->
+                        RequestRules.concurrentSchemaChange(call.start(), call.end(), other.start(), other.end()).stream())
+                .findFirst();
     }
 }

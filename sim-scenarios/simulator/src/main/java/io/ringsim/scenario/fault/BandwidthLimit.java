@@ -55,6 +55,11 @@ public record BandwidthLimit(Links links, long bytesPerSecond, Optional<Duration
     }
 
     @Override
+    public Fault lasting(Duration time) {
+        return new BandwidthLimit(links, bytesPerSecond, Optional.of(time));
+    }
+
+    @Override
     public Impact impact() {
         return Impact.BANDWIDTH;
     }

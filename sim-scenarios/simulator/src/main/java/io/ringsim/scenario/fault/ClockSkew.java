@@ -76,6 +76,11 @@ public record ClockSkew(NodeId node, Duration ahead, Optional<Duration> duration
     }
 
     @Override
+    public Fault lasting(Duration time) {
+        return new ClockSkew(node, ahead, Optional.of(time));
+    }
+
+    @Override
     public Impact impact() {
         return Impact.NONE;
     }

@@ -1,5 +1,6 @@
 package io.ringsim.scenario.fault;
 
+import io.ringsim.deployment.HostConfigs;
 import io.ringsim.deployment.RingNode;
 import io.ringsim.runtime.Injection;
 import io.ringsim.scenario.Fault;
@@ -14,7 +15,7 @@ import java.util.Optional;
 /** Resets the TCP connections on some links. Data in flight is lost, stream sessions fail, and messaging reconnects. */
 public record ConnectionReset(Links links) implements Fault {
     /** The time for which whole hosts can still lose messages, while Artery restarts its streams and they reconnect. */
-    public static final Duration RECONNECTION_OF_HOSTS = Duration.ofSeconds(5);
+    private static final Duration RECONNECTION_OF_HOSTS = HostConfigs.RECONNECTION_TIME;
 
     static final String NAME = "reset";
     static final FaultKind<ConnectionReset> KIND = new FaultKind<>(
@@ -66,7 +67,7 @@ public record ConnectionReset(Links links) implements Fault {
             for (var to : running) {
                 if (affected.contains(from, to)) {
                     hasTarget = true;
-                    context.recordDisturbedMessage(from, to, ring.hasHosts() ? RECONNECTION_OF_HOSTS : Duration.ZERO);
+                    context.recordDisturbedMessage(from, to, ring.deployment().reconnectionTime());
                 }
             }
         }

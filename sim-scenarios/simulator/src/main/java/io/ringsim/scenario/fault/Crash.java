@@ -11,7 +11,6 @@ import io.ringsim.scenario.Impact;
 import io.ringsim.scenario.syntax.Form;
 import io.ringsim.scenario.syntax.Key;
 import io.ringsim.scenario.syntax.KeyType;
-import io.ringsim.setup.MembershipKind;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,7 +26,7 @@ public record Crash(Kind kind, List<NodeId> nodes, Optional<Duration> restartAft
     /** Some nodes, and those that share a process with them. */
     private static final KeyType<List<NodeId>> PROCESSES = new KeyType<>(
             "nodes",
-            (keys, key, known) -> KeyType.NODES.reader().read(keys, key, known).map(known.ring()::sharingProcess),
+            (keys, key, known) -> KeyType.NODES.reader().read(keys, key, known).map(known.processes()::sharedWith),
             KeyType.NODES::format);
 
     /** The way in which the processes end. */
@@ -77,8 +76,11 @@ public record Crash(Kind kind, List<NodeId> nodes, Optional<Duration> restartAft
     /** A kill keeps the writes that a power loss discards. Only a whole host can be stopped in order. */
     private static Optional<Crash> generate(FaultDraw faultDraw) {
         var nodes = faultDraw.nodesToCrash();
+        boolean canStop = new Crash(Kind.STOP, nodes, Optional.empty())
+                .unmetNeed(faultDraw.membership())
+                .isEmpty();
         var kind = faultDraw.pick(
-                faultDraw.membership() == MembershipKind.AKKA_CLUSTER
+                canStop
                         ? List.of(Kind.CRASH, Kind.KILL, Kind.STOP, Kind.WRONG_DIRECTORY)
                         : List.of(Kind.CRASH, Kind.KILL, Kind.CRASH));
         return nodes.isEmpty() ? Optional.empty() : Optional.of(new Crash(kind, nodes, faultDraw.duration()));
@@ -122,8 +124,8 @@ public record Crash(Kind kind, List<NodeId> nodes, Optional<Duration> restartAft
     }
 
     @Override
-    public String durationKey() {
-        return "restart_after";
+    public Fault lasting(Duration time) {
+        return new Crash(kind, nodes, Optional.of(time));
     }
 
     /** Records a separate fault for each node, because each can be restarted on its own. */
@@ -137,7 +139,7 @@ public record Crash(Kind kind, List<NodeId> nodes, Optional<Duration> restartAft
                     return;
                 }
                 if (kind == Kind.WRONG_DIRECTORY) {
-                    node.host().orElseThrow().tryWrongDirectory();
+                    context.ring().deployment().tryWrongDirectory(node);
                 }
                 if (node.isRunning()) {
                     node.stop(kind.shutdown);

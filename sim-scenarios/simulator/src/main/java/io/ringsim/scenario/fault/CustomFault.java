@@ -4,12 +4,13 @@ import io.ringsim.plugin.ConfiguredPlugin;
 import io.ringsim.ring.NodeId;
 import io.ringsim.scenario.Fault;
 import io.ringsim.scenario.FaultContext;
-import io.ringsim.scenario.FaultPlugin;
 import io.ringsim.scenario.FaultTarget;
 import io.ringsim.scenario.Impact;
 import io.ringsim.scenario.PluginSyntax;
 import io.ringsim.scenario.ScenarioSymbols;
+import io.ringsim.sim.FaultPlugin;
 import io.ringsim.yaml.Keys;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
@@ -31,6 +32,11 @@ public record CustomFault(ConfiguredPlugin<FaultPlugin> plugin) implements Fault
     @Override
     public FaultTarget target() {
         return FaultTarget.parse(plugin.options().getOrDefault("node", "*"));
+    }
+
+    @Override
+    public Fault lasting(Duration time) {
+        throw new IllegalArgumentException("the plug-in " + name() + " decides when its faults end; use its options, or ring.heal()");
     }
 
     @Override

@@ -36,6 +36,11 @@ public record DiskFull(NodeId node, Optional<Duration> duration) implements Node
     }
 
     @Override
+    public Fault lasting(Duration time) {
+        return new DiskFull(node, Optional.of(time));
+    }
+
+    @Override
     public Impact impact() {
         return Impact.DISK;
     }

@@ -49,7 +49,8 @@ public final class FaultDraw {
         this.target = target;
         this.random = random;
         var alive = aliveAt(scenario, at);
-        this.nodes = scenario.ring().onePerProcess(alive.size() < 2 ? scenario.nodes() : alive); // a link has two ends
+        this.nodes =
+                scenario.processes().firstNodes(alive.size() < 2 ? scenario.nodes() : alive); // a link has two ends
     }
 
     /** Returns the nodes, without those that have crashed for good by the given time. */
@@ -121,7 +122,7 @@ public final class FaultDraw {
         var some = shuffled();
         some.removeIf(this::staysDead);
         int count = some.isEmpty() || random.withProbability(0.6) ? 1 : 1 + random.nextInt(some.size());
-        return scenario.ring().sharingProcess(some.subList(0, Math.min(count, some.size())));
+        return scenario.processes().sharedWith(some.subList(0, Math.min(count, some.size())));
     }
 
     private boolean staysDead(NodeId node) {
@@ -143,8 +144,8 @@ public final class FaultDraw {
         var split = FaultChoices.split(shuffled(), random);
         return new Links(
                 List.of(
-                        scenario.ring().sharingProcess(split.some()),
-                        scenario.ring().sharingProcess(split.others())),
+                        scenario.processes().sharedWith(split.some()),
+                        scenario.processes().sharedWith(split.others())),
                 split.isOneWay());
     }
 
@@ -156,7 +157,7 @@ public final class FaultDraw {
     }
 
     Links nodeOrLinks() {
-        return nextBoolean() ? new Links(List.of(scenario.ring().sharingProcess(node())), false) : links();
+        return nextBoolean() ? new Links(List.of(scenario.processes().sharedWith(node())), false) : links();
     }
 
     Links linksOrAll() {

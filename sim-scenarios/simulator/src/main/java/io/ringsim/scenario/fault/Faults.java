@@ -5,10 +5,10 @@ import io.ringsim.input.Problems;
 import io.ringsim.input.Source;
 import io.ringsim.plugin.PluginKind;
 import io.ringsim.scenario.Fault;
-import io.ringsim.scenario.FaultPlugin;
 import io.ringsim.scenario.Model;
 import io.ringsim.scenario.PluginSyntax;
 import io.ringsim.scenario.ScenarioSymbols;
+import io.ringsim.sim.FaultPlugin;
 import io.ringsim.yaml.InlineYaml;
 import io.ringsim.yaml.Keys;
 import io.ringsim.yaml.MappingSchema;
@@ -154,7 +154,7 @@ public final class Faults {
     public static Fault parse(String text, RunningRing ring, Model model) {
         var problems = new Problems();
         Optional<Fault> fault = Yaml.read(Source.of("step", text), problems)
-                .flatMap(yaml -> Keys.of(OldSpellings.translate(yaml, problems), "the step", problems))
+                .flatMap(yaml -> Keys.of(yaml, "the step", problems))
                 .filter(step -> step.has("do") || step.require("fault", "use { fault: crash, node: n3 }"))
                 .flatMap(step -> {
                     var known = new ScenarioSymbols(problems);

@@ -92,12 +92,12 @@ record LinkKeys(Keys keys, ScenarioSymbols known) {
     private boolean areWholeHosts(String key, List<List<NodeId>> groups) {
         var split = groups.stream()
                 .filter(group -> keys.peek("message").isEmpty()
-                        && !group.containsAll(known.ring().sharingProcess(group)))
+                        && !group.containsAll(known.processes().sharedWith(group)))
                 .findFirst();
         split.ifPresent(group -> keys.error(
                 key,
                 "the nodes of a host share its links, but " + group + " has only some of them",
-                "name whole hosts, as in between: [host1, all]"));
+                "name whole hosts, such as " + known.processes().sharedWith(group) + ", or a rack"));
         return split.isEmpty();
     }
 
@@ -118,7 +118,7 @@ record LinkKeys(Keys keys, ScenarioSymbols known) {
         return sides.isEmpty()
                 ? FaultKeys.NODE
                         .read(keys, known)
-                        .map(node -> new Links(List.of(known.ring().sharingProcess(node)), false))
+                        .map(node -> new Links(List.of(known.processes().sharedWith(node)), false))
                 : links();
     }
 

@@ -54,6 +54,11 @@ public record LinkOutage(Kind kind, Links links, Optional<Duration> duration) im
     }
 
     @Override
+    public Fault lasting(Duration time) {
+        return new LinkOutage(kind, links, Optional.of(time));
+    }
+
+    @Override
     public Impact impact() {
         return kind == Kind.PARTITION ? Impact.PARTITION : Impact.HOLD;
     }

@@ -216,6 +216,11 @@ public record MessageFault(
 
     /** A fault with a selector affects client requests only once it matches a message. The selector records that. */
     @Override
+    public Fault lasting(Duration time) {
+        return new MessageFault(kind, links, selector, rate, delay, Optional.of(time));
+    }
+
+    @Override
     public Impact impact() {
         if (selector.isEmpty()) {
             return kind.impact;

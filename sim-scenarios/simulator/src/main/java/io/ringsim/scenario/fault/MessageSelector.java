@@ -65,7 +65,6 @@ public record MessageSelector(Verb verb, Optional<Integer> next) {
         var installed = context.ring().network().filter(filter);
         context.recordStart(fault, fault.detail(), fault.duration().map(fault.delay()::plus), () -> {
             installed.uninstall();
-            filter.endImpact.run();
             if (filter.matched == 0) {
                 context.recordInstant(fault, fault.detail() + " matched no message", Fault.Injection.NO_MATCH);
             }
@@ -85,7 +84,6 @@ public record MessageSelector(Verb verb, Optional<Integer> next) {
         private final LinkSet links;
         private final Optional<Duration> until;
         private long matched;
-        private Runnable endImpact = () -> {};
 
         private Filter(MessageFault fault, FaultContext context) {
             this.fault = fault;
@@ -100,13 +98,16 @@ public record MessageSelector(Verb verb, Optional<Integer> next) {
                 return PASS;
             }
             matched++;
+            context.recordMatch(fault);
             if (isUsedUp()) {
                 context.ring().simulation().events().schedule(fault.delay().toNanos(), this::end);
             }
             if (fault.kind() == MessageFault.Kind.DUPLICATE) {
                 return List.of(Duration.ZERO, Duration.ZERO);
             }
-            recordImpact(from, to);
+            if (verb.servesRequests()) {
+                context.recordDisturbedMessage(from, to, verb.competes() ? fault.delay() : Duration.ZERO);
+            }
             return fault.kind() == MessageFault.Kind.DELAY ? List.of(fault.delay()) : List.of();
         }
 
@@ -115,14 +116,6 @@ public record MessageSelector(Verb verb, Optional<Integer> next) {
         public boolean keepsOrder(WireMessage message) {
             return verb.isStreaming()
                     && Verb.of(message).filter(Verb::isStreaming).isPresent();
-        }
-
-        private void recordImpact(NodeId from, NodeId to) {
-            if (verb.servesRequests()) {
-                context.recordDisturbedMessage(from, to, verb.competes() ? fault.delay() : Duration.ZERO);
-            } else if (verb.isMembership() && matched == 1) {
-                endImpact = context.recordImpact(Impact.LOSS, fault.target());
-            }
         }
 
         private boolean isUsedUp() {

@@ -41,6 +41,11 @@ public record Pause(NodeId node, Optional<Duration> duration) implements NodeFau
     }
 
     @Override
+    public Fault lasting(Duration time) {
+        return new Pause(node, Optional.of(time));
+    }
+
+    @Override
     public Impact impact() {
         return Impact.PAUSED;
     }

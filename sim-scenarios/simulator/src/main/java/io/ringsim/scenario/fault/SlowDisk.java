@@ -105,6 +105,11 @@ public record SlowDisk(NodeId node, Rate read, Rate write, Optional<Duration> du
     }
 
     @Override
+    public Fault lasting(Duration time) {
+        return new SlowDisk(node, read, write, Optional.of(time));
+    }
+
+    @Override
     public Impact impact() {
         return Impact.DISK;
     }

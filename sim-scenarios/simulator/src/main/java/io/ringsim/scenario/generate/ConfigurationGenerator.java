@@ -85,7 +85,7 @@ public final class ConfigurationGenerator {
             scenario = switch (key) {
                 case DATACENTERS ->
                     own.withProbability(SECOND_DATACENTER) ? withSecondDatacenter(scenario, own) : scenario;
-                case RACKS -> withDatacenters(scenario, old -> layOut(old, racks(own), old.numTokens()));
+                case RACKS -> withRacks(scenario, own);
                 case NUM_TOKENS -> withNumTokens(scenario, own.pick(List.of(1, 2, 4)));
                 case TOKEN_ALLOCATOR -> withAllocator(scenario, own);
                 case REPLICATION -> withReplication(scenario, own);
@@ -104,15 +104,21 @@ public final class ConfigurationGenerator {
     private static Scenario withSecondDatacenter(Scenario scenario, Randomness random) {
         var first = scenario.ring().datacenters().get(0);
         var name = first.name().equals("dc2") ? "dc1" : "dc2";
-        var nodes = IntStream.rangeClosed(1, 2 + random.nextInt(2))
+        var nodes = IntStream.rangeClosed(
+                        1, (2 + random.nextInt(2)) * scenario.ring().hosting().nodesPerHost())
                 .mapToObj(i -> new RingSpec.Node(
                         new NodeId("n" + (first.nodes().size() + i)),
                         new Location(name, first.racks().get(0)),
                         1,
                         List.of()))
                 .toList();
-        var second = layOut(new RingSpec.Datacenter(name, first.racks(), 1, nodes), first.racks(), first.numTokens());
-        return scenario.withRing(new RingSpec(scenario.ring().partitioner(), List.of(first, second)));
+        var second = layOut(
+                scenario, new RingSpec.Datacenter(name, first.racks(), 1, nodes), first.racks(), first.numTokens());
+        return scenario.withRing(scenario.ring().withDatacenters(List.of(first, second)));
+    }
+
+    private static Scenario withRacks(Scenario scenario, Randomness random) {
+        return withDatacenters(scenario, old -> layOut(scenario, old, racks(random), old.numTokens()));
     }
 
     private static List<String> racks(Randomness random) {
@@ -121,20 +127,22 @@ public final class ConfigurationGenerator {
 
     private static Scenario withNumTokens(Scenario scenario, int count) {
         return withDatacenters(
-                scenario, old -> layOut(old, old.racks(), scenario.profile() == Profile.V0_6 ? 1 : count));
+                scenario, old -> layOut(scenario, old, old.racks(), scenario.profile() == Profile.V0_6 ? 1 : count));
     }
 
     private static Scenario withDatacenters(Scenario scenario, UnaryOperator<RingSpec.Datacenter> change) {
         var ring = scenario.ring();
-        return scenario.withRing(new RingSpec(
-                ring.partitioner(), ring.datacenters().stream().map(change).toList()));
+        return scenario.withRing(
+                ring.withDatacenters(ring.datacenters().stream().map(change).toList()));
     }
 
-    /** Assigns the nodes of a datacenter to the racks in turn. */
-    private static RingSpec.Datacenter layOut(RingSpec.Datacenter old, List<String> racks, int numTokens) {
+    /** Assigns the hosts of a datacenter to the racks in turn. */
+    private static RingSpec.Datacenter layOut(
+            Scenario scenario, RingSpec.Datacenter old, List<String> racks, int numTokens) {
+        int nodesPerHost = scenario.ring().hosting().nodesPerHost();
         var nodes = new ArrayList<RingSpec.Node>();
         for (var node : old.nodes()) {
-            var location = new Location(old.name(), racks.get(nodes.size() % racks.size()));
+            var location = new Location(old.name(), RingSpec.defaultRack(racks, nodes.size(), nodesPerHost));
             nodes.add(new RingSpec.Node(node.node(), location, numTokens, List.of()));
         }
         return new RingSpec.Datacenter(old.name(), racks, numTokens, nodes);
@@ -163,7 +171,7 @@ public final class ConfigurationGenerator {
     private static KeyspaceSpec.Replication replication(RingSpec ring, Randomness random) {
         var options = new TreeMap<String, String>();
         if (random.withProbability(0.25)) {
-            options.put("replication_factor", factor(ring.members().size(), random));
+            options.put("replication_factor", factor(ring.nodes().size(), random));
             return new KeyspaceSpec.Replication("SimpleStrategy", options);
         }
         ring.datacenters()

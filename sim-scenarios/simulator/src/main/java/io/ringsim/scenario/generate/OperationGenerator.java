@@ -1,5 +1,7 @@
 package io.ringsim.scenario.generate;
 
+import static java.util.Objects.requireNonNull;
+
 import io.ringsim.operation.Decommission;
 import io.ringsim.operation.RemoveNode;
 import io.ringsim.operation.RequestForm;
@@ -20,13 +22,13 @@ import io.ringsim.scenario.fault.Start;
 import io.ringsim.setup.RingDesign;
 import io.ringsim.workload.Workload;
 import java.time.Duration;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
@@ -76,8 +78,8 @@ public final class OperationGenerator {
     /** The members after all operations generated so far have completed. The first node of a host stands for all. */
     private final List<RingSpec.Node> members;
 
-    /** The hosts of {@code hosts:} that have not joined. */
-    private final Deque<RingSpec.Node> spareHosts;
+    /** The nodes of each process, by its first node; including the processes that the generated steps add. */
+    private final Map<NodeId, List<NodeId>> processes = new HashMap<>();
 
     private final List<Step> steps = new ArrayList<>();
     /** The replication of each keyspace, before and after each change. */
@@ -89,13 +91,15 @@ public final class OperationGenerator {
     OperationGenerator(Scenario scenario, Randomness random) {
         this.scenario = scenario;
         this.random = random;
-        var ring = scenario.ring();
-        this.members = new ArrayList<>(
-                ring.members().stream().filter(this::isFirstOfProcess).toList());
-        this.spareHosts = new ArrayDeque<>(ring.nodes().stream()
-                .skip(ring.members().size())
-                .filter(this::isFirstOfProcess)
-                .toList());
+        this.members = new ArrayList<>();
+        var written = scenario.processes();
+        for (var node : scenario.ring().nodes()) {
+            var process = written.sharedWith(node.node());
+            if (process.get(0).equals(node.node())) {
+                members.add(node);
+                processes.put(node.node(), process);
+            }
+        }
         this.nodeCount = scenario.nodes().size();
         this.replications = scenario.keyspaces().stream()
                 .map(keyspace -> strategy(keyspace.replication()))
@@ -118,7 +122,7 @@ public final class OperationGenerator {
 
     /** Schedules an operation on a random subset of the nodes that are members throughout the run. */
     private void addMaintenance(String kind, RandomSteps settings) {
-        for (var node : scenario.ring().members()) {
+        for (var node : scenario.ring().nodes()) {
             if (members.contains(node)
                     && random.withProbability(MAINTAINED_SHARE)
                     && (hasCopies() || !kind.equals("rebuild"))) {
@@ -136,7 +140,7 @@ public final class OperationGenerator {
     /** Generates a snapshot of some of the nodes that stay, which may later be loaded. */
     List<Step> generateSnapshots(RandomSteps settings) {
         var table = scenario.workloads().stream().map(Workload::table).findFirst();
-        for (var node : scenario.ring().members()) {
+        for (var node : scenario.ring().nodes()) {
             boolean isGone = scenario.timeline().stream()
                     .anyMatch(step -> OperatorAction.matches(step, "decommission", node.node())
                             || (step.action() instanceof Crash crash
@@ -230,77 +234,74 @@ public final class OperationGenerator {
                     members.remove(node);
                     add(at, node, id -> new OperatorAction.Requested(new Decommission(id, false)));
                 });
-            case "replace" ->
-                crashThen(
-                        at,
-                        false,
-                        (dead, id) -> new OperatorAction.Replace(
-                                id, scenario.ring().hosts().isPresent() ? id : dead.node(), dead.location()));
+            case "replace" -> crashThen(at, false);
             case "move" ->
                 pick(false)
                         .filter(node -> node.numTokens() == 1)
                         .ifPresent(node -> add(at, node, id -> request("move", id, "token", randomToken())));
             case "alter" -> alter(at, settings);
-            case "remove" -> crashThen(at, true, (dead, id) -> new OperatorAction.Requested(new RemoveNode(id)));
+            case "remove" -> crashThen(at, true);
             default -> throw new IllegalArgumentException("unsupported random operation: " + kind);
         }
     }
 
     private void bootstrap(Duration at) {
-        var joining =
-                scenario.ring().hosts().isPresent() ? Optional.ofNullable(spareHosts.poll()) : Optional.of(newNode());
-        joining.ifPresent(node -> {
-            members.add(node);
-            add(at, node, id -> new OperatorAction.Bootstrap(id, node.location(), node.numTokens(), List.of(), true));
-        });
-    }
-
-    private RingSpec.Node newNode() {
         var datacenter = random.pick(scenario.ring().datacenters());
-        var id = newName();
-        return new RingSpec.Node(
-                id,
-                new Location(datacenter.name(), random.pick(datacenter.racks())),
-                datacenter.numTokens(),
-                List.of());
+        var location = new Location(datacenter.name(), random.pick(racksForNewProcess(datacenter)));
+        var node = new RingSpec.Node(newProcess(), location, datacenter.numTokens(), List.of());
+        members.add(node);
+        add(at, node, id -> new OperatorAction.Bootstrap(id, location, node.numTokens(), List.of(), true));
     }
 
-    private boolean isFirstOfProcess(RingSpec.Node node) {
-        return scenario.ring().sharingProcess(node.node()).get(0).equals(node.node());
+    /**
+     * Returns the racks in which a process may start. Only racks keep two replicas off one host, so a host with several
+     * nodes gets an empty rack if there is one.
+     */
+    private List<String> racksForNewProcess(RingSpec.Datacenter datacenter) {
+        var empty = new ArrayList<>(datacenter.racks());
+        for (var member : members) {
+            if (member.location().datacenter().equals(datacenter.name())) {
+                empty.remove(member.location().rack());
+            }
+        }
+        return scenario.ring().hosting().nodesPerHost() == 1 || empty.isEmpty() ? datacenter.racks() : empty;
     }
 
     /**
      * Crashes a member permanently, and schedules its removal or replacement. Does nothing if a member has already lost
      * its data.
      */
-    private void crashThen(Duration at, boolean leaves, BiFunction<RingSpec.Node, NodeId, OperatorAction> operation) {
+    private void crashThen(Duration at, boolean leaves) {
         var candidate = hasLostData || !hasCopies() || stayingMembers() < VOTERS_MIN || mayBeFounding(at)
                 ? Optional.<RingSpec.Node>empty()
                 : pick(leaves);
         candidate
-                .filter(node -> scenario.ring().members().contains(node) && !isOperated(node))
+                .filter(node -> scenario.ring().nodes().contains(node) && !isOperated(node))
                 .ifPresent(dead -> {
                     hasLostData = true;
                     members.remove(dead);
-                    steps.add(new Step(
-                            new Step.At(at), new Crash(scenario.ring().sharingProcess(dead.node()), Optional.empty())));
-                    var id = leaves || scenario.ring().hosts().isPresent() || random.withProbability(0.5)
-                            ? dead.node()
-                            : newName();
-                    var subject = new RingSpec.Node(id, dead.location(), dead.numTokens(), dead.tokens());
-                    if (!leaves) {
+                    var lost = processOf(dead.node());
+                    steps.add(new Step(new Step.At(at), new Crash(lost, Optional.empty())));
+                    var first = leaves || random.withProbability(0.5) ? dead.node() : newProcess();
+                    var subject = new RingSpec.Node(first, dead.location(), dead.numTokens(), dead.tokens());
+                    var later = RandomChoices.between(at, at.plus(DEAD_MAX), random);
+                    if (leaves) {
+                        add(later, subject, id -> new OperatorAction.Requested(new RemoveNode(id)));
+                    } else {
                         members.add(subject);
+                        var successors = processOf(first);
+                        add(
+                                later,
+                                subject,
+                                id -> new OperatorAction.Replace(
+                                        id, lost.get(successors.indexOf(id)), dead.location()));
                     }
-                    add(
-                            RandomChoices.between(at, at.plus(DEAD_MAX), random),
-                            subject,
-                            each -> operation.apply(dead, each));
                 });
     }
 
     /** A ring is never founded if a seed dies first. Faults can delay seeds that start one by one for any time. */
     private boolean mayBeFounding(Duration at) {
-        return scenario.ring().hosts().isPresent()
+        return scenario.ring().hosting().isFounding()
                 && (at.compareTo(FOUNDING) < 0
                         || scenario.timeline().stream()
                                 .anyMatch(step -> step.action() instanceof Start
@@ -309,14 +310,27 @@ public final class OperationGenerator {
 
     /** Adds an operation for each node in the process of the given one. */
     private void add(Duration at, RingSpec.Node first, Function<NodeId, OperatorAction> operation) {
-        scenario.ring()
-                .sharingProcess(first.node())
+        processOf(first.node())
                 .forEach(node -> steps.add(new Step(new Step.At(at), operation.apply(node), Optional.of(RETRY))));
     }
 
-    private NodeId newName() {
-        var name = new NodeId("n" + ++nodeCount);
-        return scenario.nodes().contains(name) ? newName() : name;
+    private List<NodeId> processOf(NodeId first) {
+        return requireNonNull(processes.get(first));
+    }
+
+    /** Names the nodes of a new process with the next numbers that belong to one host, and returns the first. */
+    private NodeId newProcess() {
+        int size = scenario.ring().hosting().nodesPerHost();
+        nodeCount += Math.floorMod(-nodeCount, size);
+        var names = new ArrayList<NodeId>();
+        while (names.size() < size) {
+            names.add(new NodeId("n" + ++nodeCount));
+        }
+        if (!Collections.disjoint(names, scenario.nodes())) {
+            return newProcess();
+        }
+        processes.put(names.get(0), names);
+        return names.get(0);
     }
 
     /** Picks a random member. If the member is to leave, enough nodes must remain for the replication factor. */
@@ -335,7 +349,7 @@ public final class OperationGenerator {
                         .allMatch(
                                 system -> members.size() > system.replication().replicationFactor());
         // A scenario cannot change the seed lists, and a node needs a seed to start.
-        boolean keepsSeed = scenario.ring().members().stream()
+        boolean keepsSeed = scenario.ring().nodes().stream()
                 .limit(RingDesign.SEEDS)
                 .anyMatch(seed -> !seed.equals(node) && members.contains(seed));
         return keepsSystemReplicas
@@ -346,7 +360,7 @@ public final class OperationGenerator {
 
     /** Counts the initial members that have neither left nor died. A node that is to join may not have joined in time. */
     private long stayingMembers() {
-        return scenario.ring().members().stream().filter(members::contains).count();
+        return scenario.ring().nodes().stream().filter(members::contains).count();
     }
 
     private long membersIn(String datacenter) {

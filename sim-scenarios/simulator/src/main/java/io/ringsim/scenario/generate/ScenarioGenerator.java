@@ -51,14 +51,17 @@ public final class ScenarioGenerator {
         return with(operated, faults).withRandomSteps(Optional.empty(), Optional.empty());
     }
 
-    /** Starts the seeds of {@code hosts:} unless a step does: at once, or in half of the runs with random faults, one by one. */
+    /** Starts the hosts that found the ring, unless a step does: at once, or in half of the runs with random faults, one by one. */
     private static List<Step> founding(Scenario scenario, Randomness random) {
         var ring = scenario.ring();
-        var seeds = ring.onePerProcess(
-                ring.members().stream().map(RingSpec.Node::node).toList());
+        if (!ring.hosting().isFounding()) {
+            return List.of();
+        }
+        var seeds = scenario.processes()
+                .firstNodes(ring.nodes().stream().map(RingSpec.Node::node).toList());
         boolean isStaggered = scenario.faults().isPresent() && random.nextBoolean();
         return seeds.stream()
-                .filter(seed -> ring.hosts().isPresent() && !isStartedFirst(seed, scenario))
+                .filter(seed -> !isStartedFirst(seed, scenario))
                 .map(seed -> new Step(
                         new Step.At(
                                 isStaggered
@@ -71,7 +74,7 @@ public final class ScenarioGenerator {
     /** Returns whether a step starts a seed before any step stops it. */
     private static boolean isStartedFirst(NodeId seed, Scenario scenario) {
         var order = new StepOrder(scenario.timeline());
-        var process = scenario.ring().sharingProcess(seed);
+        var process = scenario.processes().sharedWith(seed);
         return IntStream.range(0, scenario.timeline().size())
                 .boxed()
                 .sorted(Comparator.comparing(index -> order.earliestStart(index).orElseThrow()))

@@ -1,5 +1,7 @@
 package io.ringsim.scenario.generate;
 
+import static java.util.Objects.requireNonNull;
+
 import io.ringsim.data.TableId;
 import io.ringsim.deployment.RunningRing;
 import io.ringsim.gossip.simulated.ClusterSettings;
@@ -12,6 +14,7 @@ import io.ringsim.ring.Keyspace;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.ReplicationStrategy;
 import io.ringsim.ring.Token;
+import io.ringsim.scenario.Hosting;
 import io.ringsim.scenario.Model;
 import io.ringsim.scenario.NodeState;
 import io.ringsim.scenario.OperatorAction;
@@ -24,8 +27,7 @@ import io.ringsim.setup.TokenAllocation;
 import io.ringsim.storage.sized.StorageSettings;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
-import java.util.LinkedHashMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -34,7 +36,6 @@ import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.IntConsumer;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 
 /**
  * The ring definition for a scenario and a seed. Missing tokens are generated, and the model is translated into
@@ -92,7 +93,7 @@ public record ScenarioRing(
         boolean isBalanced = allocation.balanceIfLarge(
                 demands(scenario, node -> node.tokens().isEmpty()));
         var members = new ArrayList<RingDesign.Member>();
-        for (var node : scenario.ring().members()) {
+        for (var node : scenario.ring().nodes()) {
             var tokens = node.tokens().isEmpty()
                     ? allocation.allocate(node.node(), node.location(), node.numTokens())
                     : node.tokens();
@@ -105,33 +106,45 @@ public record ScenarioRing(
     }
 
     private static List<TokenAllocation.Demand> demands(Scenario scenario, Predicate<RingSpec.Node> isIncluded) {
-        return scenario.ring().members().stream()
+        return scenario.ring().nodes().stream()
                 .filter(isIncluded)
                 .map(node -> new TokenAllocation.Demand(node.node(), node.location(), node.numTokens()))
                 .toList();
     }
 
-    /** Returns the hosts of a scenario with {@code hosts:}. Those that are not seeds choose their tokens when they join. */
-    public static Optional<HostLayout> layout(Scenario scenario) {
+    /** Returns the hosts that run the nodes, if the membership has whole hosts. */
+    public HostLayout layout(Scenario scenario) {
+        var hosting = scenario.ring().hosting();
+        if (hosting.equals(Hosting.DEFAULTS)) {
+            return HostLayout.DEFAULTS;
+        }
+        var numTokens = new HashMap<NodeId, Integer>();
+        var replaced = new HashMap<NodeId, NodeId>();
+        scenario.ring().nodes().forEach(node -> numTokens.put(node.node(), node.numTokens()));
+        for (var step : scenario.timeline()) {
+            if (step.action() instanceof OperatorAction.Bootstrap joining) {
+                numTokens.put(joining.node(), joining.numTokens());
+            } else if (step.action() instanceof OperatorAction.Replace replace && !replace.isSameNode()) {
+                replaced.put(replace.node(), replace.dead());
+            }
+        }
         var plugins = scenario.model().plugins();
         int allocateFor = plugins.hasRandomTokens(scenario.profile())
                 ? 0
                 : plugins.allocateForReplicas().orElse(CassandraTokenAllocator.DEFAULT_REPLICATION_FACTOR);
-        return scenario.ring()
-                .hosts()
-                .map(hosts -> new HostLayout(
-                        scenario.ring().nodes().stream()
-                                .collect(Collectors.groupingBy(
-                                        RingSpec.Node::location,
-                                        LinkedHashMap::new,
-                                        Collectors.mapping(RingSpec.Node::node, Collectors.toList())))
-                                .entrySet()
-                                .stream()
-                                .map(host -> new HostLayout.Host(
-                                        host.getValue(), host.getKey(), hosts.numTokens(), allocateFor))
-                                .toList(),
-                        hosts.seeds(),
-                        hosts.config()));
+        var tokens = configuredTokens(scenario);
+        var processes = scenario.processes();
+        var locations = scenario.locations();
+        var hosts = new ArrayList<HostLayout.Host>();
+        for (var first : processes.firstNodes(scenario.nodes())) {
+            var nodes = processes.sharedWith(first).stream()
+                    .map(node -> new HostLayout.Node(
+                            node, tokens.getOrDefault(node, List.of()), Optional.ofNullable(replaced.get(node))))
+                    .toList();
+            int count = requireNonNull(numTokens.get(replaced.getOrDefault(first, first)));
+            hosts.add(new HostLayout.Host(nodes, requireNonNull(locations.get(first)), count, allocateFor));
+        }
+        return new HostLayout(hosts, hosting.isFounding(), hosting.config());
     }
 
     private static TokenAllocation allocation(Scenario scenario, long seed) {
@@ -190,11 +203,20 @@ public record ScenarioRing(
 
     /**
      * Returns the tokens that joining nodes are configured with. A node whose tokens are allocated when it joins is absent.
-     * A node of profile 0.6 that asks the most loaded member for a token has an empty list.
+     * A node of profile 0.6 that asks the most loaded member for a token has an empty list. So has a node whose host
+     * allocates its tokens, as in a ring with {@code founding} or several nodes per host.
      */
     public SortedMap<NodeId, List<Token>> configuredTokens(Scenario scenario) {
-        if (scenario.ring().hosts().isPresent()) {
-            return Collections.emptySortedMap();
+        var hosting = scenario.ring().hosting();
+        boolean hostsAllocate = hosting.isFounding() || hosting.nodesPerHost() > 1;
+        if (hostsAllocate) {
+            // A host cannot allocate for a keyspace, so it is configured with the predicted tokens.
+            var known = new TreeMap<>(joiners);
+            if (allocatesAtJoin(scenario)
+                    && scenario.model().plugins().allocateForKeyspace().isEmpty()) {
+                scenario.bootstraps().forEach(joining -> known.put(joining.node(), joining.tokens()));
+            }
+            return known;
         }
         if (!scenario.model().plugins().choosesTokenByLoad(scenario.profile())) {
             var known = new TreeMap<>(joiners);

@@ -52,7 +52,7 @@ public final class StatementGenerator {
 
     StatementGenerator(Scenario scenario, Randomness random) {
         var keyspace = scenario.keyspaces().get(0).name();
-        this.members = scenario.ring().members();
+        this.members = scenario.ring().nodes();
         this.staying = members.stream()
                 .filter(member -> scenario.timeline().stream()
                         .noneMatch(step -> OperatorAction.matches(step, "decommission", member.node())

@@ -3,7 +3,6 @@ package io.ringsim.deployment;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
-import io.ringsim.check.Invariant;
 import io.ringsim.node.Mode;
 import io.ringsim.operation.Operation;
 import io.ringsim.spi.Membership;
@@ -15,20 +14,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class SimulatedRingTest {
-    private static final Invariant[] AT_REST = {
-        Invariant.viewsAgree(),
-        Invariant.replicasHoldTheirRanges(),
-        Invariant.sessionsAgree(),
-        Invariant.membershipMatchesOperations(),
-        Invariant.nothingLeaks()
-    };
-
+class RunningRingTest {
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3})
     void aNodeJoinsWithItsData(long seed) {
-        try (var ring = RunningRing.of(5).data(100L << 20, 4).seed(seed).start()) {
-            var joining = ring.add("n6").bootstrap();
+        try (var ring = Rings.of(5).data(100L << 20, 4).seed(seed).start()) {
+            var joining = Rings.add(ring, "n6").bootstrap();
 
             assertThat(ring.runUntil(joining::isDone, Duration.ofHours(1))).isTrue();
 
@@ -36,17 +27,17 @@ class SimulatedRingTest {
             assertThat(ring.node("n6").mode()).isEqualTo(Mode.NORMAL);
             assertThat(ring.node("n6").disk().bytes()).isPositive();
             ring.runFor(Duration.ofSeconds(30));
-            ring.expect(AT_REST);
+            Rings.expectAtRest(ring);
         }
     }
 
     /** A view per node would make the work grow with the square of the ring's size. */
     @Test
     void eachViewOfTheRingIsComputedOnceForAllNodes() {
-        try (var ring = RunningRing.of(20).start()) {
+        try (var ring = Rings.of(20).start()) {
             assertThat(computedViews(ring)).isEqualTo(1);
 
-            var joining = ring.add("n21").bootstrap();
+            var joining = Rings.add(ring, "n21").bootstrap();
             ring.runUntil(joining::isDone, Duration.ofHours(1));
             ring.runFor(Duration.ofSeconds(30));
 
@@ -59,12 +50,12 @@ class SimulatedRingTest {
 
     @Test
     void aLargeRingLearnsOfADepartureFromItsVotersAlone() {
-        try (var ring = RunningRing.of(110).data(0, 1).start()) {
+        try (var ring = Rings.of(110).data(0, 1).start()) {
             var leaving = ring.node("n50").decommission();
             ring.runFor(Duration.ofSeconds(10));
-            ring.isolate("n60");
+            Rings.isolate(ring, "n60");
             ring.runUntil(leaving::isDone, Duration.ofHours(1));
-            ring.heal();
+            ring.network().heal();
             ring.runFor(Duration.ofMinutes(1));
 
             assertThat(ring.nodeStates())
@@ -85,7 +76,7 @@ class SimulatedRingTest {
 
     @Test
     void anIdleRingSendsNoMessagesAndStillBroadcastsANewLoadOnSchedule() {
-        try (var ring = RunningRing.of(4).data(100L << 20, 4).start()) {
+        try (var ring = Rings.of(4).data(100L << 20, 4).start()) {
             var trace = ring.simulation().trace();
             var broadcastsAt = new TreeSet<Long>();
             ring.runFor(Duration.ofSeconds(90));
@@ -108,7 +99,7 @@ class SimulatedRingTest {
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3})
     void aNodeLeavesAfterGivingItsDataAway(long seed) {
-        try (var ring = RunningRing.of(5).data(100L << 20, 4).seed(seed).start()) {
+        try (var ring = Rings.of(5).data(100L << 20, 4).seed(seed).start()) {
             var leaving = ring.node("n2").decommission();
 
             assertThat(ring.runUntil(leaving::isDone, Duration.ofHours(1))).isTrue();
@@ -116,14 +107,14 @@ class SimulatedRingTest {
             assertThat(leaving.outcome()).get().isInstanceOf(Operation.Completed.class);
             assertThat(ring.node("n2").mode()).isEqualTo(Mode.DECOMMISSIONED);
             ring.runFor(Duration.ofSeconds(30));
-            ring.expect(AT_REST);
+            Rings.expectAtRest(ring);
         }
     }
 
     @Test
     void aFailedBootstrapLeavesTheRingAsItWasAndIsResumed() {
-        try (var ring = RunningRing.of(5).data(100L << 20, 4).seed(1).start()) {
-            var node = ring.add("n6");
+        try (var ring = Rings.of(5).data(100L << 20, 4).seed(1).start()) {
+            var node = Rings.add(ring, "n6");
             var first = node.bootstrap();
             ring.runUntil(() -> first.progress().bytes() > 0, Duration.ofHours(1));
             ring.node("n2").crash();
@@ -138,7 +129,7 @@ class SimulatedRingTest {
 
             assertThat(second.outcome()).get().isInstanceOf(Operation.Completed.class);
             ring.runFor(Duration.ofSeconds(30));
-            ring.expect(AT_REST);
+            Rings.expectAtRest(ring);
         }
     }
 
@@ -148,8 +139,8 @@ class SimulatedRingTest {
     }
 
     private static long traceOf(long seed) {
-        try (var ring = RunningRing.of(4).data(20L << 20, 2).seed(seed).start()) {
-            var joining = ring.add("n5").bootstrap();
+        try (var ring = Rings.of(4).data(20L << 20, 2).seed(seed).start()) {
+            var joining = Rings.add(ring, "n5").bootstrap();
             ring.runUntil(joining::isDone, Duration.ofHours(1));
             return ring.simulation().trace().hash();
         }
@@ -157,7 +148,7 @@ class SimulatedRingTest {
 
     @Test
     void closesWhileANodeIsPaused() {
-        var ring = RunningRing.of(3).start();
+        var ring = Rings.of(3).start();
         ring.nodes().iterator().next().pause();
 
         assertThatCode(ring::close).doesNotThrowAnyException();

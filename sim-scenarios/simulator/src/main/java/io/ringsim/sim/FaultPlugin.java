@@ -1,13 +1,11 @@
-package io.ringsim.scenario;
+package io.ringsim.sim;
 
 import io.ringsim.plugin.Plugin;
-import org.apiguardian.api.API;
 
 /**
  * The plug-in interface for faults, selected by {@code fault: NAME} in the timeline. The other keys of the step are its
  * options. Each step has its own instance, which is called on the simulation's thread.
  */
-@API(status = API.Status.EXPERIMENTAL)
 public interface FaultPlugin extends Plugin {
     /**
      * Injects the fault when its step is due. Must not advance virtual time.

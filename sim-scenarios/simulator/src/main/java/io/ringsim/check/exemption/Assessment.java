@@ -1,4 +1,4 @@
-package io.ringsim.check.availability;
+package io.ringsim.check.exemption;
 
 import io.ringsim.ring.NodeId;
 import java.util.EnumMap;
@@ -10,9 +10,9 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** The health of the nodes that one request needed, and whether the request therefore had to succeed. */
-final class Assessment {
+public final class Assessment {
     /** The health of a replica during a request, in relation to the coordinator. */
-    enum Standing {
+    public enum Standing {
         /** Up, reachable and free of faults. The coordinator knows that, or has had the time to find out. */
         HEALTHY("healthy"),
         /** The coordinator has marked the replica down, or has had the time to do so. */
@@ -37,26 +37,30 @@ final class Assessment {
     private boolean mayWait;
     private int needed;
 
-    /** Adds one need of the request. */
-    void add(Need need, Function<NodeId, Standing> standings) {
+    /**
+     * Adds one need of the request: a number of healthy nodes from a group.
+     *
+     * @param spare how many nodes of the group may be unresponsive while the coordinator considers them up
+     */
+    public void add(int count, List<NodeId> group, int spare, Function<NodeId, Standing> standings) {
         int healthy = 0;
         int convicted = 0;
         int unresponsive = 0;
-        for (var node : need.nodes()) {
+        for (var node : group) {
             var standing = standings.apply(node);
             nodes.computeIfAbsent(standing, any -> new TreeSet<>()).add(node);
             healthy += standing == Standing.HEALTHY ? 1 : 0;
             convicted += standing == Standing.CONVICTED ? 1 : 0;
             unresponsive += standing == Standing.SUSPECT || standing == Standing.OVERLOADED ? 1 : 0;
         }
-        hasTooFew |= healthy < need.count();
-        hasTooFewWithConvicted |= healthy + convicted < need.count();
-        mayWait |= unresponsive > need.spare();
-        needed = Math.max(needed, need.count());
+        hasTooFew |= healthy < count;
+        hasTooFewWithConvicted |= healthy + convicted < count;
+        mayWait |= unresponsive > spare;
+        needed = Math.max(needed, count);
     }
 
     /** Returns whether fewer replicas were healthy than the consistency level needs. */
-    boolean hasTooFew() {
+    public boolean hasTooFew() {
         return hasTooFew;
     }
 
@@ -71,7 +75,7 @@ final class Assessment {
     }
 
     /** Returns the nodes with the given standing, in order of name. */
-    List<NodeId> nodes(Standing standing) {
+    public List<NodeId> nodes(Standing standing) {
         return List.copyOf(nodes.getOrDefault(standing, new TreeSet<>()));
     }
 

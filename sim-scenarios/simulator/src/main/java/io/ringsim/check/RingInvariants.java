@@ -1,0 +1,409 @@
+package io.ringsim.check;
+
+import io.ringsim.check.exemption.UnfinishedRefills;
+import io.ringsim.deployment.RingNode;
+import io.ringsim.deployment.RingOperation;
+import io.ringsim.deployment.RunningRing;
+import io.ringsim.deployment.StreamLedger;
+import io.ringsim.node.Mode;
+import io.ringsim.node.Node;
+import io.ringsim.ring.NodeId;
+import io.ringsim.ring.NodeSet;
+import io.ringsim.ring.RingView;
+import io.ringsim.ring.Status;
+import io.ringsim.spi.NodeRecord;
+import io.ringsim.storage.Coverage;
+import io.ringsim.verdict.CheckResult;
+import io.ringsim.verdict.CheckTally;
+import io.ringsim.verdict.Violation;
+import io.ringsim.verdict.ViolationKind;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The built-in invariants that need only the current state of a ring. Each states when it applies. A ring has
+ * <em>settled</em> when no fault is active, all operations have ended and gossip has converged.
+ */
+public final class RingInvariants {
+    private RingInvariants() {}
+
+    /** Checks that no member has data outside the ranges that it replicates. Applies after a cleanup of every member. */
+    public static CheckResult onlyReplicasHoldData(RunningRing ring) {
+        return onlyReplicasHoldData(ring, node -> true);
+    }
+
+    /**
+     * Checks that all replicas of each partition have the same live rows, values and write timestamps. Applies to tables
+     * with rows, once hints, read repair or a repair have brought all replicas up to date.
+     */
+    public static CheckResult replicasAgree(RunningRing ring) {
+        return referenceView(ring)
+                .map(view -> ReplicaComparison.of(ring, view.ring()))
+                .orElseGet(RingInvariants::noRunningMember);
+    }
+
+    /**
+     * Checks that the bytes of a size-only table that a member has in a range are whole copies of what the initial replicas
+     * had. This detects a stream or a cleanup that loses, repeats or resizes a file.
+     */
+    public static CheckResult bytesAreConserved(RunningRing ring) {
+        if (ring.design().hasRows() && ring.design().tables().isEmpty()) {
+            return CheckResult.notApplicable("the tables have rows, which are checked one by one");
+        }
+        return referenceView(ring)
+                .map(view -> ByteConservation.of(ring, view.ring(), ring.disks().initial()))
+                .orElseGet(RingInvariants::noRunningMember);
+    }
+
+    /** Checks that both ends of every completed stream session report the same number of bytes. */
+    public static CheckResult sessionsAgree(RunningRing ring) {
+        return sessionsAgree(ring.streams());
+    }
+
+    /** A session that only one end reported, although the other end did not crash, also counts as a violation. */
+    public static CheckResult sessionsAgree(StreamLedger streams) {
+        var sessions = streams.completedSessions();
+        var violations = new ArrayList<Violation>();
+        sessions.forEach((session, ends) -> {
+            long sent = ends.stream().mapToLong(end -> end.result().bytesSent()).sum();
+            long received = ends.stream().mapToLong(end -> end.result().bytesReceived()).sum();
+            if (sent != received) {
+                violations.add(Violation.of(ViolationKind.STREAM_BYTES_DIFFER, session + ": " + sent + " bytes sent but " + received + " received", ends.stream().map(StreamLedger.Entry::node).toList()));
+            }
+        });
+        return CheckResult.of(sessions.size(), violations);
+    }
+
+    /** Checks that a settled ring has no open stream session, no SSTable reference, and no partially received file. */
+    public static CheckResult nothingLeaks(RunningRing ring) {
+        var violations = new ArrayList<Violation>();
+        var open = ring.probes().openResources();
+        open.ofStores().forEach((node, held) -> {
+            if (held.references() + held.temporaries() > 0) {
+                var message = node + " holds " + held.references() + " references and " + held.temporaries() + " partially received files";
+violations.add(Violation.of(ViolationKind.RESOURCE_LEAKED, message, node).withCause("files"));
+            }
+        });
+        open.ofStreamers().forEach((node, sessions) -> {
+            if (sessions.open() > 0) {
+                var message = node + " has " + sessions.open() + " open sessions";
+violations.add(Violation.of(ViolationKind.RESOURCE_LEAKED, message, node).withCause("sessions"));
+            }
+        });
+        return CheckResult.of(responsive(ring), violations);
+    }
+
+    /** Checks that no coordinator is still processing a request. Applies once the last request has had time to end. */
+    public static CheckResult requestsEnd(RunningRing ring) {
+        return CheckResult.of(responsive(ring), OpenRequests.of(ring));
+    }
+
+    /**
+     * Checks that every running member knows a node's pending ranges before streaming starts, so that no write misses
+     * the new replicas. A same-name replacement must be marked down instead. Applies only if no fault delays gossip for
+     * longer than the ring delay.
+     *
+     * <p>In profile {@code ringsim} it applies under all faults, and is about the replicas that the node regards as up:
+     * those that lose a range must know, and those that do not know must not be a quorum.
+     *
+     * @param mover the node that is about to join, leave or move
+     */
+    public static CheckResult pendingRangesAreKnown(RunningRing ring, NodeId mover) {
+        return ring.settings().operations().isTopologyLogged()
+                ? PlacementCheck.unconfirmedRanges(ring.nodeStates(), mover)
+                : unknownPendingRanges(members(ring), mover);
+    }
+
+    /**
+     * Checks that every node, by its own ring view, sends writes to all current and pending replicas. Only views in
+     * which one node changes its tokens, or in which nodes only leave, are checked.
+     */
+    public static CheckResult writesReachAllReplicas(RunningRing ring) {
+        return PlacementCheck.missedWrites(members(ring), ring.keyspaces());
+    }
+
+    /** Returns the result of a check that needs a member's ring view. {@link #problems} does not let it pass. */
+    public static CheckResult noRunningMember() {
+        return CheckResult.skipped("no member is running");
+    }
+
+    /** Returns the reasons why a caller that waits for an invariant must continue to wait; empty if it holds. */
+    public static List<String> problems(CheckResult result) {
+        return result.equals(noRunningMember()) ? result.skipped() : result.messages();
+    }
+
+    /** Returns whether a result has no {@link #problems}. */
+    public static boolean holds(CheckResult result) {
+        return problems(result).isEmpty();
+    }
+
+    /** Counts the nodes that can be inspected: those that are running and not paused. */
+    private static long responsive(RunningRing ring) {
+        return ring.nodes().stream()
+                .filter(node -> node.isRunning() && !node.isPaused())
+                .count();
+    }
+
+    /**
+     * Returns the states of the running nodes that have started and have not left. The first one serves as the
+     * reference.
+     */
+    private static List<Node.State> members(RunningRing ring) {
+        return ring.nodeStates().stream()
+                .filter(state -> !state.mode().hasLeft() && state.mode() != Mode.STARTING)
+                .toList();
+    }
+
+    private static CheckResult unknownPendingRanges(List<Node.State> members, NodeId mover) {
+        var violations = members.stream()
+                .filter(state -> {
+                    var view = state.knowledge().view();
+                    boolean hibernates = view.ring().isMember(mover)
+                            && !state.knowledge().up().contains(mover);
+                    return !view.joining().containsKey(mover)
+                            && !view.leaving().contains(mover)
+                            && !view.moving().containsKey(mover)
+                            && !hibernates;
+                })
+                .map(state -> Violation.of(
+                        ViolationKind.PENDING_RANGES_UNKNOWN,
+                        state.node() + " does not know the pending ranges of " + mover,
+                        state.node()))
+                .toList();
+        return CheckResult.of(members.size(), violations);
+    }
+
+    /** Checks that all running members of a settled ring have the same ring view. */
+    public static CheckResult viewsAgree(RunningRing ring) {
+        var states = members(ring);
+        if (states.isEmpty()) {
+            return noRunningMember();
+        }
+        var violations = new ArrayList<Violation>();
+        var first = states.get(0);
+        // Each message lists all members, so the nodes that have the same view share one.
+        states.stream()
+                .collect(Collectors.groupingBy(
+                        state -> state.knowledge().view(), LinkedHashMap::new, Collectors.toList()))
+                .values()
+                .stream()
+                .skip(1)
+                .forEach(same -> violations.add(Violation.of(
+                        ViolationKind.VIEWS_DIFFER,
+                        same.get(0).node() + (same.size() == 1 ? "" : ", like " + (same.size() - 1) + " more,")
+                                + " sees " + brief(same.get(0)) + ", " + first.node() + " sees " + brief(first),
+                        same.stream().map(Node.State::node).toList())));
+        return CheckResult.of(states.size(), violations);
+    }
+
+    /** Checks that every running member of a settled ring marks exactly the running members as up. */
+    public static CheckResult livenessIsKnown(RunningRing ring) {
+        var violations = new ArrayList<Violation>();
+        long pairs = 0;
+        var stopped = ring.nodes().stream()
+                .filter(node -> !node.isRunning())
+                .map(RingNode::id)
+                .toList();
+        for (var state : members(ring)) {
+            var members = state.knowledge().view().ring();
+            var up = NodeSet.of(state.knowledge().up());
+            pairs += members.nodes().size() - (members.isMember(state.node()) ? 1 : 0);
+            Stream.concat(
+                            stopped.stream().filter(members::isMember).filter(up::contains),
+                            up.absentMembers(members)
+                                    .filter(member -> ring.node(member).isRunning()
+                                            && ring.node(member).mode() == Mode.NORMAL))
+                    .filter(member -> !member.equals(state.node()))
+                    .sorted()
+                    .forEach(member -> violations.add(Violation.of(
+                            up.contains(member)
+                                    ? ViolationKind.DEAD_NODE_MARKED_UP
+                                    : ViolationKind.LIVE_NODE_MARKED_DOWN,
+                            state.node() + " marks " + member
+                                    + (up.contains(member)
+                                            ? " UP, but that node is not running"
+                                            : " DOWN, but that node is running"),
+                            state.node(),
+                            member)));
+        }
+        return CheckResult.of(pairs, violations);
+    }
+
+    private static String brief(Node.State state) {
+        var view = state.knowledge().view();
+        return view.ring().nodes() + " joining " + view.joining().keySet() + " leaving " + view.leaving() + " moving "
+                + view.moving().keySet();
+    }
+
+    /** Returns the ring view of the first running member that is NORMAL, against which the disks are checked. */
+    public static Optional<RingView> referenceView(RunningRing ring) {
+        return members(ring).stream()
+                .filter(state -> state.mode() == Mode.NORMAL)
+                .findFirst()
+                .map(state -> state.knowledge().view());
+    }
+
+    /** Checks that every member of a settled ring has the initial data of all ranges that it replicates. */
+    public static CheckResult replicasHoldTheirRanges(RunningRing ring) {
+        // a ring that ends without a running member serves no range, and this is the one check that fails for it
+        if (referenceView(ring).isEmpty()) {
+            return CheckResult.of(0, List.of(Violation.of(ViolationKind.NO_MEMBER_RUNNING, "no member is running")));
+        }
+        var tally = new CheckTally();
+        tally.add(ofEveryReplica(ring, node -> !ring.node(node).hasLostDisk(), (table, node, owned) -> {
+            var missing = table.missing(node, owned);
+            var toleranceReason = missing.flatMap(any -> UnfinishedRefills.ofRanges(table, node));
+            toleranceReason.ifPresent(
+                    reason -> tally.tolerate(missing.orElseThrow().message(), reason));
+            return missing.filter(any -> toleranceReason.isEmpty());
+        }));
+        ring.nodes().stream()
+                .filter(node -> node.hasLostDisk() && node.isMember())
+                .forEach(node -> tally.skip(node + " lost its disk, and was neither replaced nor removed"));
+        return tally.result();
+    }
+
+    /** Checks the given members, which have been cleaned up since the last range movement. */
+    static CheckResult onlyReplicasHoldData(RunningRing ring, Predicate<NodeId> nodes) {
+        return ofEveryReplica(ring, nodes, DataLocator::foreign);
+    }
+
+    private static CheckResult ofEveryReplica(RunningRing ring, Predicate<NodeId> nodes, DataLocator.DiskCheck check) {
+        var tally = new CheckTally();
+        var view = referenceView(ring);
+        if (view.isEmpty()) {
+            return noRunningMember();
+        }
+        for (var keyspace : ring.keyspaces()) {
+            var tables = ring.design().tablesOf(keyspace.name()).stream()
+                    .filter(table -> !ring.design().isEmpty(table))
+                    .toList();
+            var ranges = PlacementCheck.ranges(keyspace, view.get().ring());
+            for (var node : view.get().ring().nodes().stream().filter(nodes).toList()) {
+                var owned = Coverage.of(ranges.getOrDefault(node, List.of()));
+                var disk = ring.node(node).disk();
+
+                tables.forEach(table -> check.violation(
+                                new DataLocator(ring, view.get().ring(), keyspace.replication(), table), node, owned)
+                        .ifPresent(tally::violation));
+                if (disk.damage().isPresent()) {
+                    tally.skip(node + " has a corrupt table");
+                } else {
+                    tally.examined(tables.size());
+                }
+            }
+        }
+        return tally.result();
+    }
+
+    /**
+     * Checks that ring membership matches the outcome of each node's last operation. A failed join or departure must leave
+     * the membership unchanged, and a completed one must change it.
+     */
+    public static CheckResult membershipMatchesOperations(RunningRing ring) {
+        var violations = new ArrayList<Violation>();
+        var view = referenceView(ring);
+        if (view.isEmpty()) {
+            return noRunningMember();
+        }
+        for (var member : view.get().ring().nodes()) {
+            var node = ring.node(member);
+            if (node.isRunning()
+                    && !node.isPaused()
+                    && node.mode() == Mode.STARTING
+                    && !node.startsAgain()
+                    && !ring.hasLostDisk(member)) {
+                violations.add(Violation.of(
+                        ViolationKind.STUCK_STARTING,
+                        node + " is a member, but has been stuck in STARTING since its restart",
+                        member));
+            }
+        }
+        for (var node : ring.nodes()) {
+            var last = ring.operations().stream()
+                    .filter(operation -> operation.node().equals(node.id())
+                            && operation.isBegun()
+                            && (leaves(operation) || operation.leadsTo(Status.NORMAL)))
+                    .reduce((earlier, later) -> later)
+                    .filter(RingOperation::isDone);
+            if (last.isEmpty()) {
+                continue;
+            }
+            boolean member = view.get().ring().isMember(node.id());
+            boolean leaves = leaves(last.get());
+            boolean joined = last.get().isCompleted()
+                    || (last.get().wasInterrupted() && node.disk().stage() == NodeRecord.Stage.COMPLETED);
+            if (!leaves && member != joined && !wasMember(ring, node)) {
+                violations.add(Violation.of(
+                                ViolationKind.WRONG_MEMBERSHIP,
+                                node
+                                        + (member
+                                                ? " is a member although its "
+                                                        + last.get().name() + " failed"
+                                                : " joined but is not a member"),
+                                node.id())
+                        .withCause("join"));
+            }
+            if (leaves && !member && node.isRunning() && node.mode() == Mode.NORMAL && ring.deployment().obeysEviction()) {
+                violations.add(Violation.of(
+                                ViolationKind.WRONG_MEMBERSHIP,
+                                node + " was removed, but is NORMAL and serves clients",
+                                node.id())
+                        .withCause("removal"));
+            }
+            boolean left =
+                    hasCompletedMeanwhile(ring, last.get()) || node.disk().stage() == NodeRecord.Stage.DECOMMISSIONED;
+            boolean isOpen = !left && last.get().leadsTo(Status.REMOVED) && wasInterrupted(ring, node);
+            if (leaves && !isOpen && member == left) {
+                violations.add(Violation.of(
+                                ViolationKind.WRONG_MEMBERSHIP,
+                                node
+                                        + (member
+                                                ? " is a member although it left"
+                                                : " is not a member although it failed to leave"),
+                                node.id())
+                        .withCause("departure"));
+            }
+        }
+        return CheckResult.of(ring.nodes().size(), violations);
+    }
+
+    /**
+     * Returns whether the operation, or a concurrent one of the same kind, completed. Of two concurrent removals of a
+     * node, one fails.
+     */
+    private static boolean hasCompletedMeanwhile(RunningRing ring, RingOperation operation) {
+        return ring.operations().stream()
+                .filter(each ->
+                        each.node().equals(operation.node()) && each.name().equals(operation.name()))
+                .anyMatch(each ->
+                        each.isCompleted() && each.ended().orElseThrow().compareTo(operation.started()) >= 0);
+    }
+
+    /**
+     * Returns whether the coordinator of the node's removal stopped during the removal. It may have announced
+     * completion just before.
+     */
+    private static boolean wasInterrupted(RunningRing ring, RingNode node) {
+        return ring.operations().stream()
+                .anyMatch(
+                        each -> each.node().equals(node.id()) && each.leadsTo(Status.REMOVED) && each.wasInterrupted());
+    }
+
+    private static boolean leaves(RingOperation operation) {
+        return operation.leadsTo(Status.LEFT) || operation.leadsTo(Status.REMOVED);
+    }
+
+    private static boolean wasMember(RunningRing ring, RingNode node) {
+        return ring.operations().stream()
+                        .anyMatch(operation ->
+                                operation.node().equals(node.id()) && !leaves(operation) && operation.isCompleted())
+                || ring.design().members().stream()
+                        .anyMatch(member -> member.node().equals(node.id()));
+    }
+}

@@ -1,0 +1,223 @@
+package io.ringsim.check.exemption;
+
+import java.util.Comparator;
+import java.util.Collection;
+import io.ringsim.history.FaultHistory;
+import io.ringsim.history.FaultHistory.Period;
+import io.ringsim.history.RunResult.SessionRun;
+import io.ringsim.history.StreamHistory.Failure;
+import io.ringsim.ring.NodeId;
+import io.ringsim.scenario.Impact;
+import io.ringsim.spi.RangeStreamer.FailureCause;
+import java.time.Duration;
+import java.util.EnumSet;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/**
+ * The rules under which a stream session may fail. Each needs a recorded fact about that session; no rule allows for a
+ * fixed time after a fault.
+ *
+ * @param sessions all sessions of the run, in the order of their ends
+ * @param operations the operations of the run that have begun
+ * @param usesDataChannels whether files go over TCP, where corruption also hits the handshake and the framing
+ * @param isRingFromGossip whether the ends may have different rings, which a progress barrier rules out
+ * @param survivesSchemaChanges whether the profile promises that a session continues if one of its tables changes
+ */
+public record StreamRules(
+        FaultHistory faults,
+        List<SessionRun> sessions,
+        List<Operation> operations,
+        boolean usesDataChannels,
+        boolean isRingFromGossip,
+        boolean survivesSchemaChanges) {
+    /** The impacts that lose or delay any message on their links. */
+    private static final Set<Impact> ON_PACKETS =
+            EnumSet.of(Impact.PARTITION, Impact.HOLD, Impact.LOSS, Impact.DELAY, Impact.BANDWIDTH);
+
+    /**
+     * The time during which an operation ran.
+     *
+     * @param restarted the nodes whose process the operation restarts; empty unless it is a restart
+     */
+    public record Operation(Duration started, Duration ended, List<NodeId> restarted) {}
+
+    /** Returns the exemption of the first rule that covers a failed session. */
+    public Optional<Exemption> of(Failure session) {
+        return stoppedEnd(session)
+                .or(() -> activeFault(session))
+                .or(() -> brokenConnection(session))
+                .or(() -> corruptTransfer(session))
+                .or(() -> damagedFile(session))
+                .or(() -> diskTooSmall(session))
+                .or(() -> outdatedRing(session))
+                .or(() -> changedTable(session));
+    }
+
+    /** A session lives in the memory of two processes. An orderly restart ends it earlier, when the node drains. */
+    private Optional<Exemption> stoppedEnd(Failure session) {
+        if (session.stoppedEnd().isPresent()) {
+            return Optional.of(Rule.STREAM_END_STOPPED.because(session.stoppedEnd().get() + " was not running"));
+        }
+        for (var operation : runningAt(session.failed())) {
+            if (takesPart(operation.restarted(), session)) {
+                return Optional.of(Rule.STREAM_END_STOPPED.because("an end was being restarted"));
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** A session does not retry: it fails on a disk error, a lost message, a reset or a timeout. */
+    private Optional<Exemption> activeFault(Failure session) {
+        return byFault(
+                Rule.FAULT_DURING_STREAM,
+                fault -> wasActiveDuring(fault, session)
+                        && (breaksConnection(fault, session) || breaksSession(fault, session)));
+    }
+
+    /**
+     * A connection can outlast the fault that broke it: TCP backs off for as long as an outage has lasted, and one end of
+     * a half-open connection notices nothing until it sends. A message in each direction proves that this is over.
+     */
+    private Optional<Exemption> brokenConnection(Failure session) {
+        if (session.lostConnection().isEmpty()) {
+            return Optional.empty();
+        }
+        var lost = session.lostConnection().get();
+        if (lost.hasEndStoppedSince()) {
+            return Optional.of(Rule.BROKEN_CONNECTION.because("the connection led to an earlier process"));
+        }
+        return byFault(
+                Rule.BROKEN_CONNECTION,
+                fault -> fault.overlaps(lost.lastWorked(), session.failed()) && breaksConnection(fault, session));
+    }
+
+    /** Corrupt data is requested again, so corruption explains only a failure on such data, or a broken data channel. */
+    private Optional<Exemption> corruptTransfer(Failure session) {
+        boolean hasBrokenChannel = usesDataChannels && session.causes().equals(EnumSet.of(FailureCause.OTHER));
+        if (!session.causes().contains(FailureCause.CORRUPT_TRANSFER) && !hasBrokenChannel) {
+            return Optional.empty();
+        }
+        return byFault(
+                Rule.CORRUPT_TRANSFER,
+                fault -> fault.impact() == Impact.CORRUPTION
+                        && wasActiveDuring(fault, session)
+                        && fault.isOn(session.node(), session.peer()));
+    }
+
+    /** A damaged file stays damaged, and fails the checksum of each session that reads or receives it. */
+    private Optional<Exemption> damagedFile(Failure session) {
+        if (!session.causes().contains(FailureCause.CORRUPT_FILE)
+                && !session.causes().contains(FailureCause.CORRUPT_TRANSFER)) {
+            return Optional.empty();
+        }
+        return byFault(
+                Rule.DAMAGED_FILE_STREAMED,
+                fault -> fault.impact() == Impact.FILES
+                        && fault.started().compareTo(session.failed()) <= 0
+                        && takesPart(holdersOfFiles(fault), session));
+    }
+
+    /** The capacity of a modelled disk is an input of the scenario, so it can be too small without a fault. */
+    private static Optional<Exemption> diskTooSmall(Failure session) {
+        return session.causes().contains(FailureCause.NO_SPACE)
+                ? Optional.of(Rule.DISK_TOO_SMALL.because("a disk had reached its capacity"))
+                : Optional.empty();
+    }
+
+    /**
+     * A fault on any link of an end can keep changes of the ring from it, or get it marked down and its join aborted. The
+     * session is then rejected or cancelled, although its own link works. A fault that ended earlier in the operation
+     * counts only if the ends still had different rings.
+     */
+    private Optional<Exemption> outdatedRing(Failure session) {
+        boolean wasRejected = isRingFromGossip && session.causes().contains(FailureCause.NOT_A_REPLICA);
+        if (!wasRejected && !session.causes().contains(FailureCause.CANCELLED)) {
+            return Optional.empty();
+        }
+        var since = session.hadDifferentRings() ? startOfOperations(session) : session.opened();
+        return byFault(Rule.OUTDATED_RING, fault -> fault.overlaps(since, session.failed()) && hidesRing(fault, session));
+    }
+
+    /** In Cassandra, a session fails if an end lacks one of its tables. [CassandraIncomingFile#read] */
+    private Optional<Exemption> changedTable(Failure session) {
+        if (survivesSchemaChanges) {
+            return Optional.empty();
+        }
+        return session.changedTable()
+                .map(table -> Rule.TABLE_CHANGED_DURING_STREAM.because(table + " was created, dropped or truncated"));
+    }
+
+    private Optional<Exemption> byFault(Rule rule, Predicate<Period> explains) {
+        return faults.all().stream().filter(explains).findFirst().map(fault -> rule.because(fault.toString()));
+    }
+
+    private static boolean wasActiveDuring(Period fault, Failure session) {
+        return fault.overlaps(session.opened(), session.failed());
+    }
+
+    private static boolean breaksConnection(Period fault, Failure session) {
+        if (fault.impact() == Impact.PAUSED) {
+            return takesPart(fault.target().nodes(), session);
+        }
+        boolean isOnPackets = ON_PACKETS.contains(fault.impact()) || fault.impact() == Impact.RESET;
+        return isOnPackets && fault.isOn(session.node(), session.peer());
+    }
+
+    private static boolean breaksSession(Period fault, Failure session) {
+        if (fault.impact() == Impact.DISK) {
+            return takesPart(fault.target().nodes(), session);
+        }
+        return fault.impact() == Impact.STREAM_MESSAGES
+                && fault.hasMatched()
+                && fault.isOn(session.node(), session.peer());
+    }
+
+    /** Returns whether the fault disturbed the membership messages of an end, on any of its links. */
+    private static boolean hidesRing(Period fault, Failure session) {
+        var target = fault.target();
+        if (fault.impact() == Impact.PAUSED || fault.impact() == Impact.STOPPED) {
+            return takesPart(target.nodes(), session);
+        }
+        boolean losesGossip = ON_PACKETS.contains(fault.impact())
+                || (fault.impact() == Impact.MEMBERSHIP_MESSAGES && fault.hasMatched());
+        // The links of a single group lead to all other nodes.
+        return losesGossip && (target.groups().size() < 2 || takesPart(target.nodes(), session));
+    }
+
+    private static boolean takesPart(Collection<NodeId> nodes, Failure session) {
+        return nodes.contains(session.node()) || nodes.contains(session.peer());
+    }
+
+    private List<Operation> runningAt(Duration time) {
+        return operations.stream()
+                .filter(operation ->
+                        operation.started().compareTo(time) <= 0 && operation.ended().compareTo(time) >= 0)
+                .toList();
+    }
+
+    /** Returns the earliest start of the operations that were running when the session opened. */
+    private Duration startOfOperations(Failure session) {
+        return runningAt(session.opened()).stream()
+                .map(Operation::started)
+                .min(Comparator.naturalOrder())
+                .orElse(session.opened());
+    }
+
+    /** Returns the nodes that may hold the damaged files: an SSTable that is streamed whole keeps its damage. */
+    private Set<NodeId> holdersOfFiles(Period damage) {
+        var holders = new HashSet<>(damage.target().nodes());
+        for (var session : sessions) {
+            if (session.bytesReceived() > 0 && holders.contains(session.peer())) {
+                holders.add(session.node());
+            }
+            if (session.bytesSent() > 0 && holders.contains(session.node())) {
+                holders.add(session.peer());
+            }
+        }
+        return holders;
+    }
+}

@@ -1,0 +1,166 @@
+package io.ringsim.deployment;
+
+import io.ringsim.node.Node;
+import io.ringsim.operation.Operation;
+import io.ringsim.operation.Operation.Outcome;
+import io.ringsim.operation.OperationKind.Effect;
+import io.ringsim.operation.Request;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+
+/** Sends operations to the nodes of a ring, and tracks them until they end. It also tracks those that a node begins by itself. */
+final class RingOperations {
+    private final RunningRing ring;
+    private final List<RingObserver> listeners;
+    private final List<RingOperation> all = new ArrayList<>();
+
+    /** The operations without an outcome, and the node that runs each. A starting node may have several. */
+    private final Map<RingOperation, RingNode> unfinished = new LinkedHashMap<>();
+
+    RingOperations(RunningRing ring, List<RingObserver> listeners) {
+        this.ring = ring;
+        this.listeners = listeners;
+    }
+
+    List<RingOperation> all() {
+        return Collections.unmodifiableList(all);
+    }
+
+    List<RingOperation> unfinished() {
+        return List.copyOf(unfinished.keySet());
+    }
+
+    int ended() {
+        return all.size() - unfinished.size();
+    }
+
+    /** Sends a request to a node. If the node has begun the requested join by itself, returns that attempt. */
+    RingOperation start(RingNode node, Request request) {
+        boolean joins = request.kind().has(Effect.JOINS);
+        var last = node.operation().orElse(null);
+        if (joins && last != null && last.isAutomatic() && isCurrentJoin(node, last)) {
+            return last;
+        }
+        if (joins && request.kind().has(Effect.STREAMS_GAINED_RANGES) && !node.hasBeenNormal()) {
+            node.joining(request);
+        }
+        var operation = RingOperation.of(ring, request);
+        send(node, request, outcome -> end(operation, outcome));
+        track(node, operation);
+        return operation;
+    }
+
+    /** Returns whether an attempt is still running, or has made the node a member. */
+    private boolean isCurrentJoin(RingNode node, RingOperation attempt) {
+        return !attempt.isDone() || (attempt.isCompleted() && (ring.hasHosts() || node.hasBeenNormal()));
+    }
+
+    RingOperation restart(RingNode node, Duration downtime) {
+        var refusal = OrderlyRestart.refusal(node);
+        if (refusal.isPresent()) {
+            return RingOperation.refused(OrderlyRestart.NAME, node.id(), ring, refusal.get());
+        }
+        var operation = RingOperation.restartOf(ring, node.id());
+        track(node, operation);
+        ring.simulation().events().schedule(0, new OrderlyRestart(ring, node, downtime, operation)::begin);
+        return operation;
+    }
+
+    void onRestartStep(RingOperation restart) {
+        listeners.forEach(listener -> listener.onRestartStep(ring.now(), restart));
+    }
+
+    /** Repeats an unfinished join, as StorageService#joinTokenRing does at every start. A host has its own retries. */
+    void onStarted(RingNode node) {
+        if (!ring.hasHosts() && ring.settings().operations().rules().isCassandra()) {
+            node.unfinishedJoin().ifPresent(request -> {
+                var operation = trackAutomatic(node, request);
+                send(node, request, outcome -> onStartupJoinEnded(node, operation, outcome));
+            });
+        }
+    }
+
+    private void onStartupJoinEnded(RingNode node, RingOperation operation, Outcome outcome) {
+        end(operation, outcome);
+        if (outcome.cause() == Operation.Cause.RESUME_DISABLED) {
+            var process = node.process();
+            ring.simulation().events().schedule(0, () -> {
+                if (node.isRunning() && node.process().equals(process)) {
+                    ring.endProcess(node, Shutdown.KILL, "exited");
+                }
+            });
+        }
+    }
+
+    /**
+     * Records an attempt to join that a host has begun by itself, after a failure or a restart. Refusals, which
+     * a host retries every two seconds, are left out.
+     */
+    void trackIfAutomatic(Node.OperationProgressed progress) {
+        var node = ring.node(progress.node());
+        boolean isAccepted =
+                !(progress.event() instanceof Operation.Step || progress.event() instanceof Operation.Ended);
+        boolean isJoinOfHost = ring.hasHosts() && progress.request().kind().has(Effect.JOINS);
+        if (isJoinOfHost && isAccepted && !unfinished.containsValue(node)) {
+            trackAutomatic(node, progress.request());
+        }
+    }
+
+    private RingOperation trackAutomatic(RingNode node, Request request) {
+        var operation = RingOperation.automatic(ring, request);
+        track(node, operation);
+        listeners.forEach(listener -> listener.onAutomaticOperation(ring.now(), operation));
+        return operation;
+    }
+
+    private void track(RingNode node, RingOperation operation) {
+        if (!operation.has(Effect.CONCURRENT)
+                && node.operation().filter(last -> !last.isDone()).isEmpty()) {
+            node.operating(operation);
+        }
+        all.add(operation);
+        unfinished.put(operation, node);
+    }
+
+    void onJoinAttempted(RingNode node, Outcome outcome) {
+        node.operation().filter(RingOperation::isAutomatic).ifPresent(operation -> end(operation, outcome));
+    }
+
+    void onStreamedForPeer(Node.StreamedForPeer part) {
+        for (var operation : unfinished.keySet()) {
+            if (operation.isFor(part.request())) {
+                operation.progress().add(ring.now(), part.event());
+            }
+        }
+    }
+
+    void send(RingNode node, Request request, Consumer<Outcome> onOutcome) {
+        var process = node.process();
+        ring.ask(Outcome.class, replyTo -> process.tell(new Node.Operate(request, replyTo)), onOutcome);
+    }
+
+    void end(RingOperation operation, Outcome outcome) {
+        if (unfinished.remove(operation) != null) {
+            operation.end(outcome, ring.now());
+            operation.evicted().flatMap(ring::find).ifPresent(RingNode::evict);
+        }
+    }
+
+    /** Fails the matching operations of all nodes in a process that has ended. */
+    void interrupt(RingNode first, String reason, Predicate<RingOperation> filter) {
+        for (var node : first.sharingProcess()) {
+            for (var operation : unfinished()) {
+                if (node.equals(unfinished.get(operation)) && filter.test(operation)) {
+                    operation.markInterrupted();
+                    end(operation, new Operation.Failed(node + " " + reason, List.of()));
+                }
+            }
+        }
+    }
+}

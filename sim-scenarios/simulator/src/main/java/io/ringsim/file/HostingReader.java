@@ -1,0 +1,186 @@
+package io.ringsim.file;
+
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigException;
+import com.typesafe.config.ConfigFactory;
+import io.ringsim.deployment.HostConfigs;
+import io.ringsim.deployment.LibraryConfig;
+import io.ringsim.input.BadInput;
+import io.ringsim.input.MalformedText;
+import io.ringsim.input.Problems;
+import io.ringsim.input.Suggestion;
+import io.ringsim.input.Units;
+import io.ringsim.scenario.Hosting;
+import io.ringsim.scenario.ScenarioSymbols;
+import io.ringsim.yaml.InlineYaml;
+import io.ringsim.yaml.Keys;
+import io.ringsim.yaml.YamlText;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+
+/** Reads, checks and writes the keys of {@code ring:} that need whole hosts. */
+final class HostingReader {
+    private static final String NODES_PER_HOST = "nodes_per_host";
+    private static final String FOUNDING = "founding";
+    private static final String CONFIG = "host_config";
+    private static final int NODES_MAX = 8;
+
+    /** The keys of {@code ringsim.host} that no other part of a scenario decides. */
+    private static final List<String> HOST_KEYS = List.of("bootstrap-retry", "cluster-name");
+
+    /** The settings of Akka Cluster, except the sections in which users choose the keys. */
+    private static final Pattern CLOSED_SECTION = Pattern.compile("akka\\.cluster\\.(?!role\\.).*");
+
+    /** The words that Akka accepts in place of a number. */
+    private static final List<String> SWITCHES = List.of("on", "off", "infinite", "auto", "unlimited");
+
+    private HostingReader() {}
+
+    static Hosting read(Keys ring, ScenarioSymbols known) {
+        var hosting = new Hosting(
+                ring.read(NODES_PER_HOST, text -> Units.count(text, 1, NODES_MAX))
+                        .orElse(1),
+                ring.bool(FOUNDING).orElse(false),
+                ring.read(CONFIG, HostingReader::config).orElse(""));
+        for (var key : changedKeys(hosting).keySet()) {
+            known.requireWholeHosts(ring, key, key + " needs whole hosts", "remove " + key);
+        }
+        return hosting;
+    }
+
+    /** Returns the keys that do not have their default, each with its value as YAML. */
+    static Map<String, String> changedKeys(Hosting hosting) {
+        var keys = new LinkedHashMap<String, String>();
+        if (hosting.nodesPerHost() > 1) {
+            keys.put(NODES_PER_HOST, Integer.toString(hosting.nodesPerHost()));
+        }
+        if (hosting.isFounding()) {
+            keys.put(FOUNDING, "true");
+        }
+        if (!hosting.config().isEmpty()) {
+            keys.put(CONFIG, YamlText.quoted(hosting.config()));
+        }
+        return keys;
+    }
+
+    /** Reports the first initial host that lacks nodes, which a node that joins later could otherwise become part of. */
+    static void checkHostsAreFull(Keys ring, ScenarioSymbols known) {
+        int size = known.ring().hosting().nodesPerHost();
+        var processes = known.processes();
+        for (var node : known.ring().nodes()) {
+            var host = processes.sharedWith(node.node());
+            if (host.size() != size) {
+                ring.error(
+                        NODES_PER_HOST,
+                        NODES_PER_HOST + " is " + size + ", but the host of " + node.node() + " has the nodes " + host,
+                        "use a multiple of " + size + " nodes in each datacenter; the nodes of a host have"
+                                + " consecutive numbers from 1, and the same rack");
+                return;
+            }
+        }
+    }
+
+    /** Reports a top-level {@code hosts:}, and translates its values into the keys of {@code ring:}. */
+    static void rejectHostsSection(Keys root, Problems problems) {
+        var section = root.peek("hosts").flatMap(value -> Keys.of(value, "hosts", new Problems()));
+        int hosts = number(section, "count", 3);
+        int seeds = Math.min(hosts, number(section, "seeds", 3));
+        int nodesPerHost = number(section, "nodes", 2);
+        var config = section.flatMap(keys -> keys.peekText("config")).orElse("");
+        var racks =
+                IntStream.rangeClosed(1, hosts).mapToObj(host -> "host" + host).toList();
+
+        var ring = new InlineYaml();
+        changedKeys(new Hosting(nodesPerHost, true, config)).forEach(ring::put);
+        ring.put(
+                "datacenters",
+                "{ dc1: { nodes: " + seeds * nodesPerHost + ", racks: " + racks + ", num_tokens: "
+                        + number(section, "num_tokens", 16) + " } }");
+        var remedy = "use membership: akka-cluster and ring: " + ring;
+        if (root.peek("keyspaces").isEmpty()) {
+            remedy += " and keyspaces: { shop: { replication: { class: NetworkTopologyStrategy, dc1: "
+                    + Math.min(3, seeds * nodesPerHost) + " }, tables: {} } }";
+        }
+        remedy += ". The nodes are named n1, n2 and so on";
+        if (hosts > seeds) {
+            remedy += ", and another host joins with { do: bootstrap, count: " + nodesPerHost + ", rack: "
+                    + racks.get(seeds) + " }";
+        }
+        problems.error(root.placeOf("hosts"), "hosts: is now part of ring:", remedy);
+    }
+
+    private static int number(Optional<Keys> section, String key, int fallback) {
+        return section.flatMap(keys -> keys.peekText(key))
+                .filter(text -> text.matches("[1-9]\\d{0,2}"))
+                .map(Integer::parseInt)
+                .orElse(fallback);
+    }
+
+    private static String config(String hocon) {
+        try {
+            var config = ConfigFactory.parseString(hocon);
+            var decided = config.hasPath("ringsim.host")
+                    ? config.getObject("ringsim.host").keySet().stream()
+                            .filter(key -> !HOST_KEYS.contains(key))
+                            .sorted()
+                            .findFirst()
+                    : Optional.<String>empty();
+            if (decided.isPresent()) {
+                throw new MalformedText(
+                        "host_config cannot set ringsim.host." + decided.get(),
+                        "use the settings of model: and ring:; host_config takes Akka's settings, "
+                                + String.join(" and ", HOST_KEYS));
+            }
+            checkAkka(
+                    config,
+                    HostConfigs.of("10.0.0.1", List.of("10.0.0.1"), hocon).akka());
+            return hocon;
+        } catch (ConfigException | BadInput invalid) {
+            throw new MalformedText(
+                    "invalid HOCON: "
+                            + String.valueOf(invalid.getMessage())
+                                    .lines()
+                                    .findFirst()
+                                    .orElse(""),
+                    "use HOCON, as in host_config: akka.cluster.failure-detector.threshold = 12");
+        }
+    }
+
+    /** Akka reads a setting only while a host starts, where a wrong value would look like a host that keeps failing. */
+    private static void checkAkka(Config written, Config resolved) {
+        var defaults = LibraryConfig.DEFAULTS;
+        var keys = written.entrySet().stream()
+                .map(Map.Entry::getKey)
+                .filter(key -> key.startsWith("akka."))
+                .sorted();
+        for (var key : keys.toList()) {
+            if (!defaults.hasPath(key) && CLOSED_SECTION.matcher(key).matches()) {
+                var known = defaults.entrySet().stream()
+                        .map(Map.Entry::getKey)
+                        .filter(CLOSED_SECTION.asMatchPredicate())
+                        .sorted();
+                throw new MalformedText(
+                        "Akka has no setting " + key,
+                        Suggestion.closest(key, known.toList())
+                                .map(close -> "did you mean " + close + "?")
+                                .orElse("correct or remove it"));
+            }
+            if (defaults.hasPath(key)
+                    && isQuantity(defaults, key)
+                    && !isQuantity(resolved, key)
+                    && !SWITCHES.contains(resolved.getValue(key).unwrapped().toString())) {
+                throw new MalformedText(
+                        key + " has an invalid value", "use a value such as " + defaults.getString(key));
+            }
+        }
+    }
+
+    /** Returns whether a setting is a number, with or without a unit. */
+    private static boolean isQuantity(Config config, String key) {
+        return config.getValue(key).unwrapped().toString().matches("-?\\d+(\\.\\d+)?\\s*[A-Za-z]*");
+    }
+}

@@ -1,0 +1,210 @@
+package io.ringsim.history;
+
+import io.ringsim.data.Amounts;
+import io.ringsim.network.simulated.LinkSet;
+import io.ringsim.ring.NodeId;
+import io.ringsim.scenario.Fault;
+import io.ringsim.scenario.FaultTarget;
+import io.ringsim.scenario.Impact;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The faults of a run, with the times at which they really took effect. The fault injector writes this record, and all
+ * checks read it. It depends neither on the scenario's text nor on any node's knowledge. Not thread-safe.
+ */
+public final class FaultHistory {
+    /** One injected fault, and the time during which it had its impact. */
+    public final class Period {
+        private final RunEvent.FaultStarted start;
+        private final Set<NodeId> nodes;
+        private final LinkSet links;
+        private final Duration delay;
+        private @Nullable Duration ended;
+        private boolean hasMatched;
+
+        private Period(RunEvent.FaultStarted start, LinkSet links, Duration delay) {
+            this.start = start;
+            this.nodes = new HashSet<>(start.whom().nodes());
+            this.links = links;
+            this.delay = delay;
+        }
+
+        /** Returns what the fault did; {@link Impact#NONE} if it found no target. */
+        public Impact impact() {
+            return start.impact();
+        }
+
+        public FaultTarget target() {
+            return start.whom();
+        }
+
+        /** Returns the directed links on which a network fault acted. */
+        public LinkSet links() {
+            return links;
+        }
+
+        /** Returns the time by which a network fault delayed a message. */
+        public Duration delay() {
+            return delay;
+        }
+
+        public Duration started() {
+            return start.at();
+        }
+
+        /** Returns the end of the impact, or the current time if the fault is active. */
+        public Duration ended() {
+            return ended == null ? clock.get() : ended;
+        }
+
+        public boolean isActive() {
+            return ended == null;
+        }
+
+        /** Returns whether the fault was active at any time between the given ones, inclusive. */
+        public boolean overlaps(Duration from, Duration until) {
+            return started().compareTo(until) <= 0 && ended().compareTo(from) >= 0;
+        }
+
+        /** Returns whether a fault on one type of message has met such a message. */
+        public boolean hasMatched() {
+            return hasMatched;
+        }
+
+        public boolean isOn(NodeId node) {
+            return nodes.contains(node);
+        }
+
+        /** Returns whether the fault acted on either direction of a link. */
+        public boolean isOn(NodeId one, NodeId other) {
+            return links.contains(one, other) || links.contains(other, one);
+        }
+
+        /** Returns whether the fault had the given impact on the node. */
+        public boolean had(Impact kind, NodeId node) {
+            return impact() == kind && isOn(node);
+        }
+
+        /** Formats the fault as evidence: {@code partition n1 | n2 at 12s}. */
+        @Override
+        public String toString() {
+            return start.fault() + " " + start.detail() + " at " + Amounts.timestamp(started());
+        }
+    }
+
+    private record Direction(NodeId from, NodeId to) {}
+
+    private final Supplier<Duration> clock;
+    private final List<Period> periods = new ArrayList<>();
+    private final List<Period> view = Collections.unmodifiableList(periods);
+    private final List<Period> uncleared = new ArrayList<>();
+    private final List<RunResult.FaultRun> cleared = new ArrayList<>();
+    private final List<Runnable> observers = new ArrayList<>();
+
+    /** The latest time at which a dropped or delayed message could disturb the requests on each link. */
+    private final Map<Direction, Duration> disturbances = new HashMap<>();
+
+    public FaultHistory(Supplier<Duration> clock) {
+        this.clock = clock;
+    }
+
+    /** Registers a task that runs just before the record shows the start or the end of a lasting fault. */
+    public void beforeChange(Runnable observer) {
+        observers.add(observer);
+    }
+
+    /**
+     * Records a fault. Unless it is {@link Fault.Injection#LASTING}, it ends at once.
+     *
+     * @param links the directed links on which a network fault acts
+     * @param delay the time by which a network fault delays a message
+     */
+    public Period began(RunEvent.FaultStarted start, LinkSet links, Duration delay) {
+        var period = new Period(start, links, delay);
+        if (start.injection() == Fault.Injection.LASTING) {
+            observers.forEach(Runnable::run);
+            uncleared.add(period);
+        } else {
+            period.ended = start.at();
+            cleared.add(start.until(start.at()));
+        }
+        periods.add(period);
+        return period;
+    }
+
+    /** Records that the injector has cleared a lasting fault. */
+    public void cleared(Period period) {
+        endImpact(period);
+        uncleared.remove(period);
+        cleared.add(period.start.until(clock.get()));
+    }
+
+    /** Records that a node is not paused. A pause ends with its process, even if the injector clears it later. */
+    void notPaused(NodeId node) {
+        for (var period : uncleared) {
+            if (period.had(Impact.PAUSED, node)) {
+                endImpact(period);
+            }
+        }
+    }
+
+    private void endImpact(Period period) {
+        if (period.isActive()) {
+            observers.forEach(Runnable::run);
+            period.ended = clock.get();
+        }
+    }
+
+    /** Records that a fault on one type of message has met such a message. */
+    public void matched(Period period) {
+        period.hasMatched = true;
+    }
+
+    /** Records a dropped or delayed message of a request. Failure detectors do not depend on such messages. */
+    public void disturbed(NodeId from, NodeId to, Duration until) {
+        disturbances.merge(new Direction(from, to), until, (one, other) -> one.compareTo(other) >= 0 ? one : other);
+    }
+
+    /** Returns whether a dropped or delayed message has disturbed any request at or after the given time. */
+    public boolean isAnyRequestDisturbed(Duration since) {
+        return disturbances.values().stream().anyMatch(until -> until.compareTo(since) >= 0);
+    }
+
+    /** Returns whether a dropped or delayed message has disturbed the requests in one direction since the given time. */
+    public boolean areRequestsDisturbed(NodeId from, NodeId to, Duration since) {
+        var until = disturbances.get(new Direction(from, to));
+        return until != null && until.compareTo(since) >= 0;
+    }
+
+    /** Returns an unmodifiable view of all faults so far, in the order of their starts. */
+    public List<Period> all() {
+        return view;
+    }
+
+    /** Returns whether any fault so far passes the test. */
+    public boolean any(Predicate<Period> test) {
+        for (var period : periods) {
+            if (test.test(period)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Returns the faults for the run's result: the cleared ones in that order, then the others as if they ended now. */
+    public List<RunResult.FaultRun> results() {
+        var results = new ArrayList<>(cleared);
+        uncleared.forEach(period -> results.add(period.start.until(clock.get())));
+        return results;
+    }
+}

@@ -1,0 +1,253 @@
+package io.ringsim.history;
+
+import io.ringsim.node.Mode;
+import io.ringsim.ring.RingView;
+import java.util.NavigableSet;
+import java.util.Collections;
+import io.ringsim.data.TableId;
+import io.ringsim.deployment.RingNode;
+import io.ringsim.deployment.RingObserver;
+import io.ringsim.deployment.RunningRing;
+import io.ringsim.network.Channel;
+import io.ringsim.network.WireMessage;
+import io.ringsim.network.simulated.NetworkObserver;
+import io.ringsim.node.Node;
+import io.ringsim.ring.NodeId;
+import io.ringsim.spi.RangeStreamer;
+import io.ringsim.spi.RangeStreamer.FailureCause;
+import io.ringsim.streaming.SessionId;
+import io.ringsim.streaming.SessionStep;
+import io.ringsim.streaming.StreamMessage;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What happened to the two ends of each stream session, to their connection and to their tables, from the creation of the
+ * session until either end failed. Later events cannot have caused the failure, and are not recorded. Not thread-safe.
+ */
+public final class StreamHistory implements RingObserver, NetworkObserver {
+    /** A time before the run. */
+    private static final Duration NEVER = Duration.ofDays(-1);
+
+    /**
+     * The facts about a failed session.
+     *
+     * @param opened when the initiator created the session
+     * @param failed when the first of the two ends failed
+     * @param causes the causes that the two ends reported
+     * @param stoppedEnd an end whose process ended during the session, or had not started up when it opened
+     * @param lostConnection present if the network reported the connection as lost
+     * @param changedTable a table of the session that an end had dropped or truncated, or had not yet created
+     * @param hadDifferentRings whether the ends had different views of the ring when the session opened
+     */
+    public record Failure(
+            NodeId node,
+            NodeId peer,
+            Duration opened,
+            Duration failed,
+            Set<FailureCause> causes,
+            Optional<NodeId> stoppedEnd,
+            Optional<LostConnection> lostConnection,
+            Optional<TableId> changedTable,
+            boolean hadDifferentRings) {}
+
+    /**
+     * A connection that the network reported as lost.
+     *
+     * @param lastWorked the earlier of the last arrivals in the two directions; negative if one had none
+     * @param hasEndStoppedSince whether the process of an end has stopped since that time
+     */
+    public record LostConnection(Duration lastWorked, boolean hasEndStoppedSince) {}
+
+    /** The parallel sessions of one plan between two nodes. */
+    private static final class Session {
+        private final List<NodeId> ends;
+        private final Duration opened;
+        private final SortedSet<TableId> tables = new TreeSet<>();
+        private final Set<FailureCause> causes = EnumSet.noneOf(FailureCause.class);
+
+        /** The views of the ends when the session opened. Comparing large rings is slow, so it waits for a failure. */
+        private final List<RingView> views = new ArrayList<>();
+
+        private int openEnds;
+        private @Nullable Duration failed;
+        private @Nullable NodeId absentEnd;
+        private @Nullable LostConnection lostConnection;
+        private @Nullable TableId changedTable;
+
+        private Session(SessionKey key, Duration opened) {
+            this.ends = List.of(key.node(), key.peer());
+            this.opened = opened;
+        }
+    }
+
+    private record Direction(NodeId from, NodeId to) {}
+
+    private final RunningRing ring;
+    private final boolean isConnectionShared;
+    private final Map<SessionKey, Session> sessions = new HashMap<>();
+    private final Map<SessionKey, Session> open = new LinkedHashMap<>();
+    private final Map<Direction, Duration> lastArrivals = new HashMap<>();
+    private final Map<NodeId, NavigableSet<Duration>> stops = new HashMap<>();
+
+    /**
+     * Creates the record, which the caller must register with the ring, its network and its sessions.
+     *
+     * @param isConnectionShared whether all messages between two nodes use the connection of their stream sessions
+     */
+    public StreamHistory(RunningRing ring, boolean isConnectionShared) {
+        this.ring = ring;
+        this.isConnectionShared = isConnectionShared;
+    }
+
+    private static SessionKey key(SessionId id, NodeId one, NodeId other) {
+        return new SessionKey(id.plan(), id.initiator(), one.equals(id.initiator()) ? other : one);
+    }
+
+    /** Records a step of either end of a session. */
+    public void onStep(SessionStep step) {
+        var key = key(step.session(), step.node(), step.peer());
+        var session = sessions.computeIfAbsent(key, this::opened);
+        if (session.failed != null) {
+            return;
+        }
+        if (step.type() == SessionStep.Type.INITIALIZED) {
+            session.openEnds++;
+            open.put(key, session);
+        } else if (step.type() == SessionStep.Type.COMPLETE && --session.openEnds == 0) {
+            session.views.clear();
+            open.remove(key);
+        } else if (step.type() == SessionStep.Type.FAILED) {
+            session.failed = ring.now();
+            compareSchemas(session);
+            open.remove(key);
+        }
+    }
+
+    private Session opened(SessionKey key) {
+        var session = new Session(key, ring.now());
+        for (var end : session.ends) {
+            var state = ring.peek(ring.node(end));
+            if (state.isEmpty() || state.get().mode() == Mode.STARTING) {
+                session.absentEnd = end;
+            } else {
+                session.views.add(state.get().knowledge().view());
+            }
+        }
+        return session;
+    }
+
+    private static boolean areDifferent(List<RingView> views) {
+        if (views.size() < 2) {
+            return false;
+        }
+        var one = views.get(0);
+        var other = views.get(1);
+        return !one.ring().equals(other.ring()) || !one.futureRings().equals(other.futureRings());
+    }
+
+    private void compareSchemas(Session session) {
+        for (var end : session.ends) {
+            ring.peek(ring.node(end)).ifPresent(state -> {
+                for (var table : session.tables) {
+                    if (state.schema().isObsolete(table) || state.schema().isBehind(table)) {
+                        session.changedTable = table;
+                    }
+                }
+            });
+        }
+    }
+
+    @Override
+    public void onEvent(Duration now, Node.Event event) {
+        if (event instanceof Node.Streamed streamed && streamed.event() instanceof RangeStreamer.SessionEnded ended) {
+            var peer = ended.result().peer();
+            var asInitiator = sessions.get(new SessionKey(ended.plan(), streamed.node(), peer));
+            var session =
+                    asInitiator != null ? asInitiator : sessions.get(new SessionKey(ended.plan(), peer, streamed.node()));
+            if (session != null) {
+                session.causes.add(ended.result().cause());
+            }
+        }
+    }
+
+    @Override
+    public void onProcessChanged(Duration now, RingNode node) {
+        if (!node.isRunning()) {
+            stops.computeIfAbsent(node.id(), any -> new TreeSet<>()).add(now);
+        }
+    }
+
+    /** Returns an end whose process stopped between the given times, inclusive. */
+    private Optional<NodeId> stoppedEnd(Session session, Duration from, Duration until) {
+        for (var end : session.ends) {
+            var stop = stops.getOrDefault(end, Collections.emptyNavigableSet()).ceiling(from);
+            if (stop != null && stop.compareTo(until) <= 0) {
+                return Optional.of(end);
+            }
+        }
+        return Optional.empty();
+    }
+
+    @Override
+    public void sent(NodeId from, NodeId to, Channel<?> channel, WireMessage message) {
+        if (message instanceof StreamMessage streamMessage && !(message instanceof StreamMessage.Chunk)) {
+            var summaries = SessionLog.summaries(streamMessage);
+            var session = summaries.isEmpty() ? null : open.get(key(streamMessage.session(), from, to));
+            if (session != null) {
+                summaries.forEach(summary -> session.tables.add(summary.table()));
+                compareSchemas(session);
+            }
+        }
+    }
+
+    @Override
+    public void delivered(NodeId from, NodeId to, Channel<?> channel, WireMessage message) {
+        if (message instanceof StreamMessage || isConnectionShared) {
+            lastArrivals.put(new Direction(from, to), ring.now());
+        }
+    }
+
+    @Override
+    public void connectionLost(NodeId node, NodeId peer, Channel<?> channel, String reason) {
+        if (!channel.type().equals(StreamMessage.class)) {
+            return;
+        }
+        for (var session : open.values()) {
+            if (session.ends.contains(node) && session.ends.contains(peer) && session.lostConnection == null) {
+                var lastWorked = Collections.min(List.of(
+                        lastArrivals.getOrDefault(new Direction(node, peer), NEVER),
+                        lastArrivals.getOrDefault(new Direction(peer, node), NEVER)));
+                boolean hasEndStopped = stoppedEnd(session, lastWorked, ring.now()).isPresent();
+                session.lostConnection = new LostConnection(lastWorked, hasEndStopped);
+            }
+        }
+    }
+
+    /** Returns the facts about a session of this run that has failed. */
+    public Failure failureOf(RunResult.SessionRun run) {
+        var key = new SessionKey(run.plan(), run.node(), run.peer());
+        var session = sessions.getOrDefault(key, new Session(key, run.started()));
+        var failed = session.failed == null ? run.ended() : session.failed;
+        return new Failure(
+                run.node(),
+                run.peer(),
+                session.opened,
+                failed,
+                session.causes,
+                Optional.ofNullable(session.absentEnd).or(() -> stoppedEnd(session, session.opened, failed)),
+                Optional.ofNullable(session.lostConnection),
+                Optional.ofNullable(session.changedTable),
+                areDifferent(session.views));
+    }
+}

@@ -1,0 +1,77 @@
+package io.ringsim.run;
+
+import io.ringsim.runtime.Randomness;
+import io.ringsim.scenario.Fault;
+import io.ringsim.sim.FaultContext;
+import io.ringsim.sim.SimulatedRing;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+
+/**
+ * Executes the calls of a plug-in on the ring. A change that bypassed the run would be unknown to the checks, so faults
+ * are recorded, and all other changes are rejected.
+ */
+record PluginControl(RunParts parts, Caller caller) implements RingControl, FaultContext {
+    enum Caller {
+        /** A fault plug-in, which may inject faults. */
+        FAULT,
+        /** An invariant with {@code every:}, which may only read the ring. */
+        PERIODIC_INVARIANT,
+        /** An invariant of the settled ring, which may also wait. */
+        FINAL_INVARIANT
+    }
+
+    @Override
+    public SimulatedRing ring() {
+        return new RingHandle(this, () -> {});
+    }
+
+    @Override
+    public Randomness random() {
+        return injector().random();
+    }
+
+    @Override
+    public void inject(Duration delay, String step) {
+        injector().inject(delay, step);
+    }
+
+    @Override
+    public Consumer<Duration> inject(Fault fault) {
+        return injector().injectNow(fault);
+    }
+
+    @Override
+    public Consumer<Duration> inject(String keys) {
+        return inject(injector().parse("{ " + keys + " }"));
+    }
+
+    @Override
+    public void clear(Predicate<Fault> filter) {
+        injector().end(filter);
+    }
+
+    private FaultInjector injector() {
+        if (caller != Caller.FAULT) {
+            throw new IllegalStateException("an invariant cannot inject or clear a fault; use a fault plug-in");
+        }
+        return parts.faults;
+    }
+
+    @Override
+    public boolean runUntil(BooleanSupplier condition, Optional<Duration> within) {
+        if (caller != Caller.FINAL_INVARIANT) {
+            throw new IllegalStateException("a plug-in cannot wait while the timeline runs; "
+                    + (caller == Caller.FAULT ? "use context.inject with a delay" : "remove the wait, or the key every"));
+        }
+        return parts.ring.runUntil(condition, within.orElse(parts.scenario().limits().virtual()));
+    }
+
+    @Override
+    public ScriptedRun script(String action) {
+        throw new IllegalStateException("a plug-in cannot " + action + "; do that in the scenario");
+    }
+}

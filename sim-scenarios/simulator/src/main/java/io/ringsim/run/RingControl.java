@@ -1,0 +1,64 @@
+package io.ringsim.run;
+
+import io.ringsim.data.Amounts;
+import io.ringsim.deployment.RingOperation;
+import io.ringsim.scenario.Fault;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+
+/**
+ * Executes the waits and changes that are requested from a {@link RingHandle}, so that the checks know all of them. A test
+ * may request anything, through a {@link ScriptedRun}. A plug-in has a {@link PluginControl}, which allows less.
+ */
+sealed interface RingControl permits ScriptedRun, PluginControl {
+    RunParts parts();
+
+    /**
+     * Runs the ring until the condition is true. Returns false on timeout.
+     *
+     * @param within the timeout; without one, an operation that hangs fails the run
+     */
+    boolean runUntil(BooleanSupplier condition, Optional<Duration> within);
+
+    /** Injects a fault. Returns the action that ends it after a delay, or immediately if the delay is zero. */
+    Consumer<Duration> inject(Fault fault);
+
+    /** Injects the faults of a step, given as the keys of a timeline entry without {@code at}. */
+    Consumer<Duration> inject(String keys);
+
+    /** Ends the active faults that match. */
+    void clear(Predicate<Fault> filter);
+
+    /**
+     * Returns the run, for a request that only a test may make.
+     *
+     * @param action the request, such as {@code add a node}, for the error of a plug-in
+     */
+    ScriptedRun script(String action);
+
+    /**
+     * Records that the caller has seen the outcome of an operation.
+     *
+     * @param error the error that reported the outcome, if any
+     */
+    default void onOutcomeSeen(RingOperation operation, Optional<Throwable> error) {}
+
+    /** Returns an error that also says what each running operation waits for, and which nodes and faults are involved. */
+    default AssertionError failure(String problem) {
+        var ring = parts().ring;
+        var lines = new ArrayList<String>();
+        lines.add(problem + " (at " + Amounts.timestamp(ring.now()) + ", seed " + ring.seed() + ")");
+        ring.unfinishedOperations().forEach(operation -> lines.add(operation.describeWait()));
+        for (var node : ring.nodes()) {
+            if (!node.isRunning() || node.isPaused()) {
+                lines.add(node + (node.isPaused() ? " is paused" : " is down"));
+            }
+        }
+        parts().faults.active().forEach(fault -> lines.add("active fault: " + fault));
+        return new AssertionError(String.join("\n  ", lines));
+    }
+}

@@ -1,0 +1,337 @@
+package io.ringsim.run;
+
+import io.ringsim.check.RingInvariants;
+import io.ringsim.client.ConsistencyLevel;
+import io.ringsim.data.Amounts;
+import io.ringsim.deployment.RingNode;
+import io.ringsim.deployment.RingOperation;
+import io.ringsim.deployment.RunningRing;
+import io.ringsim.input.Suggestion;
+import io.ringsim.node.Node;
+import io.ringsim.ring.Keyspace;
+import io.ringsim.ring.Location;
+import io.ringsim.ring.NodeId;
+import io.ringsim.ring.Token;
+import io.ringsim.runtime.Simulation;
+import io.ringsim.scenario.Fault;
+import io.ringsim.scenario.RingSpec;
+import io.ringsim.scenario.fault.Heal;
+import io.ringsim.scenario.fault.LinkOutage;
+import io.ringsim.scenario.fault.Links;
+import io.ringsim.sim.InjectedFault;
+import io.ringsim.sim.Invariant;
+import io.ringsim.sim.RingClients;
+import io.ringsim.sim.RingListener;
+import io.ringsim.sim.RunningOperation;
+import io.ringsim.sim.SimulatedNode;
+import io.ringsim.sim.SimulatedRing;
+import io.ringsim.workload.Workload;
+import io.ringsim.yaml.YamlText;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+
+/** The implementation of {@link SimulatedRing}. It reads from the ring directly, and passes waits and changes to its control. */
+final class RingHandle implements SimulatedRing {
+    private static final Duration AGREEING_MAX = Duration.ofMinutes(2);
+
+    private final RingControl control;
+    private final RunningRing ring;
+    private final Runnable onClose;
+
+    /** The number of conditions and listeners of the caller that are running. The simulation is then inside a step. */
+    private int callbacks;
+
+    RingHandle(RingControl control, Runnable onClose) {
+        this.control = control;
+        this.ring = control.parts().ring;
+        this.onClose = onClose;
+    }
+
+    /** Returns the control, for a wait or a change. */
+    RingControl control() {
+        requireNoCallback();
+        return control;
+    }
+
+    private void requireNoCallback() {
+        if (callbacks > 0) {
+            throw new IllegalStateException(
+                    "a condition or a listener cannot change the ring or wait; make the call after the wait has returned");
+        }
+    }
+
+    private boolean callBack(BooleanSupplier callback) {
+        callbacks++;
+        try {
+            return callback.getAsBoolean();
+        } finally {
+            callbacks--;
+        }
+    }
+
+    /** A condition that polls an outcome does not accept it. */
+    void onOutcomeSeen(RingOperation operation) {
+        if (callbacks == 0) {
+            control.onOutcomeSeen(operation, Optional.empty());
+        }
+    }
+
+    @Override
+    public SimulatedNode add(String name) {
+        var populated = datacenters().stream()
+                .filter(dc -> nodesIn(location -> location.datacenter().equals(dc.name())) > 0)
+                .toList();
+        if (populated.size() > 1) {
+            throw new IllegalArgumentException(
+                    "the ring has several datacenters; use add(\"" + name + "\", datacenter, rack)");
+        }
+        var datacenter = populated.get(0);
+        var emptiest = Collections.min(
+                datacenter.racks(),
+                Comparator.comparingLong(rack -> nodesIn(new Location(datacenter.name(), rack)::equals)));
+        return add(name, datacenter.name(), emptiest);
+    }
+
+    private List<RingSpec.Datacenter> datacenters() {
+        return control.parts().scenario().ring().datacenters();
+    }
+
+    private long nodesIn(Predicate<Location> place) {
+        return ring.nodes().stream().map(RingNode::location).filter(place).count();
+    }
+
+    @Override
+    public SimulatedNode add(String name, String datacenter, String rack) {
+        var run = control().script("add a node");
+        var names = datacenters().stream().map(RingSpec.Datacenter::name).toList();
+        requireKnown("datacenter", datacenter, names);
+        var spec = datacenters().get(names.indexOf(datacenter));
+        requireKnown("rack", rack, spec.racks());
+        if (ring.find(new NodeId(name)).isPresent() || names.contains(name) || spec.racks().contains(name)) {
+            throw new IllegalArgumentException(name + " already exists; give the new node an unused name");
+        }
+        return new NodeHandle(this, run.add(new NodeId(name), spec, rack));
+    }
+
+    private static void requireKnown(String kind, String name, List<String> known) {
+        if (!known.contains(name)) {
+            throw new IllegalArgumentException("unknown " + kind + " " + name + "; " + Suggestion.remedy(name, known));
+        }
+    }
+
+    @Override
+    public SimulatedNode add(NodeId id, Location location, List<Token> tokens) {
+        return new NodeHandle(this, control().script("add a node").add(id, location, tokens));
+    }
+
+    @Override
+    public SimulatedNode node(NodeId id) {
+        return new NodeHandle(this, ring.node(id));
+    }
+
+    @Override
+    public Optional<SimulatedNode> find(NodeId id) {
+        return ring.find(id).map(node -> new NodeHandle(this, node));
+    }
+
+    @Override
+    public Collection<SimulatedNode> nodes() {
+        return ring.nodes().stream().map(node -> node(node.id())).toList();
+    }
+
+    @Override
+    public List<String> members() {
+        return ring.members();
+    }
+
+    @Override
+    public List<Node.State> nodeStates() {
+        return ring.nodeStates();
+    }
+
+    @Override
+    public List<Keyspace> keyspaces() {
+        return ring.keyspaces();
+    }
+
+    @Override
+    public List<RunningOperation> operations() {
+        return ring.operations().stream().map(this::handleOf).toList();
+    }
+
+    RunningOperation handleOf(RingOperation operation) {
+        return new OperationHandle(this, operation);
+    }
+
+    @Override
+    public RingClients clients(ConsistencyLevel level) {
+        if (!ring.design().hasRows()) {
+            throw new IllegalStateException(
+                    "clients need a table with rows, but this ring models only sizes; set rows(...)");
+        }
+        return run(Workload.on(ring.design().rowTables().get(0).id()).at(level, level));
+    }
+
+    @Override
+    public RingClients clients() {
+        var started = control.parts().ringClients();
+        if (started.isEmpty()) {
+            throw new IllegalStateException("the ring has no clients; start them with clients(QUORUM)");
+        }
+        return new ClientsHandle(this, started.get(0));
+    }
+
+    @Override
+    public RingClients run(Workload workload, List<Token> joining) {
+        return new ClientsHandle(this, control().script("start clients").startClients(workload, joining));
+    }
+
+    @Override
+    public InjectedFault partition(List<String> one, List<String> other) {
+        if (one.isEmpty() || other.isEmpty() || !Collections.disjoint(one, other)) {
+            throw new IllegalArgumentException(
+                    "a partition needs two disjoint groups of at least one node, but got " + one + " and " + other);
+        }
+        var links = new Links(List.of(side(one), side(other)), false);
+        return inject(new LinkOutage(LinkOutage.Kind.PARTITION, links, Optional.empty()));
+    }
+
+    private List<NodeId> side(List<String> names) {
+        var nodes = names.stream().distinct().map(ring::node).toList();
+        for (var node : nodes) {
+            if (!nodes.containsAll(node.sharingProcess())) {
+                throw new IllegalArgumentException(
+                        "the nodes of a host share its links; put all of " + node.sharingProcess() + " on one side");
+            }
+        }
+        return nodes.stream().map(RingNode::id).toList();
+    }
+
+    InjectedFault inject(Fault fault) {
+        return new FaultHandle(this, control().inject(fault));
+    }
+
+    @Override
+    public InjectedFault inject(String kind, String options) {
+        return new FaultHandle(this, control().inject("fault: " + YamlText.quoted(kind) + ", " + options));
+    }
+
+    @Override
+    public void heal() {
+        inject(new Heal());
+    }
+
+    @Override
+    public boolean runUntil(BooleanSupplier condition, Duration within) {
+        return control().runUntil(() -> callBack(condition), Optional.of(within));
+    }
+
+    @Override
+    public void await(String description, BooleanSupplier condition, Duration within) {
+        await(description, () -> callBack(condition), Optional.of(within));
+    }
+
+    /** Waits for a condition. Without a timeout, only a hanging operation or a limit of the run ends the wait. */
+    void await(String description, BooleanSupplier condition, Optional<Duration> within) {
+        var since = now();
+        if (!control().runUntil(condition, within)) {
+            throw control.failure("timed out after " + Amounts.duration(now().minus(since))
+                    + " of virtual time, waiting for " + description);
+        }
+    }
+
+    @Override
+    public void settle() {
+        control().script("wait for the steps").finishSteps();
+        var end = now().plus(AGREEING_MAX);
+        while (now().compareTo(end) < 0 && !viewDifferences().isEmpty()) {
+            runFor(Duration.ofSeconds(1));
+        }
+        expect(Invariant.viewsAgree());
+    }
+
+    @Override
+    public void expect(Invariant... invariants) {
+        for (var invariant : invariants) {
+            var violations = invariant.violations(this);
+            if (!violations.isEmpty()) {
+                throw new AssertionError("invariant '" + invariant.name() + "' is violated at "
+                        + Amounts.timestamp(now()) + " (seed " + seed() + "): " + String.join("; ", violations));
+            }
+        }
+    }
+
+    @Override
+    public List<String> viewDifferences() {
+        return RingInvariants.problems(RingInvariants.viewsAgree(ring));
+    }
+
+    @Override
+    public List<String> missingData() {
+        return RingInvariants.problems(RingInvariants.replicasHoldTheirRanges(ring));
+    }
+
+    @Override
+    public List<String> foreignData() {
+        return RingInvariants.problems(RingInvariants.onlyReplicasHoldData(ring));
+    }
+
+    @Override
+    public List<String> replicaDifferences() {
+        return RingInvariants.problems(RingInvariants.replicasAgree(ring));
+    }
+
+    @Override
+    public void listen(RingListener listener) {
+        ring.listen((now, event) -> callBack(() -> {
+            listener.onEvent(now, event);
+            return true;
+        }));
+    }
+
+    @Override
+    public Duration now() {
+        return ring.now();
+    }
+
+    @Override
+    public long seed() {
+        return ring.seed();
+    }
+
+    @Override
+    public Simulation simulation() {
+        return ring.simulation();
+    }
+
+    @Override
+    public void close() {
+        onClose.run();
+    }
+
+    /** A fault, and the action that ends it after a delay. */
+    private record FaultHandle(RingHandle ring, Consumer<Duration> endAfter) implements InjectedFault {
+        @Override
+        public void during(Duration duration) {
+            if (duration.isNegative() || duration.isZero()) {
+                throw new IllegalArgumentException(
+                        "the duration of a fault must be positive, but is " + Amounts.duration(duration));
+            }
+            ring.requireNoCallback();
+            endAfter.accept(duration);
+        }
+
+        @Override
+        public void heal() {
+            ring.requireNoCallback();
+            endAfter.accept(Duration.ZERO);
+        }
+    }
+}

@@ -1,0 +1,47 @@
+package io.ringsim.run;
+
+import io.ringsim.check.HostChecks;
+import io.ringsim.check.InvariantChecks;
+import io.ringsim.check.MetadataChecks;
+import io.ringsim.check.Quarantines;
+import io.ringsim.check.RestoredRanges;
+import io.ringsim.check.SendingRates;
+import io.ringsim.check.StrictSources;
+import io.ringsim.check.membership.MembershipChecks;
+import io.ringsim.deployment.RunningRing;
+import io.ringsim.history.RunLog;
+import io.ringsim.scenario.Scenario;
+import io.ringsim.setup.MembershipKind;
+import java.util.List;
+
+/** The checks that follow the events of the nodes and the network throughout a run. */
+record RingWatchers(
+        HostChecks hosts,
+        MetadataChecks metadata,
+        MembershipChecks membership,
+        Quarantines quarantines,
+        StrictSources sources,
+        SendingRates sendingRates) {
+    static RingWatchers of(Scenario scenario, RunningRing ring, RunLog log, InvariantChecks invariants) {
+        var settings = ring.settings();
+        var ringDelay = scenario.model().ringDelay();
+        var gossip = ring.membership() == MembershipKind.GOSSIP
+                ? settings.gossip().scaledToRingDelay(ringDelay)
+                : settings.gossip();
+        return new RingWatchers(
+                new HostChecks(scenario, ring, log, invariants),
+                new MetadataChecks(ring, invariants),
+                new MembershipChecks(ring, settings, scenario.model(), log.faults(), invariants),
+                new Quarantines(ring, log, gossip.timeouts().quarantine().plus(ringDelay)),
+                new StrictSources(ring, invariants, settings.operations().consistentRangeMovement()),
+                new SendingRates(ring));
+    }
+
+    void subscribe(RunningRing ring, InvariantChecks invariants) {
+        List.of(sources, quarantines, membership, hosts, metadata).forEach(ring::listen);
+        if (ring.settings().operations().quorumSources()) {
+            ring.listen(new RestoredRanges(ring, invariants));
+        }
+        ring.network().observe(sendingRates);
+    }
+}

@@ -1,0 +1,89 @@
+package io.ringsim.sim;
+
+import io.ringsim.ring.Partitioner;
+
+/**
+ * A builder for a simple {@link SimulatedRing}: nodes n1, n2, ... spread over racks r1 to r3 of datacenter dc1, and one
+ * keyspace {@code ks} with one table {@code t}. Obtain it from {@link SimulatedRing#of}. The defaults and the validation
+ * are those of a scenario file. Each setter changes and returns this builder. Not thread-safe.
+ */
+public interface RingBuilder {
+    /**
+     * Sets the number of initial members.
+     *
+     * @throws IllegalArgumentException if the count is less than 1
+     */
+    RingBuilder nodes(int count);
+
+    /**
+     * Sets the replication factor of the keyspace, which uses SimpleStrategy.
+     *
+     * @param factor at most the number of initial members; the default is 3, or that number if it is smaller
+     */
+    RingBuilder replicating(int factor);
+
+    /** Sets the number of tokens per node ({@code num_tokens}). The default is the profile's: 16 in {@code ringsim}. */
+    RingBuilder tokens(int perNode);
+
+    /**
+     * Generates all tokens from the seed. By default, profile {@code ringsim} and profiles 4.0 and later use Cassandra's
+     * token allocator, or evenly spaced tokens for more than 1,000 initial members.
+     */
+    default RingBuilder randomTokens() {
+        return set("model.token_allocator", "random");
+    }
+
+    /** Sets the partitioner. The default is the profile's: Murmur3 in {@code ringsim}. */
+    default RingBuilder partitioner(Partitioner other) {
+        return set("ring.partitioner", other.name());
+    }
+
+    /**
+     * Sets the amount of size-only data on each node. The default is 1 GiB in 8 SSTables. Ignored if {@link #rows} is
+     * set.
+     *
+     * @param bytes the bytes per node
+     * @param inSSTables the number of SSTables per node
+     */
+    RingBuilder data(long bytes, int inSSTables);
+
+    /**
+     * Makes the table store real rows instead of only sizes. Workloads need real rows.
+     *
+     * @param count the number of rows in the whole table
+     * @param bytesEach the size of each row's value, in bytes
+     */
+    RingBuilder rows(int count, int bytesEach);
+
+    /**
+     * Sets the random seed, which determines the whole run. The default is the seed of the running
+     * {@code @SimulationTest}, or else 42.
+     */
+    RingBuilder seed(long other);
+
+    /**
+     * Sets the profile.
+     *
+     * @param name the name in scenario files, such as {@code 4.1}; the default is {@code ringsim}
+     * @throws IllegalArgumentException if the profile is unknown
+     */
+    RingBuilder profile(String name);
+
+    /**
+     * Sets any key of a scenario file, as in {@code set("model.ring_delay", "10s")}. A later value replaces an earlier
+     * one. {@link #start} validates the key and the value.
+     *
+     * @param value the value in YAML flow style, with its unit
+     * @throws IllegalArgumentException if the key is {@code seed}, {@code seeds} or {@code vary}
+     */
+    RingBuilder set(String key, String value);
+
+    /**
+     * Starts the ring. Blocks while it runs the simulation until all members are NORMAL.
+     *
+     * @return the running ring, which the caller must {@linkplain SimulatedRing#close close}
+     * @throws IllegalArgumentException if a setting is unknown or invalid, or has no effect with the profile
+     * @throws IllegalStateException if the members do not come up
+     */
+    SimulatedRing start();
+}

@@ -1,0 +1,42 @@
+package io.ringsim.sim;
+
+import io.ringsim.workload.History;
+import io.ringsim.workload.Workload;
+import java.util.List;
+
+/**
+ * A handle to the clients of one workload, returned by {@link SimulatedRing#run(Workload)}. The clients write and read
+ * while the ring runs, until the run ends or they are stopped. Not thread-safe. RingSim provides the only implementation.
+ */
+public interface RingClients {
+    /** {@return the workload that the clients run} */
+    Workload workload();
+
+    /** Stops the clients from sending new requests. Returns immediately; run the ring until {@link #isStopped} is true. */
+    void stop();
+
+    /** {@return whether the clients have stopped, so that only the final reads may follow} */
+    boolean isStopped();
+
+    /** Stops the clients, then reads every key a final time. Returns immediately; run the ring until {@link #isDone} is true. */
+    void finish();
+
+    /** {@return whether the final reads have finished} */
+    boolean isDone();
+
+    /** {@return an immutable snapshot of all requests and responses so far} */
+    History history();
+
+    /** {@return one message for each request that got no response although its coordinator was running throughout} */
+    List<String> unanswered();
+
+    /**
+     * Ends all workloads and counts the lost writes of this one, as {@code acknowledged_writes_lost} does in a scenario
+     * file. A loss is known only after a read, so this blocks while it runs the simulation until the operations and timed
+     * faults have ended, and the clients have read every key a final time.
+     *
+     * @return the number of lost writes, including losses that the invariants tolerate
+     * @throws AssertionError if the number is unknown, because a key could not be read
+     */
+    long acknowledgedWritesLost();
+}

@@ -1,0 +1,219 @@
+package io.ringsim.sim;
+
+import akka.actor.typed.ActorRef;
+import io.ringsim.node.Mode;
+import io.ringsim.node.Node;
+import io.ringsim.operation.Cleanup;
+import io.ringsim.operation.Decommission;
+import io.ringsim.operation.RemoveNode;
+import io.ringsim.operation.Repair;
+import io.ringsim.operation.RepairOptions;
+import io.ringsim.operation.Request;
+import io.ringsim.ring.Location;
+import io.ringsim.ring.NodeId;
+import io.ringsim.ring.Token;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+
+/**
+ * A handle to one node of a {@link SimulatedRing}, used to run operations and inject faults. The handle and the node's
+ * disk survive crashes and restarts. Methods that start an operation return immediately; run the ring to make progress.
+ * Not thread-safe. RingSim provides the only implementation.
+ */
+public interface SimulatedNode {
+    /** {@return the node's name} */
+    NodeId id();
+
+    /** {@return the node's datacenter and rack} */
+    Location location();
+
+    /** {@return the tokens that the node owns or will bootstrap with, as an immutable list} */
+    List<Token> tokens();
+
+    /** {@return the bytes of data on the node's disk} */
+    long diskBytes();
+
+    /** {@return the last operation mode that the node reported, even if it has crashed since} */
+    Mode mode();
+
+    /** {@return whether the node's process is running} A paused node counts as running. */
+    boolean isRunning();
+
+    /** {@return whether the node is paused} */
+    boolean isPaused();
+
+    /** {@return whether workloads use the node as a coordinator} After a restart, gossip must settle first. */
+    boolean acceptsClients();
+
+    /** {@return whether the node accepts clients, and every other running member marks it up} */
+    boolean isUp();
+
+    /** {@return the number of times the process has been started} */
+    int starts();
+
+    /** {@return the node's current or most recent operation, or empty if it has had none} */
+    Optional<RunningOperation> operation();
+
+    /**
+     * Starts any operation on this node.
+     *
+     * @throws IllegalStateException if the node is not running, or the request alters the keyspace of a workload
+     */
+    RunningOperation operate(Request request);
+
+    /**
+     * Starts a bootstrap, which streams the node's data and joins the ring. A failed bootstrap resumes where it stopped.
+     *
+     * @throws IllegalStateException if the node is not running
+     */
+    RunningOperation bootstrap();
+
+    /**
+     * Starts replacing a dead member: this node takes over its tokens and streams its data. A failed replacement
+     * resumes where it stopped. A node that lost its disk can replace itself.
+     *
+     * @param dead the name of the dead member
+     * @throws IllegalArgumentException if the ring has no node with that name
+     * @throws IllegalStateException if this node is not running
+     */
+    RunningOperation replace(String dead);
+
+    /**
+     * Resumes the last bootstrap, replacement or decommission where it stopped. Profiles 0.6 and 2.1 stream all ranges
+     * again, and profile 5.0 refuses to resume a join. If a restart has already repeated the join, this method returns
+     * that attempt.
+     *
+     * @throws IllegalStateException if the node is not running
+     */
+    RunningOperation resumeOperation();
+
+    /**
+     * Starts a decommission, as {@code nodetool decommission} does. A failed decommission resumes where it stopped.
+     *
+     * @throws IllegalStateException if the node is not running
+     */
+    default RunningOperation decommission() {
+        return decommission(false);
+    }
+
+    /**
+     * Starts a decommission, optionally forced.
+     *
+     * @param force whether to leave even if fewer nodes than the replication factor remain
+     * @throws IllegalStateException if the node is not running
+     */
+    default RunningOperation decommission(boolean force) {
+        return operate(new Decommission(id(), force));
+    }
+
+    /**
+     * Starts removing a dead member, as {@code nodetool removenode} does. The operation completes when the member's
+     * ranges have been re-replicated.
+     *
+     * @throws IllegalStateException if this node is not running
+     */
+    default RunningOperation remove(NodeId dead) {
+        return operate(new RemoveNode(dead));
+    }
+
+    /**
+     * Starts removing a dead member, as {@link #remove(NodeId)} does.
+     *
+     * @param dead the name of the member to remove
+     * @throws IllegalArgumentException if the ring has no node with that name
+     * @throws IllegalStateException if this node is not running
+     */
+    RunningOperation remove(String dead);
+
+    /**
+     * Forces the removal that this node coordinates to complete without waiting for streaming, as {@code nodetool
+     * removenode force} does. If the node coordinates no removal, the refusal fails the run.
+     *
+     * @throws IllegalStateException if the node is not running
+     */
+    void forceRemoval();
+
+    /**
+     * Starts a full repair of all ranges of the node, as {@code nodetool repair -full} does.
+     *
+     * @throws IllegalStateException if the node is not running
+     */
+    default RunningOperation repair() {
+        return operate(new Repair(id(), RepairOptions.ALL));
+    }
+
+    /**
+     * Deletes the data of ranges that the node no longer replicates, as {@code nodetool cleanup} does. Blocks while it
+     * runs the simulation until the cleanup ends.
+     *
+     * @throws IllegalStateException if the node is not running
+     * @throws AssertionError if the cleanup does not complete
+     */
+    default void cleanUp() {
+        operate(new Cleanup(id())).await();
+    }
+
+    /**
+     * Starts an orderly restart: the node stops accepting clients, drains, stops, and starts again. The operation
+     * completes when the node {@linkplain #isUp is up}. It is refused if the node is not a member, or runs another operation.
+     *
+     * @param downtime the virtual time between the stop and the start of the process
+     * @throws IllegalArgumentException if the downtime is negative
+     * @throws IllegalStateException if the node is not running
+     */
+    RunningOperation drainAndRestart(Duration downtime);
+
+    /**
+     * Sends the node any command that has exactly one reply. Returns immediately. The command is not a step of the
+     * scenario, so the checks do not allow for its effects; start operations with {@link #operate}.
+     *
+     * @param outcome the type of the reply
+     * @param request creates the command from the reply address
+     * @throws IllegalStateException if the node is not running
+     */
+    <T> ClientRequest<T> ask(Class<T> outcome, Function<ActorRef<? super T>, Node.Command> request);
+
+    /**
+     * Pauses the process, as a long GC pause does, until {@link #resume} or {@link #crash}. Messages to and from the
+     * node are held back.
+     *
+     * @return the fault, whose end resumes the node
+     * @throws IllegalStateException if the node is already paused, or is not running
+     */
+    InjectedFault pause();
+
+    /** Resumes a paused node, and delivers the messages that were held back. Does nothing if the node is not paused. */
+    void resume();
+
+    /**
+     * Skews the node's wall clock by a constant offset, which survives restarts.
+     *
+     * @param ahead the offset from the simulation's clock; negative if the node is behind, zero to clear the skew
+     */
+    void setClock(Duration ahead);
+
+    /**
+     * Kills the process immediately, as a power loss does. Data that was not fsynced is lost, and the node's running
+     * operations fail.
+     *
+     * @return the fault, whose end restarts the node
+     * @throws IllegalStateException if the node is not running
+     */
+    InjectedFault crash();
+
+    /**
+     * Replaces the node's disk with an empty one, as the fault {@code lose-disk} does.
+     *
+     * @throws IllegalStateException if the node is running
+     */
+    void loseDisk();
+
+    /**
+     * Starts the process again from the data on its disk. In a Cassandra profile, an unfinished join begins again.
+     *
+     * @throws IllegalStateException if the node is already running
+     */
+    void restart();
+}

@@ -1,0 +1,294 @@
+package io.ringsim.sim;
+
+import io.ringsim.client.ConsistencyLevel;
+import io.ringsim.node.Node;
+import io.ringsim.ring.Keyspace;
+import io.ringsim.ring.Location;
+import io.ringsim.ring.NodeId;
+import io.ringsim.ring.Token;
+import io.ringsim.runtime.Simulation;
+import io.ringsim.workload.Workload;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.ServiceLoader;
+import java.util.function.BooleanSupplier;
+
+/**
+ * A complete ring in one deterministic simulation: real node actors and subsystems on a simulated network and simulated
+ * disks. Time is virtual, and the same seed always produces the same run.
+ *
+ * <pre>{@code
+ * try (var ring = SimulatedRing.of(5).replicating(3).seed(seed).start()) {
+ *     ring.add("n6").bootstrap().await();
+ *     ring.settle();
+ *     ring.expect(Invariant.viewsAgree(), Invariant.replicasHoldTheirRanges());
+ * } // the run ends, and all invariants are checked
+ * }</pre>
+ *
+ * <p>Every ring runs a scenario. Each operation and fault becomes a step of its timeline, and all checks of a scenario
+ * file apply. A method annotated with {@code @RingTest} receives such a ring for each seed, and also gets a report.
+ *
+ * <p>Virtual time advances only inside the methods that wait, such as {@link #runFor} and {@link #await}. They block, and
+ * execute all nodes on the calling thread. Each of them throws an {@link AssertionError} as soon as the run has to end,
+ * because of a violated invariant or a limit (by default 30 virtual days).
+ *
+ * <p>A condition, a listener and an invariant may only read the ring, and a {@link FaultPlugin} may also inject faults.
+ * Their other calls throw an {@link IllegalStateException}, as does any change or wait after the run has ended.
+ *
+ * <p>A ring and its handles are not thread-safe. RingSim provides the only implementation.
+ */
+public interface SimulatedRing extends AutoCloseable {
+    /**
+     * Returns a builder for a ring of nodes n1, n2, ... in up to three racks of one datacenter.
+     *
+     * @param nodes the number of initial members; at least 1
+     * @throws IllegalArgumentException if {@code nodes} is less than 1
+     */
+    static RingBuilder of(int nodes) {
+        // A scenario refers to this interface through its plug-ins, so this package cannot refer to the runner.
+        return ServiceLoader.load(RingBuilder.class, RingBuilder.class.getClassLoader())
+                .findFirst()
+                .orElseThrow(() -> new IllegalStateException("META-INF/services/" + RingBuilder.class.getName()
+                        + " is missing; merge the service files if you repackage ringsim-simulator"))
+                .nodes(nodes);
+    }
+
+    /**
+     * Adds and starts a node with an empty disk and its datacenter's number of tokens, in the rack that has the fewest
+     * nodes. The node is not a member until it {@linkplain SimulatedNode#bootstrap bootstraps}.
+     *
+     * @throws IllegalArgumentException if the name is already in use, or the ring has several datacenters
+     */
+    SimulatedNode add(String name);
+
+    /**
+     * Adds and starts a node in the given rack, as {@link #add(String)} does.
+     *
+     * @throws IllegalArgumentException if the name is already in use, or the ring has no such datacenter or rack
+     */
+    SimulatedNode add(String name, String datacenter, String rack);
+
+    /**
+     * Adds and starts a node with the given tokens, as {@link #add(String)} does.
+     *
+     * @param tokens the tokens that it will bootstrap with
+     * @throws IllegalArgumentException if the name is already in use
+     */
+    SimulatedNode add(NodeId id, Location location, List<Token> tokens);
+
+    /**
+     * {@return the node with the given name, such as {@code n1}}
+     *
+     * @throws IllegalArgumentException if the node does not exist
+     */
+    default SimulatedNode node(String name) {
+        return node(new NodeId(name));
+    }
+
+    /**
+     * {@return the node with the given ID}
+     *
+     * @throws IllegalArgumentException if the node does not exist
+     */
+    SimulatedNode node(NodeId id);
+
+    /** {@return the node with the given ID, or empty if it has not been added} */
+    Optional<SimulatedNode> find(NodeId id);
+
+    /** {@return an immutable snapshot of all nodes ever added, including those that are down or have left, ordered by name} */
+    Collection<SimulatedNode> nodes();
+
+    /**
+     * {@return the names of the members, ordered like {@link #nodes}, as an immutable list} A node is a member from the
+     * time it reports NORMAL until it has left, or its removal or replacement has completed, also while it is down. Its
+     * peers may learn of that later; {@link #nodeStates} has their views.
+     */
+    List<String> members();
+
+    /**
+     * {@return an immutable snapshot of each running node's state and ring view, ordered by node name} Paused nodes,
+     * and nodes that are still opening their storage, are omitted.
+     */
+    List<Node.State> nodeStates();
+
+    /**
+     * {@return the keyspaces and their current replication, as seen by the first running node} Returns the initial
+     * keyspaces if no node is running. Other nodes may disagree during a schema change.
+     */
+    List<Keyspace> keyspaces();
+
+    /** {@return an immutable snapshot of all operations so far, oldest first} */
+    List<RunningOperation> operations();
+
+    /**
+     * Starts the {@linkplain Workload#on default workload} on the first table with rows. Returns immediately.
+     *
+     * @param level the consistency level of all writes and reads
+     * @throws IllegalArgumentException if the level is ANY or serial
+     * @throws IllegalStateException if the ring has no rows, or this workload has already been started
+     */
+    RingClients clients(ConsistencyLevel level);
+
+    /**
+     * {@return the clients that were started first, such as those of the scenario's {@code workload}}
+     *
+     * @throws IllegalStateException if no clients have been started
+     */
+    RingClients clients();
+
+    /**
+     * Starts workload clients, which write and read while the simulation runs. Returns immediately.
+     *
+     * @param workload the table, request mix and rate
+     * @throws IllegalArgumentException if the workload's table is not a row table of this ring, or one of its
+     *     coordinators is not a node of this ring
+     * @throws IllegalStateException if an earlier workload has the same name or keys
+     */
+    default RingClients run(Workload workload) {
+        workload.policy().coordinators().forEach(this::node);
+        return run(workload, List.of());
+    }
+
+    /**
+     * Starts workload clients whose keys may also lie on the tokens of nodes that will join later. Returns immediately.
+     *
+     * @param joining the tokens of the nodes that will join
+     * @throws IllegalArgumentException if the workload's table is not a row table of this ring
+     * @throws IllegalStateException if an earlier workload has the same name or keys
+     */
+    RingClients run(Workload workload, List<Token> joining);
+
+    /**
+     * Partitions the network between two nodes, in both directions. Both still reach all other nodes; see {@link #isolate}.
+     *
+     * @return the fault, which lasts until it is ended
+     * @throws IllegalArgumentException if a node does not exist, or the names are equal
+     */
+    default InjectedFault partition(String one, String other) {
+        return partition(List.of(one), List.of(other));
+    }
+
+    /**
+     * Partitions the network between two groups of nodes, in both directions. Other nodes reach both groups.
+     *
+     * @param one the names of the nodes on one side
+     * @param other the names of the nodes on the other side
+     * @return the fault, which lasts until it is ended
+     * @throws IllegalArgumentException if a node does not exist or is on both sides, or a side is empty or splits a host
+     */
+    InjectedFault partition(List<String> one, List<String> other);
+
+    /**
+     * Partitions the network between the given nodes and all other nodes that exist now.
+     *
+     * @param names the nodes on one side of the partition
+     * @return the fault, which lasts until it is ended
+     * @throws IllegalArgumentException if a node does not exist, or a side is empty or splits a host
+     */
+    default InjectedFault isolate(String... names) {
+        var side = List.of(names);
+        var others = nodes().stream().map(node -> node.id().value()).filter(name -> !side.contains(name));
+        return partition(side, others.toList());
+    }
+
+    /**
+     * Injects any fault that a scenario file can name, for example {@code inject("slow-disk", "node: n1, factor: 10")}.
+     *
+     * @param kind the value of {@code fault:} in a scenario file
+     * @param options the other keys of the step, in YAML flow style without braces; may be empty
+     * @return the fault, which lasts until it is ended unless the options limit it
+     * @throws IllegalArgumentException if the kind or an option is invalid
+     */
+    InjectedFault inject(String kind, String options);
+
+    /**
+     * Clears the active faults, as the step {@code fault: heal} does. Crashed nodes stay down, and stuck disks recover only
+     * when their time is up.
+     */
+    void heal();
+
+    /**
+     * Runs the simulation for a period.
+     *
+     * @param duration the virtual time to advance
+     */
+    default void runFor(Duration duration) {
+        runUntil(() -> false, duration);
+    }
+
+    /**
+     * Runs the simulation until a condition is true. Use {@link #await} to fail on timeout.
+     *
+     * @param condition the condition, which is evaluated after each simulation step and must not change the ring
+     * @param within the timeout, in virtual time
+     * @return true if the condition became true, false on timeout
+     */
+    boolean runUntil(BooleanSupplier condition, Duration within);
+
+    /**
+     * Runs the simulation until a condition is true.
+     *
+     * @param description what the caller waits for, for the failure message
+     * @param condition the condition, which is evaluated after each simulation step and must not change the ring
+     * @param within the timeout, in virtual time
+     * @throws AssertionError on timeout; the message lists the running operations, the faults and the nodes that are down
+     */
+    void await(String description, BooleanSupplier condition, Duration within);
+
+    /**
+     * Runs the simulation until the operations, the timeline, the minimum duration of the workloads and the faults that
+     * have a duration have ended, and all nodes agree on the ring.
+     *
+     * @throws AssertionError if an operation does not end, or the nodes disagree two virtual minutes later
+     */
+    void settle();
+
+    /**
+     * Asserts that the invariants hold now, without advancing virtual time.
+     *
+     * @param invariants the invariants to check, in order
+     * @throws AssertionError for the first violated invariant; the message includes the virtual time and the seed
+     */
+    void expect(Invariant... invariants);
+
+    /** {@return the violations of {@link Invariant#viewsAgree} at this moment, as an immutable list of messages} */
+    List<String> viewDifferences();
+
+    /** {@return the violations of {@link Invariant#replicasHoldTheirRanges} at this moment, as an immutable list of messages} */
+    List<String> missingData();
+
+    /** {@return the violations of {@link Invariant#onlyReplicasHoldData} at this moment, as an immutable list of messages} */
+    List<String> foreignData();
+
+    /** {@return the violations of {@link Invariant#replicasAgree} at this moment, as an immutable list of messages} */
+    List<String> replicaDifferences();
+
+    /** Registers a listener for all future node events. */
+    void listen(RingListener listener);
+
+    /** {@return the virtual time since all initial members were up} */
+    Duration now();
+
+    /** {@return the random seed of the simulation} */
+    long seed();
+
+    /** {@return the simulation in which the ring runs} Advance it only through the ring, or the checks miss that time. */
+    Simulation simulation();
+
+    /**
+     * Finishes the run of a ring from {@link #of}, and releases its simulation. Blocks while it {@linkplain #heal clears
+     * the active faults}, lets the running operations end, stops the clients, waits for the ring to settle, and checks all
+     * invariants. An operation that was still running may end with any outcome, but must not hang.
+     *
+     * <p>With try-with-resources, an exception of the body remains the failure of the test, and an error of this method
+     * is added to it as suppressed. A second call does nothing, and neither does a call on the ring of a
+     * {@code @RingTest} or of a plug-in, whose run ends by itself.
+     *
+     * @throws AssertionError if a check failed at any time, an operation failed {@linkplain RunningOperation unnoticed},
+     *     or the run reached a limit; the message includes the seed
+     */
+    @Override
+    void close();
+}
