@@ -304,7 +304,9 @@ final class HintLog {
 
     /** Returns the segments with hints that wait for the acknowledgement of a peer. */
     List<HintSegment> inTransfer() {
-        return loaded.values().stream().filter(segment -> !segment.inTransfer.isEmpty()).toList();
+        return loaded.values().stream()
+                .filter(segment -> !segment.inTransfer.isEmpty())
+                .toList();
     }
 
     /** Unloads the segments that equal the table, except those in use, and forgets those that are empty. */

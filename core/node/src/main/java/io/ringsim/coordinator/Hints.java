@@ -52,7 +52,6 @@ final class Hints extends AbstractBehavior<Hints.Command> {
     /** The longest pause after a rejected hint, so that large undeliverable hints do not hold up the others. */
     private static final Duration MAX_PAUSE_AFTER_REJECTION = Duration.ofMillis(100);
 
-
     interface Command {}
 
     /**
@@ -370,7 +369,8 @@ final class Hints extends AbstractBehavior<Hints.Command> {
 
     private void transfer(HintSegment segment) {
         var peers = ring.view().ring().nodes().stream()
-                .filter(node -> ring.up().contains(node) && !ring.view().leaving().contains(node))
+                .filter(node ->
+                        ring.up().contains(node) && !ring.view().leaving().contains(node))
                 .toList();
         if (peers.isEmpty()) {
             return;

@@ -43,7 +43,14 @@ public final class KeyRequests {
     private static final WireCodec CODEC = new WireCodec(256 << 20);
 
     /** The types of client requests. */
-    public enum Type { WRITE, BATCH, INCREMENT, CONDITIONAL_WRITE, READ, RANGE_READ }
+    public enum Type {
+        WRITE,
+        BATCH,
+        INCREMENT,
+        CONDITIONAL_WRITE,
+        READ,
+        RANGE_READ
+    }
 
     /** A client's request, whose text is a phrase such as {@code write at QUORUM}. */
     public record Request(Type type, ConsistencyLevel level) {
@@ -214,15 +221,24 @@ public final class KeyRequests {
                 && isClient.test(write.replyTo().path())) {
             update(write.mutation())
                     .ifPresent(update -> open(
-                            node, new Request(Type.WRITE, write.level()), Optional.of(update), write.ring(), write.replyTo()));
+                            node,
+                            new Request(Type.WRITE, write.level()),
+                            Optional.of(update),
+                            write.ring(),
+                            write.replyTo()));
         } else if (command instanceof Coordinator.WriteBatch batch) {
             update(batch.writes())
                     .ifPresent(update -> open(
-                            node, new Request(Type.BATCH, batch.level()), Optional.of(update), batch.ring(), batch.replyTo()));
+                            node,
+                            new Request(Type.BATCH, batch.level()),
+                            Optional.of(update),
+                            batch.ring(),
+                            batch.replyTo()));
         } else if (command instanceof Coordinator.UpdateCounter count
                 && isClient.test(count.replyTo().path())) {
             update(count.increments())
-                    .ifPresent(any -> open(node, new Request(Type.INCREMENT, count.level()), none, count.ring(), count.replyTo()));
+                    .ifPresent(any -> open(
+                            node, new Request(Type.INCREMENT, count.level()), none, count.ring(), count.replyTo()));
         } else if (command instanceof Coordinator.WriteIf write && isFor(write.read())) {
             open(node, new Request(Type.CONDITIONAL_WRITE, write.serial()), none, write.ring(), write.replyTo());
         } else if (command instanceof Coordinator.Read read

@@ -372,7 +372,8 @@ public final class SimulatedTarget implements Target {
             var allocator = TokenAllocation.defaultOf(Profile.RINGSIM);
             int count = ring.design().members().get(0).tokens().size();
             ring.newTokens().setOrigin(id, Launch.TokenOrigin.ALLOCATED);
-            return ring.add(id, location, ring.newTokens().allocate(allocator, id, location, count, List.of(), any -> false));
+            return ring.add(
+                    id, location, ring.newTokens().allocate(allocator, id, location, count, List.of(), any -> false));
         } catch (IllegalArgumentException invalid) {
             throw new CommandException(String.valueOf(invalid.getMessage()));
         }

@@ -13,7 +13,6 @@ import io.ringsim.storage.Coverage;
 import io.ringsim.storage.sized.SizedStore;
 import io.ringsim.storage.sized.SizedTable;
 import io.ringsim.verdict.CheckResult;
-import io.ringsim.verdict.CheckTally;
 import io.ringsim.verdict.Violation;
 import io.ringsim.verdict.ViolationKind;
 import java.util.ArrayList;
@@ -141,8 +140,8 @@ final class ByteConservation {
      */
     private Predicate<Token> partlyCleaned(NodeId node, String keyspace) {
         boolean isCutShort = ring.operations().stream()
-                .anyMatch(any ->
-                        any.is(Cleanup.class) && any.node().equals(node) && any.isBegun() && !any.isCompleted());
+                .anyMatch(
+                        any -> any.is(Cleanup.class) && any.node().equals(node) && any.isBegun() && !any.isCompleted());
         var current = ring.keyspaces().stream()
                 .filter(any -> any.name().equals(keyspace))
                 .toList();

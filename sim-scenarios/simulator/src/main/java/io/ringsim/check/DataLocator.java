@@ -89,7 +89,8 @@ public record DataLocator(RunningRing ring, TokenRing members, ReplicationStrate
     /** Returns the violation for the data that a node has outside its ranges, if there is any. */
     Optional<Violation> foreign(NodeId node, Coverage owned) {
         return DiskContents.foreign(ring.node(node).disk(), table, owned)
-                .map(finding -> Violation.of(ViolationKind.FOREIGN_DATA, describe(node, finding), node).at(of(finding)));
+                .map(finding -> Violation.of(ViolationKind.FOREIGN_DATA, describe(node, finding), node)
+                        .at(of(finding)));
     }
 
     private DataLocation of(DataLocation.Finding finding) {

@@ -1,5 +1,6 @@
 package io.ringsim.check;
 
+import io.ringsim.check.exemption.DiskRules;
 import io.ringsim.deployment.RingNode;
 import io.ringsim.deployment.RingOperation;
 import io.ringsim.deployment.RunningRing;
@@ -8,25 +9,17 @@ import io.ringsim.node.Mode;
 import io.ringsim.node.Node;
 import io.ringsim.operation.Cleanup;
 import io.ringsim.ring.NodeId;
-import io.ringsim.scenario.Impact;
-import io.ringsim.scenario.Model;
 import io.ringsim.verdict.Check;
-import io.ringsim.verdict.CheckTally;
 import io.ringsim.verdict.DataLocation;
 import io.ringsim.verdict.Violation;
 import io.ringsim.verdict.ViolationKind;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
 
 /** Checks the disks of a ring, node by node: after cleanups, for corrupt files, and for incomplete indexes. */
-public record DiskChecks(Model model, RunningRing ring, RunLog log, InvariantChecks invariants) {
-    /** The time after a fault within which hints arrive and all nodes agree on the ring. */
-    private static final Duration AFTER_FAULT = Duration.ofMinutes(1);
+public record DiskChecks(RunningRing ring, RunLog log, InvariantChecks invariants) {
 
-    /** The time after a range movement within which gossip has reported it to all nodes, if there is no fault. */
-    private static final Duration AFTER_MOVE = Duration.ofSeconds(10);
 
     /**
      * Checks the members that were cleaned up after the last range movement.
@@ -39,25 +32,28 @@ public record DiskChecks(Model model, RunningRing ring, RunLog log, InvariantChe
                 .map(operation -> operation.ended().orElseGet(ring::now))
                 .max(Duration::compareTo);
         var settled = new ArrayList<NodeId>();
-        var early = new ArrayList<NodeId>();
+        var tally = new CheckTally();
         for (var node : ring.nodes()) {
-            lastCleanup(node.id())
-                    .filter(start -> node.mode() == Mode.NORMAL
-                            && lastMove.filter(end -> end.compareTo(start) >= 0).isEmpty())
-                    .ifPresent(
-                            start -> (isSettledAt(start, lastMove, faultFreeSince) ? settled : early).add(node.id()));
+            var start = lastCleanup(node.id());
+            if (start.isEmpty() || node.mode() != Mode.NORMAL || lastMove.filter(end -> end.compareTo(start.get()) >= 0).isPresent()) {
+                continue;
+            }
+            var exemption = lastMove.flatMap(end -> rules().earlyCleanup(start.get(), end, faultFreeSince));
+            if (exemption.isEmpty()) {
+                settled.add(node.id());
+            } else {
+                tally.skip(exemption.get().evidence());
+                RingInvariants.onlyReplicasHoldData(ring, node.id()::equals).violations().forEach(found -> tally.add(found, exemption));
+            }
         }
         if (!settled.isEmpty()) {
-            invariants.report(Check.ONLY_REPLICAS_HOLD_DATA, RingInvariants.onlyReplicasHoldData(ring, settled::contains));
+            tally.add(RingInvariants.onlyReplicasHoldData(ring, settled::contains));
         }
-        if (!early.isEmpty()) {
-            var reason =
-                    "a cleanup ran while hints or " + (isRingFromGossip() ? "outdated ring views" : "writes in flight")
-                            + " could still bring data of former ranges";
-            var tally = new CheckTally().skip(reason);
-            RingInvariants.problems(RingInvariants.onlyReplicasHoldData(ring, early::contains)).forEach(found -> tally.tolerate(found, reason));
-            invariants.report(Check.ONLY_REPLICAS_HOLD_DATA, tally.result());
-        }
+        invariants.report(Check.ONLY_REPLICAS_HOLD_DATA, tally.result());
+    }
+
+    private DiskRules rules() {
+        return new DiskRules(ring, log.faults());
     }
 
     private Optional<Duration> lastCleanup(NodeId node) {
@@ -68,42 +64,24 @@ public record DiskChecks(Model model, RunningRing ring, RunLog log, InvariantChe
                 .max(Duration::compareTo);
     }
 
-    private boolean isRingFromGossip() {
-        return !model.tuning().operations().isTopologyLogged();
-    }
 
-    /** If the ring comes from the metadata log, only the writes that were in flight can follow a range movement. */
-    private boolean isSettledAt(Duration time, Optional<Duration> lastMove, Optional<Duration> faultFreeSince) {
-        var afterMove =
-                isRingFromGossip() ? AFTER_MOVE : model.tuning().requests().writeRequestTimeout();
-        return lastMove.isEmpty()
-                || (lastMove.get().plus(afterMove).compareTo(time) <= 0
-                        && faultFreeSince
-                                .filter(since -> since.isZero()
-                                        || since.plus(AFTER_FAULT).compareTo(time) <= 0)
-                                .isPresent());
-    }
 
     /** Checks that only the nodes whose files a fault damaged, and nodes that streamed from them, have corrupt files. */
     public void checkFiles() {
         if (!ring.storesRows()) {
             return;
         }
-        var corrupted = log.faults().all().stream()
-                .filter(fault -> fault.impact() == Impact.FILES)
-                .flatMap(fault -> fault.target().nodes().stream())
-                .toList();
         var tally = new CheckTally();
         for (var node : ring.nodes()) {
             var damage = node.disk()
                     .damage()
                     .map(problem -> Violation.of(
                             ViolationKind.FILE_CORRUPT, node + " has a corrupt file: " + problem, node.id()));
-            var cause = corruptSource(node.id(), corrupted).map(source -> "a fault corrupted files of " + source);
-            cause.ifPresentOrElse(
-                    reason -> damage.ifPresentOrElse(
-                            found -> tally.tolerate(found.message(), reason), () -> tally.skip(reason)),
-                    () -> damage.ifPresent(tally::violation));
+            var cause = rules().corruptFile(node.id());
+            damage.ifPresent(found -> tally.add(found, cause));
+            if (damage.isEmpty() && cause.isPresent()) {
+                tally.skip(cause.get().evidence());
+            }
             tally.examined(cause.isEmpty() ? 1 : 0);
         }
         invariants.report(Check.FILES_ARE_INTACT, tally.result());
@@ -123,28 +101,18 @@ public record DiskChecks(Model model, RunningRing ring, RunLog log, InvariantChe
                 if (!table.indexes().isEmpty()) {
                     var id = table.metadata().id();
                     var tally = new CheckTally().examined(1);
-                    DiskContents.unindexed(node.disk(), id, ring.design().partitioner()).ifPresent(gap -> {
-                        var key = gap.key().orElseThrow();
-                        var replicas = keyspace.keyspace().replication().replicas(members, key.token());
-                        tally.violation(
-                                Violation.of(ViolationKind.INDEX_INCOMPLETE, node.id() + " " + gap.text(), node.id())
+                    DiskContents.unindexed(node.disk(), id, ring.design().partitioner())
+                            .ifPresent(gap -> {
+                                var key = gap.key().orElseThrow();
+                                var replicas = keyspace.keyspace().replication().replicas(members, key.token());
+                                tally.violation(Violation.of(
+                                                ViolationKind.INDEX_INCOMPLETE, node.id() + " " + gap.text(), node.id())
                                         .at(DataLocation.of(id, key, members, replicas)));
-                    });
+                            });
                     invariants.reportAlways(Check.INDEXES_ARE_COMPLETE, tally.result());
                 }
             }
         }
     }
 
-    /** An SSTable that is streamed whole keeps its damage. */
-    private Optional<NodeId> corruptSource(NodeId node, List<NodeId> corrupted) {
-        return corrupted.contains(node)
-                ? Optional.of(node)
-                : ring.streams().entries().stream()
-                        .filter(entry ->
-                                entry.node().equals(node) && entry.result().bytesReceived() > 0)
-                        .map(entry -> entry.result().peer())
-                        .filter(corrupted::contains)
-                        .findFirst();
-    }
 }

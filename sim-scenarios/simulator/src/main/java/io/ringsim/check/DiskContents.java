@@ -15,7 +15,6 @@ import io.ringsim.spi.Tracing;
 import io.ringsim.storage.Coverage;
 import io.ringsim.storage.table.TableStore;
 import io.ringsim.verdict.DataLocation;
-import io.ringsim.workload.Clients;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.util.ArrayList;
@@ -38,7 +37,8 @@ final class DiskContents {
         }
         return covers(disk.sized(), table, owned)
                 ? Optional.empty()
-                : Optional.of(DataLocation.Finding.of("lacks data of " + table, owned, disk.sized().held(table)));
+                : Optional.of(DataLocation.Finding.of(
+                        "lacks data of " + table, owned, disk.sized().held(table)));
     }
 
     private static Optional<DataLocation.Finding> missingRows(TableStore store, TableRows rows, Coverage owned)
@@ -55,7 +55,7 @@ final class DiskContents {
                 ? Optional.empty()
                 : Optional.of(DataLocation.Finding.of(
                         "lacks " + missing.size() + " of its " + keys.size() + " rows of " + table
-                                + ", starting with key " + Clients.name(missing.get(0)),
+                                + ", starting with key " + DataLocation.name(missing.get(0)),
                         missing.get(0)));
     }
 
@@ -76,7 +76,7 @@ final class DiskContents {
                     .filter(key -> !owned.contains(key.token()))
                     .findFirst()
                     .map(key -> DataLocation.Finding.of(
-                            "has a row with key " + Clients.name(key) + " in " + table
+                            "has a row with key " + DataLocation.name(key) + " in " + table
                                     + ", but is not a replica of that key",
                             key));
         }
@@ -115,7 +115,7 @@ final class DiskContents {
                         .forEach(listed -> keys.remove(listed.key()));
                 if (!keys.isEmpty()) {
                     return Optional.of(DataLocation.Finding.of(
-                            "has a value of " + index.column().toUtf8() + " in key " + Clients.name(keys.first())
+                            "has a value of " + index.column().toUtf8() + " in key " + DataLocation.name(keys.first())
                                     + ", which its index " + index.name() + " does not list",
                             keys.first()));
                 }

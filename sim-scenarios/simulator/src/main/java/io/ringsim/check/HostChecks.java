@@ -186,8 +186,7 @@ public final class HostChecks implements RingObserver {
                 .flatMap(node -> node.host().stream())
                 .distinct()
                 .flatMap(host -> host.wrongDirectoryStarts().stream())
-                .forEach(start -> invariants.reportAlways(
-                        Check.DIRECTORIES_ARE_CHECKED, checkRefusal(start)));
+                .forEach(start -> invariants.reportAlways(Check.DIRECTORIES_ARE_CHECKED, checkRefusal(start)));
         var hosts = ring.nodes().stream()
                 .filter(node -> ring.hasHosts()
                         && node.isPresent()
@@ -247,6 +246,10 @@ public final class HostChecks implements RingObserver {
     private static CheckResult checkRefusal(WrongDirectories.Start start) {
         var problem = "the host of " + start.node() + " starts with " + start.directory() + " in place of the "
                 + (start.isOfNode() ? "node's" : "host's") + " directory";
-        return CheckResult.of(1, start.isRefused() ? List.of() : List.of(Violation.of(ViolationKind.WRONG_DIRECTORY, problem, start.node())));
+        return CheckResult.of(
+                1,
+                start.isRefused()
+                        ? List.of()
+                        : List.of(Violation.of(ViolationKind.WRONG_DIRECTORY, problem, start.node())));
     }
 }

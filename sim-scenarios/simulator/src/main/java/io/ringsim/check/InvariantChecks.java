@@ -9,7 +9,6 @@ import io.ringsim.sim.Invariant;
 import io.ringsim.sim.SimulatedRing;
 import io.ringsim.verdict.Check;
 import io.ringsim.verdict.CheckResult;
-import io.ringsim.verdict.CheckTally;
 import io.ringsim.verdict.Violation;
 import io.ringsim.verdict.ViolationKind;
 import java.time.Duration;
@@ -84,7 +83,9 @@ public final class InvariantChecks {
             var result = CheckResult.of(
                     1,
                     custom.computeIfAbsent(entry, any -> entry.plugin().get()).violations(readOnly).stream()
-.map(message -> Violation.of(ViolationKind.CUSTOM_INVARIANT, message).withSubject(entry.name())).toList());
+                            .map(message -> Violation.of(ViolationKind.CUSTOM_INVARIANT, message)
+                                    .withSubject(entry.name()))
+                            .toList());
             tally.add(result);
             logViolations(ring.now(), entry.name(), result);
         }
@@ -92,7 +93,7 @@ public final class InvariantChecks {
 
     private void logViolations(Duration at, String title, CheckResult result) {
         for (var violation : result.violations()) {
- log.violated(at, title, violation);
+            log.violated(at, title, violation);
             if (firstViolation.isEmpty() && !isExpectedToFail(title)) {
                 firstViolation = Optional.of(violation);
                 failedFirst = Optional.of(title);

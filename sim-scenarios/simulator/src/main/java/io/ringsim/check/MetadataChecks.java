@@ -145,10 +145,7 @@ public final class MetadataChecks implements RingObserver, NetworkObserver {
     private long durableEpoch(NodeId node) {
         var last = synced.get(node);
         return last == null
-                        || ring.diskLosses().stream()
-                                .anyMatch(loss -> loss.isTotal()
-                                        && loss.node().equals(node)
-                                        && loss.at().compareTo(last.at()) >= 0)
+                        || ring.node(node).lastDiskLoss().filter(at -> at.compareTo(last.at()) >= 0).isPresent()
                 ? -1
                 : last.epoch();
     }

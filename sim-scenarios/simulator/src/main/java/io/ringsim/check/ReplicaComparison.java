@@ -1,5 +1,6 @@
 package io.ringsim.check;
 
+import io.ringsim.verdict.DataLocation;
 import io.ringsim.data.Amounts;
 import io.ringsim.data.Bytes;
 import io.ringsim.data.Key;
@@ -13,10 +14,8 @@ import io.ringsim.ring.NodeId;
 import io.ringsim.ring.ReplicationStrategy;
 import io.ringsim.ring.TokenRing;
 import io.ringsim.verdict.CheckResult;
-import io.ringsim.verdict.CheckTally;
 import io.ringsim.verdict.Violation;
 import io.ringsim.verdict.ViolationKind;
-import io.ringsim.workload.Clients;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -101,7 +100,7 @@ public final class ReplicaComparison {
                                             "row") + " in "
                                     + Amounts.count(all.size(), "partition") + " of " + table
                                     + ", starting with the " + (first.isDeleted() ? "deletion" : "write") + " of row "
-                                    + name(first.row()) + " of key " + Clients.name(first.key()),
+                                    + name(first.row()) + " of key " + DataLocation.name(first.key()),
                             node)
                     .at(location));
         });

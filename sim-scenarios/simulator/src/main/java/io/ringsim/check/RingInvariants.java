@@ -1,6 +1,6 @@
 package io.ringsim.check;
 
-import io.ringsim.check.exemption.UnfinishedRefills;
+import io.ringsim.check.exemption.RefillRules;
 import io.ringsim.deployment.RingNode;
 import io.ringsim.deployment.RingOperation;
 import io.ringsim.deployment.RunningRing;
@@ -14,7 +14,6 @@ import io.ringsim.ring.Status;
 import io.ringsim.spi.NodeRecord;
 import io.ringsim.storage.Coverage;
 import io.ringsim.verdict.CheckResult;
-import io.ringsim.verdict.CheckTally;
 import io.ringsim.verdict.Violation;
 import io.ringsim.verdict.ViolationKind;
 import java.util.ArrayList;
@@ -71,9 +70,13 @@ public final class RingInvariants {
         var violations = new ArrayList<Violation>();
         sessions.forEach((session, ends) -> {
             long sent = ends.stream().mapToLong(end -> end.result().bytesSent()).sum();
-            long received = ends.stream().mapToLong(end -> end.result().bytesReceived()).sum();
+            long received =
+                    ends.stream().mapToLong(end -> end.result().bytesReceived()).sum();
             if (sent != received) {
-                violations.add(Violation.of(ViolationKind.STREAM_BYTES_DIFFER, session + ": " + sent + " bytes sent but " + received + " received", ends.stream().map(StreamLedger.Entry::node).toList()));
+                violations.add(Violation.of(
+                        ViolationKind.STREAM_BYTES_DIFFER,
+                        session + ": " + sent + " bytes sent but " + received + " received",
+                        ends.stream().map(StreamLedger.Entry::node).toList()));
             }
         });
         return CheckResult.of(sessions.size(), violations);
@@ -85,14 +88,17 @@ public final class RingInvariants {
         var open = ring.probes().openResources();
         open.ofStores().forEach((node, held) -> {
             if (held.references() + held.temporaries() > 0) {
-                var message = node + " holds " + held.references() + " references and " + held.temporaries() + " partially received files";
-violations.add(Violation.of(ViolationKind.RESOURCE_LEAKED, message, node).withCause("files"));
+                var message = node + " holds " + held.references() + " references and " + held.temporaries()
+                        + " partially received files";
+                violations.add(Violation.of(ViolationKind.RESOURCE_LEAKED, message, node)
+                        .withCause("files"));
             }
         });
         open.ofStreamers().forEach((node, sessions) -> {
             if (sessions.open() > 0) {
                 var message = node + " has " + sessions.open() + " open sessions";
-violations.add(Violation.of(ViolationKind.RESOURCE_LEAKED, message, node).withCause("sessions"));
+                violations.add(Violation.of(ViolationKind.RESOURCE_LEAKED, message, node)
+                        .withCause("sessions"));
             }
         });
         return CheckResult.of(responsive(ring), violations);
@@ -257,10 +263,12 @@ violations.add(Violation.of(ViolationKind.RESOURCE_LEAKED, message, node).withCa
         var tally = new CheckTally();
         tally.add(ofEveryReplica(ring, node -> !ring.node(node).hasLostDisk(), (table, node, owned) -> {
             var missing = table.missing(node, owned);
-            var toleranceReason = missing.flatMap(any -> UnfinishedRefills.ofRanges(table, node));
-            toleranceReason.ifPresent(
-                    reason -> tally.tolerate(missing.orElseThrow().message(), reason));
-            return missing.filter(any -> toleranceReason.isEmpty());
+            if (missing.isPresent()) {
+                var formerRanges = Coverage.of(table.firstReplication().rangesOf(table.members(), node));
+                boolean lacksOnlyNewRanges = table.missing(node, formerRanges).isEmpty();
+                tally.add(missing.get(), RefillRules.mayLackRanges(ring, node, lacksOnlyNewRanges));
+            }
+            return Optional.empty();
         }));
         ring.nodes().stream()
                 .filter(node -> node.hasLostDisk() && node.isMember())
@@ -381,8 +389,8 @@ violations.add(Violation.of(ViolationKind.RESOURCE_LEAKED, message, node).withCa
         return ring.operations().stream()
                 .filter(each ->
                         each.node().equals(operation.node()) && each.name().equals(operation.name()))
-                .anyMatch(each ->
-                        each.isCompleted() && each.ended().orElseThrow().compareTo(operation.started()) >= 0);
+                .anyMatch(
+                        each -> each.isCompleted() && each.ended().orElseThrow().compareTo(operation.started()) >= 0);
     }
 
     /**

@@ -5,23 +5,15 @@ import io.ringsim.verdict.Violation;
 import io.ringsim.deployment.RingNode;
 import io.ringsim.check.exemption.StreamRules;
 import io.ringsim.history.StreamHistory;
-import io.ringsim.verdict.CheckTally;
 import io.ringsim.data.Amounts;
 import io.ringsim.deployment.RunningRing;
 import io.ringsim.history.RunLog;
 import io.ringsim.history.RunResult;
-import io.ringsim.scenario.Fault;
-import io.ringsim.scenario.FaultTarget;
-import io.ringsim.scenario.Impact;
 import io.ringsim.scenario.Scenario;
-import io.ringsim.scenario.Statement;
-import io.ringsim.spi.RangeStreamer.FailureCause;
 import io.ringsim.verdict.Check;
 import io.ringsim.verdict.CheckResult;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
-import java.util.stream.Collectors;
 
 /** Checks the streaming invariants at the end of a run. */
 public record StreamChecks(Scenario scenario, RunningRing ring, RunLog log, StreamHistory streams, InvariantChecks invariants) {
@@ -64,7 +56,7 @@ public record StreamChecks(Scenario scenario, RunningRing ring, RunLog log, Stre
             var failure = streams.failureOf(session);
             var exemption = rules.of(failure);
             if (exemption.isPresent()) {
-                tally.tolerate(failed + ": " + session.failure(), exemption.get().toString());
+                tally.tolerate(failed + ": " + session.failure(), exemption.get());
             } else {
                 var message = failed + ", but no fault affected it: " + session.failure();
                 tally.violation(Violation.of(ViolationKind.STREAM_FAILED, message, session.node(), session.peer()).withCause(failure.causes().toString()));

@@ -26,7 +26,6 @@ import io.ringsim.storage.disk.DiskQueue;
 import io.ringsim.storage.engine.SyncMode;
 import io.ringsim.verdict.Violation;
 import io.ringsim.verdict.ViolationKind;
-import io.ringsim.workload.NodeTimelines.Role;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -229,8 +228,8 @@ public final class BackgroundTraffic implements NetworkObserver {
         return known != null && known.isCurrent(table.traffic(), elapsed());
     }
 
-    private static Role roleOf(RingNode node) {
-        return node.isRunning() && !node.isPaused() ? Role.of(node.mode()) : Role.STOPPED;
+    private static NodeRole roleOf(RingNode node) {
+        return node.isRunning() && !node.isPaused() ? NodeRole.of(node.mode()) : NodeRole.STOPPED;
     }
 
     /** Returns the ring as the best connected member knows it, or empty if no member is running. */
@@ -239,10 +238,10 @@ public final class BackgroundTraffic implements NetworkObserver {
         var responding = new TreeSet<NodeId>();
         for (var node : ring.nodes()) {
             var role = roleOf(node);
-            if (role == Role.SERVING) {
+            if (role == NodeRole.SERVING) {
                 serving.add(node.id());
             }
-            if (role == Role.SERVING || role == Role.JOINING) {
+            if (role == NodeRole.SERVING || role == NodeRole.JOINING) {
                 responding.add(node.id());
             }
         }
@@ -387,8 +386,11 @@ public final class BackgroundTraffic implements NetworkObserver {
             disk.grow(newRowsOf(table), ranges, bytes);
         }
         if (bytes < (long) replica.unflushed && !disk.faults().isFull() && failure.isEmpty()) {
-            failure = Optional.of(Violation.of(ViolationKind.DISK_FILLED, node + " had no space left for the writes to " + table + " at "
-                    + Amounts.timestamp(ring.now()) + "; raise model.disk.capacity or lower writes", node.id()));
+            failure = Optional.of(Violation.of(
+                    ViolationKind.DISK_FILLED,
+                    node + " had no space left for the writes to " + table + " at " + Amounts.timestamp(ring.now())
+                            + "; raise model.disk.capacity or lower writes",
+                    node.id()));
         }
         replica.unflushed %= 1;
         long before = replica.rewritten;
@@ -412,7 +414,7 @@ public final class BackgroundTraffic implements NetworkObserver {
                 disk.availableToBackground(now) / (perRead + perWritten), cpu.availableToBackground(now) / cpuPerByte);
         double throttle =
                 orUnlimited(node.tuningAt(ring.now()).engine().compaction().throughput());
-        double compacted = roleOf(node) == Role.STOPPED ? 0 : compact(work.backlogs, Math.min(possible, throttle));
+        double compacted = roleOf(node) == NodeRole.STOPPED ? 0 : compact(work.backlogs, Math.min(possible, throttle));
 
         // Unlike compaction, the commit log and flushes cannot be postponed, so they queue like requests.
         long slice = DiskQueue.nanosFor(ResourceQueue.SLICE_BYTES, storage.readBytesPerSecond());

@@ -10,7 +10,6 @@ import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.Receive;
 import io.ringsim.node.Node;
 import io.ringsim.storage.StoreNotOpened;
-import io.ringsim.workload.Clients;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -19,8 +18,8 @@ import java.util.function.Function;
  * The guardian actor of a simulated ring, and the parent of its nodes. It runs on the same thread as the code that
  * drives the ring, so its commands may safely carry callbacks.
  */
-public final class Guardian extends AbstractBehavior<Guardian.Command> {
-    public sealed interface Command {}
+final class Guardian extends AbstractBehavior<Guardian.Command> {
+    sealed interface Command {}
 
     /**
      * Starts a node and passes its reference to {@code started}.
@@ -42,18 +41,10 @@ public final class Guardian extends AbstractBehavior<Guardian.Command> {
     /**
      * Subscribes to a node's state. The subscriber receives the current state, then every change until the node stops.
      */
-    public record Subscribe(ActorRef<Node.Command> node, Consumer<Node.State> subscriber) implements Command {}
+    record Subscribe(ActorRef<Node.Command> node, Consumer<Node.State> subscriber) implements Command {}
 
-    /**
-     * Starts the workload clients and passes their reference to {@code started}.
-     *
-     * @param setup creates the clients' setup from an actor that forwards their events to {@code watch}
-     */
-    public record SpawnClients(
-            Function<ActorRef<Clients.Event>, Clients.Setup> setup,
-            Consumer<Object> watch,
-            Consumer<ActorRef<Clients.Command>> started)
-            implements Command {}
+    /** Starts an actor that belongs to no node, and passes its reference to {@code started}. */
+    record SpawnChild<T>(Behavior<T> behavior, Consumer<ActorRef<T>> started) implements Command {}
 
     private record WrappedNodeEvent(Node.Event event) implements Command {}
 
@@ -85,7 +76,7 @@ public final class Guardian extends AbstractBehavior<Guardian.Command> {
                 .onMessage(Stop.class, this::onStop)
                 .onMessage(Ask.class, this::onAsk)
                 .onMessage(Subscribe.class, this::onSubscribe)
-                .onMessage(SpawnClients.class, this::onSpawnClients)
+                .onMessage(SpawnChild.class, spawn -> onSpawnChild((SpawnChild<?>) spawn))
                 .onMessage(WrappedNodeEvent.class, this::onNodeEvent)
                 .onMessage(Answered.class, this::onAnswered)
                 .onSignal(ChildFailed.class, this::onChildFailed)
@@ -134,15 +125,10 @@ public final class Guardian extends AbstractBehavior<Guardian.Command> {
         return this;
     }
 
-    private Behavior<Command> onSpawnClients(SpawnClients spawn) {
-        var self = getContext().getSelf();
-        ActorRef<Clients.Event> watcher = getContext().spawnAnonymous(Behaviors.receiveMessage(event -> {
-            self.tell(new Answered(event, spawn.watch()));
-            return Behaviors.same();
-        }));
-        var clients = getContext().spawnAnonymous(Clients.create(spawn.setup().apply(watcher)));
-        getContext().watch(clients);
-        spawn.started().accept(clients);
+    private <T> Behavior<Command> onSpawnChild(SpawnChild<T> spawn) {
+        var child = getContext().spawnAnonymous(spawn.behavior());
+        getContext().watch(child);
+        spawn.started().accept(child);
         return this;
     }
 

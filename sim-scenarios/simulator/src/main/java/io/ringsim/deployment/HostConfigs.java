@@ -4,7 +4,6 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.ringsim.host.config.HostConfig;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.apiguardian.api.API;
@@ -12,9 +11,6 @@ import org.apiguardian.api.API;
 /** Builds the configuration of a simulated host. */
 @API(status = API.Status.INTERNAL)
 public final class HostConfigs {
-    /** The time for which hosts can still lose messages after a reset, while Artery restarts its streams. */
-    public static final Duration RECONNECTION_TIME = Duration.ofSeconds(5);
-
     static final int CQL_PORT = 9042;
     static final int STREAM_PORT = 25521;
 

@@ -33,7 +33,8 @@ public final class NewTokens {
             int count,
             List<Token> reserved,
             Predicate<RingNode> isIgnored) {
-        var allocation = new TokenAllocation(allocator, ring.design().partitioner(), ring.design().keyspaces(), ring.seed());
+        var allocation = new TokenAllocation(
+                allocator, ring.design().partitioner(), ring.design().keyspaces(), ring.seed());
         allocation.reserve(reserved);
         for (var node : ring.nodes()) {
             if (node.isPresent() && !isIgnored.test(node)) {

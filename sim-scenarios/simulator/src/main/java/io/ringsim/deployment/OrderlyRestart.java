@@ -54,27 +54,29 @@ final class OrderlyRestart {
             stop();
             return;
         }
-        ring.operationTracker().send(
-                node,
-                new Drain(node.id()),
-                outcome -> after(Duration.ZERO, () -> {
-                    if (outcome instanceof Operation.Completed) {
-                        stop();
-                    } else if (node.mode() == Mode.DRAINED) { // only a restart makes it serve again
-                        report("the drain did not flush: " + outcome.reason());
-                        stop();
-                    } else {
-                        node.openToClients(true);
-                        fail("the drain did not complete: " + outcome.reason());
-                    }
-                }));
+        ring.operationTracker()
+                .send(
+                        node,
+                        new Drain(node.id()),
+                        outcome -> after(Duration.ZERO, () -> {
+                            if (outcome instanceof Operation.Completed) {
+                                stop();
+                            } else if (node.mode() == Mode.DRAINED) { // only a restart makes it serve again
+                                report("the drain did not flush: " + outcome.reason());
+                                stop();
+                            } else {
+                                node.openToClients(true);
+                                fail("the drain did not complete: " + outcome.reason());
+                            }
+                        }));
     }
 
     private void stop() {
         report("stopped for " + Amounts.duration(downtime));
         if (node.isRunning()) { // unless the restart of another node of its host came first
             ring.stopProcess(node, Shutdown.ORDERLY);
-            ring.operationTracker().interrupt(node, "was stopped for a restart of its host", other -> !other.isRestart());
+            ring.operationTracker()
+                    .interrupt(node, "was stopped for a restart of its host", other -> !other.isRestart());
         }
         int starts = node.starts();
         after(downtime, () -> {

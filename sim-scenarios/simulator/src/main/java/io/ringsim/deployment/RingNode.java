@@ -1,5 +1,6 @@
 package io.ringsim.deployment;
 
+import java.net.InetSocketAddress;
 import static java.util.Objects.requireNonNull;
 
 import akka.actor.typed.ActorRef;
@@ -35,10 +36,6 @@ import io.ringsim.spi.Membership;
 import io.ringsim.spi.StartupLog;
 import io.ringsim.storage.sized.SizedDisk;
 import io.ringsim.streaming.Streamer;
-import io.ringsim.workload.CqlClient;
-import io.ringsim.workload.CqlSocket;
-import io.ringsim.workload.DirectCqlClient;
-import io.ringsim.workload.NodeTimelines;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -90,7 +87,6 @@ public final class RingNode {
     private @Nullable Request unfinishedJoin;
     private Optional<Boolean> resetBootstrapProgress = Optional.empty();
     private @Nullable Runnable pause;
-    private @Nullable CqlClient cql;
     private boolean startsAgain;
     private boolean isMember;
     private boolean hasJoined;
@@ -99,6 +95,7 @@ public final class RingNode {
     private boolean isSettled = true;
     private boolean isEvicted;
     private boolean hasLostDisk;
+    private Optional<Duration> lastDiskLoss = Optional.empty();
     private Duration clockAhead = Duration.ZERO;
     private Optional<Duration> clockSetAt = Optional.empty();
     private StartupLog startupLog = StartupLog.discarding();
@@ -351,13 +348,14 @@ public final class RingNode {
         return ring.deployment() instanceof WholeHosts hosts ? Optional.of(hosts.hostOf(this)) : Optional.empty();
     }
 
-    /** {@return an open connection for CQL statements} On a host it uses the native protocol. */
-    public CqlClient cql() {
-        if (cql == null || cql.isClosed()) {
-            cql = host().<CqlClient>map(host -> new CqlSocket(ring.system(), host.cqlAddress(this)))
-                    .orElseGet(() -> new DirectCqlClient(ring, this));
-        }
-        return cql;
+    /** {@return the address of the node's CQL server, or empty if it has none} */
+    public Optional<InetSocketAddress> cqlAddress() {
+        return host().map(host -> host.cqlAddress(this));
+    }
+
+    /** {@return the last time at which the node's disk was replaced with an empty one} */
+    public Optional<Duration> lastDiskLoss() {
+        return lastDiskLoss;
     }
 
     /** Returns whether the node has been a member since its process started. */
@@ -378,6 +376,7 @@ public final class RingNode {
         for (var node : sharingProcess()) {
             node.disk = ring.emptyDisk(node.id, node.location);
             node.hasLostDisk = true;
+            node.lastDiskLoss = Optional.of(ring.now());
         }
     }
 
@@ -562,9 +561,6 @@ public final class RingNode {
     void stopped() {
         process = null;
         resetTuning();
-        if (cql != null) {
-            cql.close("the node has stopped"); // after a power loss, only a driver's heartbeat would notice
-        }
         ring.onProcessChanged(this);
     }
 
@@ -609,8 +605,9 @@ public final class RingNode {
         isOpenToClients = isOpen;
     }
 
-    private boolean isServing() {
-        return isRunning() && NodeTimelines.Role.of(mode) == NodeTimelines.Role.SERVING;
+    /** {@return whether the node is running as a coordinator and a replica} */
+    public boolean isServing() {
+        return isRunning() && NodeRole.of(mode) == NodeRole.SERVING;
     }
 
     /** {@return whether workloads use the node as a coordinator} After a restart, gossip must settle first. */

@@ -61,4 +61,12 @@ public interface RingObserver {
 
     /** Called when a node has loaded, learned or fsynced an entry of the metadata log. */
     default void onMetadata(Duration now, NodeId node, MetadataStep step, SavedMetadata state) {}
+
+    /** Called when a process ends, while its disk is as the process left it. Returns the action to run afterwards. */
+    default Runnable beforeStop(RingNode node, Shutdown shutdown) {
+        return () -> {};
+    }
+
+    /** Called before the disk of a stopped node is replaced with an empty one. */
+    default void beforeDiskLoss(RingNode node) {}
 }

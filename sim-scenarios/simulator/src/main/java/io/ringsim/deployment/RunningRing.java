@@ -1,5 +1,6 @@
 package io.ringsim.deployment;
 
+import io.ringsim.coordinator.PartitionId;
 import io.ringsim.verdict.Violation;
 import akka.actor.ActorPath;
 import akka.actor.typed.ActorRef;
@@ -31,7 +32,6 @@ import io.ringsim.ring.Keyspace;
 import io.ringsim.ring.Location;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Token;
-import io.ringsim.ring.TokenRing;
 import io.ringsim.runtime.Simulation;
 import io.ringsim.runtime.SimulationSettings;
 import io.ringsim.setup.HostLayout;
@@ -41,12 +41,6 @@ import io.ringsim.setup.RingSettings;
 import io.ringsim.spi.Membership;
 import io.ringsim.spi.NodeRecord;
 import io.ringsim.spi.StartupLog;
-import io.ringsim.workload.Clients;
-import io.ringsim.workload.CqlTransport;
-import io.ringsim.workload.History;
-import io.ringsim.workload.RunningWorkload;
-import io.ringsim.workload.Workload;
-import io.ringsim.workload.Workloads;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -110,9 +104,7 @@ public final class RunningRing implements AutoCloseable {
 
     private final NodeDisks disks;
     private final StreamLedger streams = new StreamLedger();
-    private final Workloads workloads;
-    private final CqlTransport cqlTransport = new CqlTransport(this);
-    private final List<DiskLoss> diskLosses = new ArrayList<>();
+    private final List<PartitionId> clientPartitions = new ArrayList<>();
     private final BackgroundTraffic traffic;
     private final StreamPacer pacer;
     private final long seed;
@@ -120,6 +112,7 @@ public final class RunningRing implements AutoCloseable {
     private BiFunction<NodeId, Location, RingSettings> overrides;
     private Consumer<RingNode> onEntered = node -> {};
     private IntConsumer onMembersStarted = count -> {};
+    private BiFunction<NodeId, Node.Command, Node.Command> commandTap = (node, command) -> command;
     private int helpers;
     private Duration began = Duration.ZERO;
     private Optional<DiskObserver> diskObserver = Optional.empty();
@@ -145,7 +138,6 @@ public final class RunningRing implements AutoCloseable {
                 "ringsim",
                 Guardian.create(this::onNodeEvent, this::onNotStarted),
                 hasHosts() ? HostConfigs.SIMULATED.withFallback(LibraryConfig.DEFAULTS) : LibraryConfig.DEFAULTS);
-        this.workloads = new Workloads(this, settings, system::tell);
         this.traffic = new BackgroundTraffic(this);
         this.overrides = (node, location) -> settings;
         simulation.events().scheduleEvery(IDLE_TICK.toNanos(), IDLE_TICK.toNanos(), () -> {});
@@ -273,9 +265,6 @@ public final class RunningRing implements AutoCloseable {
         return system;
     }
 
-    public CqlTransport cqlTransport() {
-        return cqlTransport;
-    }
 
     /**
      * Adds and starts a node with an empty disk. It is not a member until it {@linkplain RingNode#bootstrap
@@ -318,15 +307,10 @@ public final class RunningRing implements AutoCloseable {
         return Optional.ofNullable(processes.get(process.name()));
     }
 
-    /** Returns the newest token ring that a node has reported to the clients. Does not query the nodes. */
-    public TokenRing latestMembers() {
-        return workloads.latestMembers();
-    }
 
     NodeDisk emptyDisk(NodeId id, Location location) {
         if (nodes.containsKey(id)) {
-            recordLoss(id, Duration.ZERO, true);
-            workloads.diskLost(id);
+            listeners.forEach(listener -> listener.beforeDiskLoss(node(id)));
         }
         var disk = disks.empty(id, location);
         diskObserver.ifPresent(observer -> {
@@ -338,27 +322,12 @@ public final class RunningRing implements AutoCloseable {
         return disk;
     }
 
-    /**
-     * The loss of what a node wrote to its disk in a period.
-     *
-     * @param isTotal whether the disk is empty now, and not merely without what was not fsynced
-     */
-    public record DiskLoss(NodeId node, Duration from, Duration at, boolean isTotal) {}
 
-    public void recordLoss(NodeId node, Duration from, boolean isTotal) {
-        diskLosses.add(new DiskLoss(node, from, now(), isTotal));
-    }
 
-    /** {@return the losses of data on the nodes' disks so far, oldest first} */
-    public List<DiskLoss> diskLosses() {
-        return List.copyOf(diskLosses);
-    }
 
     /** {@return whether a node's disk was emptied, and the node has not become a member again} */
     public boolean hasLostDisk(NodeId id) {
-        return diskLosses.stream()
-                        .anyMatch(loss -> loss.isTotal() && loss.node().equals(id))
-                && node(id).disk().stage() != NodeRecord.Stage.COMPLETED;
+        return node(id).lastDiskLoss().isPresent() && node(id).disk().stage() != NodeRecord.Stage.COMPLETED;
     }
 
     /**
@@ -411,7 +380,6 @@ public final class RunningRing implements AutoCloseable {
     }
 
     void started(RingNode node) {
-        workloads.started(node);
         if (traffic.isActive()) {
             system.tell(new Guardian.Subscribe(node.process(), traffic::onState));
         }
@@ -463,15 +431,12 @@ public final class RunningRing implements AutoCloseable {
     /** Pauses the node's process and holds back its messages; returns the action that resumes it. */
     Runnable pause(RingNode node) {
         flushStreams();
-        var since = now();
         var held = network.hold(
                 LinkSet.around(node.sharingProcess().stream().map(RingNode::id).toList()));
         var resume = deployment.pause(node);
-        node.sharingProcess().forEach(workloads::paused);
         return () -> {
             resume.run();
             held.release();
-            node.sharingProcess().forEach(paused -> workloads.wasUnresponsive(paused.id(), since));
         };
     }
 
@@ -508,38 +473,45 @@ public final class RunningRing implements AutoCloseable {
             probes.stopped(node.id());
             system.tell(new Guardian.Stop(node.process()));
             node.stopped();
-            workloads.stopped(node.id());
             streams.processEnded(node.id());
         }
     }
 
-    void releaseDisk(RingNode node, boolean isPowerLoss) {
+    /**
+     * Takes the disk from a process that has ended.
+     *
+     * @param losesUnsynced whether the data that was not fsynced may be lost
+     */
+    void releaseDisk(RingNode node, Shutdown shutdown, boolean losesUnsynced) {
+        var afterStop = listeners.stream().map(listener -> listener.beforeStop(node, shutdown)).toList();
         diskObserver.ifPresent(observer -> observer.crashed(node.id()));
-        node.disk().release(isPowerLoss);
+        node.disk().release(losesUnsynced);
+        afterStop.forEach(Runnable::run);
     }
 
     /** Ends the process of a node, and fails its operations with the given reason. */
     void endProcess(RingNode first, Shutdown shutdown, String reason) {
-        if (shutdown == Shutdown.POWER_LOSS) {
-            first.sharingProcess().forEach(node -> workloads.crashed(node.id()));
-        }
         stopProcess(first, shutdown);
         operations.interrupt(first, reason, any -> true);
     }
 
-    /**
-     * Starts workload clients, which write and read while the simulation runs.
-     *
-     * @param joining the tokens of the nodes that will join later, on which keys may also lie
-     * @throws IllegalArgumentException if the workload's table is not a row table of this ring
-     */
-    public RunningWorkload run(Workload workload, List<Token> joining) {
-        return workloads.start(workload, joining, clients -> {
-            var histories = new ArrayList<History>();
-            ask(History.class, replyTo -> clients.actor().tell(new Clients.GetHistory(replyTo)), histories::add);
-            await(() -> !histories.isEmpty());
-            return histories.get(0);
-        });
+    /** Spawns an actor that belongs to no node, and whose failure ends the run. It starts when the ring next runs. */
+    public <T> void spawnChild(Behavior<T> behavior, Consumer<ActorRef<T>> started) {
+        system.tell(new Guardian.SpawnChild<>(behavior, started));
+    }
+
+    /** Adds the partitions of a workload to the {@link #keys}. */
+    public void addClientPartitions(List<PartitionId> partitions) {
+        clientPartitions.addAll(partitions);
+    }
+
+    /** Sets the function through which each command to a node on a host passes. It may replace the reply address. */
+    public void tapCommands(BiFunction<NodeId, Node.Command, Node.Command> tap) {
+        commandTap = tap;
+    }
+
+    Node.Command tapped(NodeId node, Node.Command command) {
+        return commandTap.apply(node, command);
     }
 
     <T> ClientRequest<T> request(RingNode node, Class<T> type, Function<ActorRef<? super T>, Node.Command> command) {
@@ -574,7 +546,6 @@ public final class RunningRing implements AutoCloseable {
             streams.add(now(), streamed);
         } else if (event instanceof Node.OperationProgressed moved) {
             operations.trackIfAutomatic(moved);
-            workloads.onProgress(moved);
             if (moved.event() instanceof PersistState remember) {
                 node(moved.node()).setTokens(remember.tokens());
             }
@@ -771,11 +742,12 @@ public final class RunningRing implements AutoCloseable {
 
     /** {@return the tables of the workloads that have been started, including those that their clients create} */
     public List<TableId> workloadTables() {
-        return workloads.tables();
+        return clientPartitions.stream().map(PartitionId::table).distinct().toList();
     }
 
     private List<Key> keysOf(Predicate<TableId> tables) {
-        var keys = new LinkedHashSet<>(workloads.keys(tables));
+        var keys = new LinkedHashSet<Key>();
+        clientPartitions.stream().filter(partition -> tables.test(partition.table())).forEach(partition -> keys.add(partition.key()));
         for (var table : design.rowTables()) {
             if (tables.test(table.id())) {
                 keys.addAll(TableRows.of(table, design.partitioner(), simulation.randomness())

@@ -46,7 +46,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
@@ -176,7 +175,7 @@ final class SharedSystem implements Deployment, Subsystems {
     @Override
     public void stop(RingNode node, Shutdown shutdown) {
         network.detach(node.id());
-        ring.releaseDisk(node, shutdown != Shutdown.KILL);
+        ring.releaseDisk(node, shutdown, shutdown != Shutdown.KILL);
     }
 
     @Override

@@ -52,7 +52,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.apiguardian.api.API;
 
@@ -298,7 +297,7 @@ public final class SimulatedHost implements HostDisks {
             ownDisk = shutdown == Shutdown.POWER_LOSS ? ownDisk.crash(random) : ownDisk.restart();
             for (var node : nodes) {
                 ring.network().detach(node.id());
-                ring.releaseDisk(node, shutdown == Shutdown.POWER_LOSS);
+                ring.releaseDisk(node, shutdown, shutdown == Shutdown.POWER_LOSS);
                 if (!node.isRunning()) {
                     ring.onProcessChanged(node);
                 }
@@ -360,7 +359,7 @@ public final class SimulatedHost implements HostDisks {
 
     @Override
     public void crash(NodeId node) {
-        ring.releaseDisk(ring.node(node), true);
+        ring.releaseDisk(ring.node(node), Shutdown.POWER_LOSS, true);
     }
 
     /** One run of the host's actor system. Once it is stopping, the ring no longer hears of its nodes. */
@@ -442,7 +441,7 @@ public final class SimulatedHost implements HostDisks {
                         Node.Command.class,
                         observed,
                         commands ->
-                                commands.matchAny(command -> ring.cqlTransport().tap(node.id(), command)));
+                                commands.matchAny(command -> ring.tapped(node.id(), command)));
             });
         }
 

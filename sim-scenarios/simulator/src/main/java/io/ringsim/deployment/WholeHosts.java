@@ -31,6 +31,9 @@ import java.util.function.UnaryOperator;
 final class WholeHosts implements Deployment {
     private static final Duration FOUNDING_MAX = Duration.ofMinutes(5);
 
+    /** The time for which hosts can still lose messages after a reset, while Artery restarts its streams. */
+    private static final Duration RECONNECTION_TIME = Duration.ofSeconds(5);
+
     private final RunningRing ring;
     private final HostLayout layout;
     private final UnaryOperator<Subsystems> decorator;
@@ -228,7 +231,7 @@ final class WholeHosts implements Deployment {
 
     @Override
     public Duration reconnectionTime() {
-        return HostConfigs.RECONNECTION_TIME;
+        return RECONNECTION_TIME;
     }
 
     @Override

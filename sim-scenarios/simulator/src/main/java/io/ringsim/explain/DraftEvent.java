@@ -1,12 +1,12 @@
 package io.ringsim.explain;
 
+import io.ringsim.check.client.StoredValues;
 import io.ringsim.coordinator.KeyRequests;
 import io.ringsim.explain.KeyHistory.Focus;
 import io.ringsim.explain.KeyHistory.Kind;
 import io.ringsim.explain.KeyHistory.Mark;
 import io.ringsim.ring.NodeId;
 import io.ringsim.verdict.Violation;
-import io.ringsim.check.client.StoredValues;
 import java.time.Duration;
 import java.util.Optional;
 

@@ -36,9 +36,11 @@ final class Excerpt {
     /** The limit for the faults and operations that are in progress at the start. */
     private static final int EARLIER_MAX = 2;
 
-    private static final Set<ViolationKind> OF_COUNTERS = EnumSet.of(ViolationKind.INCREMENT_MISSED, ViolationKind.INCREMENT_REPEATED);
- private static final Set<ConsistencyLevel> QUORUMS = EnumSet.of(ConsistencyLevel.QUORUM, ConsistencyLevel.LOCAL_QUORUM, ConsistencyLevel.EACH_QUORUM);
- private static final Set<Kind> CAUSES = EnumSet.of(Kind.FAULT, Kind.OPERATION, Kind.RESTARTED, Kind.STREAMED);
+    private static final Set<ViolationKind> OF_COUNTERS =
+            EnumSet.of(ViolationKind.INCREMENT_MISSED, ViolationKind.INCREMENT_REPEATED);
+    private static final Set<ConsistencyLevel> QUORUMS =
+            EnumSet.of(ConsistencyLevel.QUORUM, ConsistencyLevel.LOCAL_QUORUM, ConsistencyLevel.EACH_QUORUM);
+    private static final Set<Kind> CAUSES = EnumSet.of(Kind.FAULT, Kind.OPERATION, Kind.RESTARTED, Kind.STREAMED);
     private static final Set<Kind> ROUTINE =
             EnumSet.of(Kind.SENT, Kind.SYNCED, Kind.FLUSHED, Kind.COMPACTED, Kind.PROMISED);
 
@@ -72,7 +74,7 @@ final class Excerpt {
     }
 
     private void explain(Violation violation) {
- var named = named(violation);
+        var named = named(violation);
         chosen.put(last, Focus.CONTEXT);
         named.forEach(span -> chosen.put(span.from(), Focus.CONTEXT));
         named.forEach(span -> chosen.put(span.to(), Focus.NAMED));
@@ -87,10 +89,7 @@ final class Excerpt {
         int start = contradicted.map(Span::from).orElseGet(() -> lastReadBefore(end));
         // The counter shares its key with the register of the conditional writes.
         boolean isOfCounter = OF_COUNTERS.contains(violation.kind());
-        var decisive = where(
-                        start,
-                        end,
-                        event -> isLoss(event, timestamp) && (event.hasCounter || !isOfCounter))
+        var decisive = where(start, end, event -> isLoss(event, timestamp) && (event.hasCounter || !isOfCounter))
                 .filter(loss -> !isRestored(loss, end))
                 .max(Integer::compare)
                 .or(() -> suspect.map(Span::to));
@@ -99,8 +98,7 @@ final class Excerpt {
         int center = decisive.orElse(last);
         var since = events.get(start).at;
         Predicate<DraftEvent> isNotable = event -> !ROUTINE.contains(event.kind);
-        Predicate<DraftEvent> hasTheData =
-                event -> timestamp.isPresent() && event.timestamp.equals(timestamp);
+        Predicate<DraftEvent> hasTheData = event -> timestamp.isPresent() && event.timestamp.equals(timestamp);
         show(where(0, start, event -> event.until.orElse(since).compareTo(since) > 0), start, EARLIER_MAX);
         show(where(start, last, event -> CAUSES.contains(event.kind) || isLoss(event, timestamp)), center, SHARE);
         show(where(start, last, isNotable.and(hasTheData)), start, SHARE);
@@ -119,7 +117,8 @@ final class Excerpt {
 
     /** Finds the first request that the coordinator received after it was sent. A range read has only a response. */
     private Optional<Span> find(RequestRef request) {
-        Predicate<DraftEvent> isAtCoordinator = event -> event.request.isPresent() && event.node.equals(Optional.of(request.coordinator()));
+        Predicate<DraftEvent> isAtCoordinator =
+                event -> event.request.isPresent() && event.node.equals(Optional.of(request.coordinator()));
         Predicate<DraftEvent> isFirstEvent = event -> event.kind == Kind.REQUESTED || event.is(Type.RANGE_READ);
         return where(0, last, isAtCoordinator.and(isFirstEvent).and(event -> event.at.compareTo(request.sent()) >= 0))
                 .findFirst()
@@ -130,7 +129,8 @@ final class Excerpt {
     private Span span(int index) {
         var known = events.get(index);
         var type = known.request.map(KeyRequests.Request::type).orElseThrow();
-        var responses = where(index, last, event -> event.kind == Kind.ANSWERED && event.node.equals(known.node) && event.is(type));
+        var responses = where(
+                index, last, event -> event.kind == Kind.ANSWERED && event.node.equals(known.node) && event.is(type));
         return new Span(index, responses.findFirst().orElse(index));
     }
 
@@ -142,20 +142,26 @@ final class Excerpt {
     private Optional<Long> timestamp(Span request) {
         var response = events.get(request.to());
         if (!response.is(Type.CONDITIONAL_WRITE)) {
- return response.timestamp;
- }
- return where(request.from(), request.to(), event -> event.proposer.equals(response.node)).max(Integer::compare).map(events::get).orElse(response).timestamp;
+            return response.timestamp;
+        }
+        return where(request.from(), request.to(), event -> event.proposer.equals(response.node))
+                .max(Integer::compare)
+                .map(events::get)
+                .orElse(response)
+                .timestamp;
     }
 
     private boolean isRead(Span request) {
         var event = events.get(request.to());
- return event.is(Type.READ) || event.is(Type.RANGE_READ);
+        return event.is(Type.READ) || event.is(Type.RANGE_READ);
     }
 
     /** Returns the last successful quorum read before an event, or else the first event. */
     private int lastReadBefore(int suspect) {
-        Predicate<DraftEvent> isAtQuorum = event -> QUORUMS.contains(event.request.orElseThrow().level());
- return where(0, suspect, event -> event.isSuccess && event.is(Type.READ) && isAtQuorum.test(event)).max(Integer::compare)
+        Predicate<DraftEvent> isAtQuorum =
+                event -> QUORUMS.contains(event.request.orElseThrow().level());
+        return where(0, suspect, event -> event.isSuccess && event.is(Type.READ) && isAtQuorum.test(event))
+                .max(Integer::compare)
                 .orElse(0);
     }
 

@@ -1,9 +1,9 @@
 package io.ringsim.explain;
 
+import io.ringsim.check.client.StoredValues;
 import io.ringsim.data.Partition;
 import io.ringsim.explain.KeyHistory.Kind;
 import io.ringsim.ring.NodeId;
-import io.ringsim.check.client.StoredValues;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

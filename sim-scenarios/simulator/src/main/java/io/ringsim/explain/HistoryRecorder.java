@@ -120,13 +120,18 @@ public final class HistoryRecorder implements RunListener {
         String text = fault.fault() + " " + fault.detail();
         var began = new DraftEvent(fault.started(), Optional.empty(), Kind.FAULT, text);
         began.until = Optional.of(fault.ended()).filter(time -> !time.equals(fault.started()));
-        var ended = new DraftEvent(fault.ended(), Optional.empty(), Kind.FAULT, "ended: " + text + ", which began at " + Amounts.timestamp(fault.started()));
+        var ended = new DraftEvent(
+                fault.ended(),
+                Optional.empty(),
+                Kind.FAULT,
+                "ended: " + text + ", which began at " + Amounts.timestamp(fault.started()));
         ended.mark(Mark.FAULT_ENDED);
         return began.until.isEmpty() || fault.ended().equals(end) ? List.of(began) : List.of(began, ended);
     }
 
     static DraftEvent beginning(RunResult.OperationRun operation) {
-        var event = new DraftEvent(operation.started(), Optional.of(operation.node()), Kind.OPERATION, operation.operation());
+        var event = new DraftEvent(
+                operation.started(), Optional.of(operation.node()), Kind.OPERATION, operation.operation());
         event.until = Optional.of(operation.ended());
         return event;
     }
@@ -135,20 +140,25 @@ public final class HistoryRecorder implements RunListener {
         String text = operation.operation() + " " + operation.outcome().word()
                 + (operation.reason().isEmpty() ? "" : ": " + operation.reason());
         return new DraftEvent(operation.ended(), Optional.of(operation.node()), Kind.OPERATION, text);
- }
+    }
 
- /** Returns the failures that name the data. An expectation is added only if no invariant has reported the data. */
+    /** Returns the failures that name the data. An expectation is added only if no invariant has reported the data. */
     private List<DraftEvent> failures(DataLocation location, RunResult replay) {
         var failures = new ArrayList<DraftEvent>();
         for (var failure : failures(violations, replay)) {
-            if (failure.violation.flatMap(Violation::location).filter(location::hasSameData).isPresent()) {
+            if (failure.violation
+                    .flatMap(Violation::location)
+                    .filter(location::hasSameData)
+                    .isPresent()) {
                 failures.add(failure);
             }
         }
         for (var check : replay.expectations()) {
-            if (failures.isEmpty() && check.location().filter(location::hasSameData).isPresent()) {
+            if (failures.isEmpty()
+                    && check.location().filter(location::hasSameData).isPresent()) {
                 var violation = check.violation();
-                failures.add(DraftEvent.failure(check.decided().orElse(replay.virtualTime()), violation, violation.describe(Optional.empty())));
+                failures.add(DraftEvent.failure(
+                        check.decided().orElse(replay.virtualTime()), violation, violation.describe(Optional.empty())));
             }
         }
         return failures;
@@ -157,10 +167,12 @@ public final class HistoryRecorder implements RunListener {
     /** Returns an event for each logged violation. Each finding of a check is logged once, and in order. */
     static List<DraftEvent> failures(List<RunEvent.InvariantViolated> logged, RunResult replay) {
         var remaining = new TreeMap<String, Iterator<Violation>>();
-        replay.invariants().forEach(check -> remaining.put(check.name(), check.findings().iterator()));
+        replay.invariants()
+                .forEach(check -> remaining.put(check.name(), check.findings().iterator()));
         var failures = new ArrayList<DraftEvent>();
         for (var event : logged) {
-            var violation = Objects.requireNonNull(remaining.get(event.invariant())).next();
+            var violation =
+                    Objects.requireNonNull(remaining.get(event.invariant())).next();
             failures.add(DraftEvent.failure(event.at(), violation, violation.describe(Optional.of(event.invariant()))));
         }
         return failures;

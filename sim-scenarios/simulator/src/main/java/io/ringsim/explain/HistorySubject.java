@@ -14,7 +14,6 @@ import io.ringsim.ring.TokenRing;
 import io.ringsim.ring.movement.Transfer;
 import io.ringsim.trace.RunKeys;
 import io.ringsim.verdict.DataLocation;
-import io.ringsim.workload.Clients;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -105,7 +104,7 @@ record HistorySubject(TableId table, Optional<Key> key, TokenRange range) {
         return tables.stream()
                 .flatMap(table -> ring.keys(table).stream())
                 .findFirst()
-                .map(Clients::name)
+                .map(DataLocation::name)
                 .orElseGet(() -> "'" + ring.design().ring().ranges().get(0) + "'");
     }
 
@@ -114,7 +113,7 @@ record HistorySubject(TableId table, Optional<Key> key, TokenRange range) {
         var having =
                 tables.stream().filter(table -> ring.keys(table).contains(key)).toList();
         if (having.isEmpty()) {
-            throw BadInput.in("--table", "key " + Clients.name(key) + " is not in " + tables.get(0), "omit --table");
+            throw BadInput.in("--table", "key " + DataLocation.name(key) + " is not in " + tables.get(0), "omit --table");
         }
         return new HistorySubject(
                 only(having), Optional.of(key), ring.design().ring().primaryRange(key.token()));

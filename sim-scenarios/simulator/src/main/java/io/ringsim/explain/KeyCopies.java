@@ -1,5 +1,6 @@
 package io.ringsim.explain;
 
+import io.ringsim.check.client.StoredValues;
 import io.ringsim.client.ConditionalOutcome;
 import io.ringsim.client.ReadOutcome;
 import io.ringsim.client.RequestListener;
@@ -26,7 +27,6 @@ import io.ringsim.storage.ReceiveId;
 import io.ringsim.storage.disk.SimulatedDisk;
 import io.ringsim.storage.engine.StorageEngine;
 import io.ringsim.storage.sized.SizedStore;
-import io.ringsim.check.client.StoredValues;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -139,22 +139,29 @@ final class KeyCopies implements DiskObserver, NetworkObserver, KeyRequests.List
 
     @Override
     public void requested(
-            NodeId coordinator, KeyRequests.Request request, Optional<Partition> update, Coordinator.RingSnapshot ring) {
+            NodeId coordinator,
+            KeyRequests.Request request,
+            Optional<Partition> update,
+            Coordinator.RingSnapshot ring) {
         var natural = replication.get().replicas(ring.view().ring(), key.token());
         String replicas = ring.view().writeTargets(replication.get(), key.token()).stream()
                 .map(node -> node
                         + (natural.contains(node) ? "" : " (pending)")
                         + (node.equals(coordinator) || ring.up().contains(node) ? "" : " (down)"))
                 .collect(Collectors.joining(", "));
-        draft.add(coordinator, Kind.REQUESTED, update, request + "; replicas " + replicas).request = Optional.of(request);
+        draft.add(coordinator, Kind.REQUESTED, update, request + "; replicas " + replicas).request =
+                Optional.of(request);
     }
 
     @Override
     public void answered(
-            NodeId coordinator, KeyRequests.Request request, RequestListener.Outcome outcome, Optional<Partition> data) {
+            NodeId coordinator,
+            KeyRequests.Request request,
+            RequestListener.Outcome outcome,
+            Optional<Partition> data) {
         var event = draft.add(coordinator, Kind.ANSWERED, data, request + describe(outcome));
- event.request = Optional.of(request);
- event.isSuccess = outcome.result() == RequestListener.Result.OK;
+        event.request = Optional.of(request);
+        event.isSuccess = outcome.result() == RequestListener.Result.OK;
     }
 
     private static String describe(RequestListener.Outcome outcome) {
@@ -238,14 +245,15 @@ final class KeyCopies implements DiskObserver, NetworkObserver, KeyRequests.List
     @Override
     public void promised(NodeId replica, boolean isGranted, long ballot, NodeId proposer) {
         var event = draft.add(replica, isGranted ? Kind.PROMISED : Kind.REJECTED, "Paxos ballot of " + proposer);
- event.timestamp = Optional.of(ballot);
+        event.timestamp = Optional.of(ballot);
     }
 
     @Override
     public void accepted(NodeId replica, boolean isGranted, long ballot, NodeId proposer, Optional<Partition> update) {
         var event = draft.add(replica, isGranted ? Kind.ACCEPTED : Kind.REJECTED, "Paxos proposal of " + proposer);
- event.value = update.map(proposal -> StoredValues.of(proposal).toString()).orElse("no update");
- event.timestamp = Optional.of(ballot);
- event.proposer = Optional.of(proposer);
+        event.value =
+                update.map(proposal -> StoredValues.of(proposal).toString()).orElse("no update");
+        event.timestamp = Optional.of(ballot);
+        event.proposer = Optional.of(proposer);
     }
 }

@@ -1,5 +1,6 @@
 package io.ringsim.explain;
 
+import io.ringsim.check.client.StoredValues;
 import io.ringsim.data.Amounts;
 import io.ringsim.data.Key;
 import io.ringsim.data.Partition;
@@ -18,7 +19,6 @@ import io.ringsim.storage.sstable.SSTableId;
 import io.ringsim.storage.sstable.SSTableReader;
 import io.ringsim.storage.table.TableObserver;
 import io.ringsim.storage.table.TableStore;
-import io.ringsim.check.client.StoredValues;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
@@ -115,9 +115,9 @@ final class KeyCopy {
                 .map(numbers -> "; " + numbers)
                 .orElse("");
         var event = draft.add(node, kind, detail + writes);
- event.about(values);
- event.holds = Optional.of(holds.visible());
- return event;
+        event.about(values);
+        event.holds = Optional.of(holds.visible());
+        return event;
     }
 
     /** The table in one process. After a crash the process may still run for an instant, which is ignored. */
@@ -160,8 +160,7 @@ final class KeyCopy {
                     StoredValues.of(Partition.of(hasReappeared ? updates : updates.purge(store.readPurge()))));
             var notSynced = gone.without(durable);
             if (!notSynced.isEmpty()) {
-                add(Kind.LOST, notSynced, "in the crash: the commit log was not synced")
-                        .at = crash;
+                add(Kind.LOST, notSynced, "in the crash: the commit log was not synced").at = crash;
             }
             var damage = store.quarantined()
                     .map(file -> "the table is quarantined: " + file.getMessage())

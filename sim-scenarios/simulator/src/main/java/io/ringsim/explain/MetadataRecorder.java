@@ -41,10 +41,10 @@ public final class MetadataRecorder implements RunListener {
         private DraftEvent asEvent() {
             String detail = change + "; hash " + hash + (parent.isEmpty() ? "" : ", parent " + parent);
             var event = new DraftEvent(at, Optional.of(node), KeyHistory.Kind.CHOSEN, detail);
- event.value = "epoch " + epoch;
- event.epoch = Optional.of(epoch);
- return event;
- }
+            event.value = "epoch " + epoch;
+            event.epoch = Optional.of(epoch);
+            return event;
+        }
     }
 
     private final Map<LogHistory.Link, ClusterMetadata> seen = new TreeMap<>();
@@ -116,11 +116,13 @@ public final class MetadataRecorder implements RunListener {
 
     /** Returns the failure of the run, or else its first expected violation. */
     private Optional<DraftEvent> failure(RunResult replay) {
- var logged = HistoryRecorder.failures(violations, replay).stream();
- if (replay.outcome() != RunResult.Verdict.FAILED) {
- return logged.findFirst();
- }
- return logged.filter(event -> event.violation.equals(replay.failure())).findFirst()
- .or(() -> replay.failure().map(failure -> DraftEvent.failure(replay.virtualTime(), failure, replay.summary())));
+        var logged = HistoryRecorder.failures(violations, replay).stream();
+        if (replay.outcome() != RunResult.Verdict.FAILED) {
+            return logged.findFirst();
+        }
+        return logged.filter(event -> event.violation.equals(replay.failure()))
+                .findFirst()
+                .or(() -> replay.failure()
+                        .map(failure -> DraftEvent.failure(replay.virtualTime(), failure, replay.summary())));
     }
 }

@@ -23,8 +23,8 @@ public record Offender(String check, @JsonUnwrapped DataLocation location) {
         return run.outcome() == RunResult.Verdict.FAILED
                 && (first(run).isEmpty()
                         || run.invariants().stream()
-                                .anyMatch(check ->
-                                        check.failedFirst() && locations(check).findAny().isEmpty()));
+                                .anyMatch(check -> check.failedFirst()
+                                        && locations(check).findAny().isEmpty()));
     }
 
     /** Returns the offenders of all checks: of the invariants, then of the expectations, and failed ones first. */
@@ -32,8 +32,7 @@ public record Offender(String check, @JsonUnwrapped DataLocation location) {
         var invariants = run.invariants().stream()
                 .sorted(Comparator.comparing(RunResult.InvariantRun::expected)
                         .thenComparing(check -> !check.failedFirst()))
-                .flatMap(check ->
-                        locations(check).map(location -> new Offender(check.name(), location)));
+                .flatMap(check -> locations(check).map(location -> new Offender(check.name(), location)));
         var expectations = run.expectations().stream()
                 .sorted(Comparator.comparing(RunResult.ExpectationRun::passed))
                 .flatMap(check -> check.location().stream().map(location -> new Offender(check.name(), location)));

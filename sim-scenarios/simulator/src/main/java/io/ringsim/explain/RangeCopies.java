@@ -1,5 +1,6 @@
 package io.ringsim.explain;
 
+import io.ringsim.check.client.StoredValues;
 import io.ringsim.data.Amounts;
 import io.ringsim.data.TableId;
 import io.ringsim.explain.KeyHistory.Kind;
@@ -11,7 +12,6 @@ import io.ringsim.storage.ReceiveId;
 import io.ringsim.storage.disk.SimulatedDisk;
 import io.ringsim.storage.engine.StorageEngine;
 import io.ringsim.storage.sized.SizedStore;
-import io.ringsim.check.client.StoredValues;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -76,7 +76,7 @@ final class RangeCopies implements DiskObserver {
         long moved = Math.abs(bytes - held.getOrDefault(node, 0L));
         held.put(node, bytes);
         var event = draft.add(node, kind, detail);
- event.value = Amounts.bytes(moved);
- event.holds = Optional.of(bytes == 0 ? StoredValues.NOTHING : Amounts.bytes(bytes));
+        event.value = Amounts.bytes(moved);
+        event.holds = Optional.of(bytes == 0 ? StoredValues.NOTHING : Amounts.bytes(bytes));
     }
 }

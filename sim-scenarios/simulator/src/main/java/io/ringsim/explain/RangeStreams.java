@@ -1,11 +1,11 @@
 package io.ringsim.explain;
 
+import io.ringsim.check.client.StoredValues;
 import io.ringsim.explain.KeyHistory.Kind;
 import io.ringsim.operation.Repair;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.movement.Transfer;
 import io.ringsim.spi.RangeStreamer;
-import io.ringsim.check.client.StoredValues;
 import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
@@ -55,8 +55,8 @@ final class RangeStreams {
         if (undelivered.remove(new Planned(session.plan(), result.peer(), node))) {
             String end = result.completed() ? " completed without this data" : " failed: " + result.failure();
             var event = draft.add(node, Kind.STREAMED, describe(session.plan(), result.peer()) + end);
- event.value = StoredValues.NOTHING;
- event.isEmpty = true;
+            event.value = StoredValues.NOTHING;
+            event.isEmpty = true;
         }
     }
 }

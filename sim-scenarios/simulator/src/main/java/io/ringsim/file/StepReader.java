@@ -24,8 +24,7 @@ public final class StepReader {
      * @param nodes the nodes that exist now
      * @throws IllegalArgumentException if the step is invalid
      */
-    public static List<Step.Action> read(
-            String keys,  Scenario scenario, List<RingSpec.Node> nodes) {
+    public static List<Step.Action> read(String keys, Scenario scenario, List<RingSpec.Node> nodes) {
         var problems = new Problems();
         var step = Yaml.read(Source.of("step", "{ at: 0s, " + keys + " }"), problems);
         requireValid(keys, problems);

@@ -1,5 +1,10 @@
 package io.ringsim.hardware;
 
+import java.util.Collection;
+import io.ringsim.coordinator.PartitionId;
+import io.ringsim.coordinator.StoredHint;
+import java.util.TreeMap;
+import io.ringsim.network.wire.UnreadableException;
 import akka.actor.typed.Behavior;
 import io.ringsim.cql.system.DescribeExecution;
 import io.ringsim.data.Key;
@@ -225,6 +230,115 @@ public final class RowsNodeDisk implements NodeDisk {
         return ofServed(table, engine -> Optional.of(engine.table(table).read(query, Tracing.NONE)));
     }
 
+    /**
+     * Returns the copy of a partition that the running node would serve, from the latest table of that name. Empty if the
+     * node is down or starting, or the table is unreadable.
+     */
+    public Optional<Partition> served(PartitionId partition) {
+        return openEngine().flatMap(opened -> untimed(() -> copyIn(opened, partition)));
+    }
+
+    /** Returns whether the {@link #served} copy of a partition has all the data of another copy. */
+    public boolean serves(PartitionId partition, Partition other) {
+        var table = table(partition.table());
+        var own = served(partition);
+        return table.isPresent()
+                && own.isPresent()
+                && own.get().merge(other, table.get()).equals(own.get().merge(own.get(), table.get()));
+    }
+
+    /** Returns the latest table of a name, if the node is running and has one. */
+    public Optional<TableMetadata> table(TableId name) {
+        return openEngine().flatMap(opened -> opened.tables().latest(name)).map(TableStore::table);
+    }
+
+    /** Like {@link #served}, but for a node that is down it returns what a restart would find. */
+    public Optional<Partition> contents(PartitionId partition) {
+        return observe(opened -> copyIn(opened, partition)).flatMap(copy -> copy);
+    }
+
+    /** Returns some partitions, the hints and the Paxos state: those of the running node, or what a restart would find. */
+    public NodeData contents(Collection<PartitionId> partitions) {
+        var copies = new TreeMap<PartitionId, Optional<Partition>>();
+        var hints = new ArrayList<StoredHint>();
+        var paxos = new ArrayList<Partition>();
+        partitions.forEach(partition -> copies.put(partition, Optional.empty()));
+        observe(opened -> {
+            for (var partition : partitions) {
+                copies.put(partition, copyIn(opened, partition));
+            }
+            for (var segment : partitionsOf(opened, LocalStore.HINTS.id())) {
+                hints.addAll(hintsIn(segment));
+            }
+            return paxos.addAll(partitions.isEmpty() ? List.of() : partitionsOf(opened, LocalStore.PAXOS.id()));
+        });
+        return new NodeData(copies, hints, paxos);
+    }
+
+    private List<StoredHint> hintsIn(Partition segment) {
+        try {
+            return StoredHint.in(segment);
+        } catch (UnreadableException unreadable) {
+            throw new UnreadableDisk(node, new IOException(unreadable));
+        }
+    }
+
+    private static Optional<Partition> copyIn(StorageEngine engine, PartitionId partition) throws IOException {
+        var store = engine.tables().latest(partition.table());
+        if (store.isEmpty() || store.get().availability().isDropped()) {
+            return Optional.of(Partition.empty(partition.key()));
+        }
+        var query = PartitionQuery.all(store.get().table().id(), partition.key());
+        try {
+            return store.get().quarantined().isPresent()
+                    ? Optional.empty()
+                    : Optional.of(store.get().read(query, Tracing.NONE));
+        } catch (CorruptFile corrupt) {
+            return Optional.empty();
+        }
+    }
+
+    private List<Partition> partitionsOf(StorageEngine engine, TableId table) throws IOException {
+        var partitions = new ArrayList<Partition>();
+        var store = engine.tables().find(table);
+        if (store.isPresent()) {
+            scan(store.get(), partitions::add);
+        }
+        return partitions;
+    }
+
+    private Optional<StorageEngine> openEngine() {
+        return engine.filter(opened -> !opened.isClosed());
+    }
+
+    /**
+     * Reads from the running engine, or else from an engine on a snapshot of the disk, so that the node's next start finds
+     * the disk unchanged. Returns empty if the node could not open its storage either.
+     */
+    private <T> Optional<T> observe(EngineAction<T> read) {
+        var opened = openEngine();
+        if (opened.isPresent()) {
+            return Optional.of(untimed(() -> read.at(opened.get())));
+        }
+        try (var restarted = open(disk.snapshot())) {
+            return Optional.of(read.at(restarted));
+        } catch (IOException unreadable) {
+            return Optional.empty();
+        }
+    }
+
+    private StorageEngine open(SimulatedDisk files) throws IOException {
+        var record = new NodeRecordFile(files, shared.partitioner()).read();
+        return StorageEngine.open(
+                files,
+                new ImmediateIo(),
+                shared.clock(),
+                shared.partitioner(),
+                Storage.tables(files, record, shared.schema()),
+                shared.settings(),
+                SSTableWriter.Options.DEFAULT);
+    }
+
     /** Returns the complete snapshot of that name. */
     public Optional<Snapshots.Stored> snapshot(String name) {
         return untimed(() -> new SnapshotFiles(disk.reached()).find(Optional.empty())).snapshots().stream()
@@ -286,17 +400,20 @@ public final class RowsNodeDisk implements NodeDisk {
 
     /** Passes all partitions of a table to the consumer, in token order. Returns false if the table cannot be read. */
     public boolean scan(TableId table, Consumer<Partition> consumer) {
-        var minimum = shared.partitioner().minimum();
         return ofServed(table, engine -> {
-                    var store = engine.table(table);
-                    var page = RangeScan.of(new TokenRange(minimum, minimum), SCAN_PAGE);
-                    for (var found = store.scan(page); !found.isEmpty(); found = store.scan(page)) {
-                        found.forEach(consumer);
-                        page = page.from(found.get(found.size() - 1).key());
-                    }
+                    scan(engine.table(table), consumer);
                     return Optional.of(table);
                 })
                 .isPresent();
+    }
+
+    private void scan(TableStore store, Consumer<Partition> consumer) throws IOException {
+        var minimum = shared.partitioner().minimum();
+        var page = RangeScan.of(new TokenRange(minimum, minimum), SCAN_PAGE);
+        for (var found = store.scan(page); !found.isEmpty(); found = store.scan(page)) {
+            found.forEach(consumer);
+            page = page.from(found.get(found.size() - 1).key());
+        }
     }
 
     /**
@@ -305,18 +422,10 @@ public final class RowsNodeDisk implements NodeDisk {
      */
     private <T> Optional<T> inspect(EngineAction<T> inspect) {
         if (running) {
-            return engine.filter(opened -> !opened.isClosed()).map(opened -> untimed(() -> inspect.at(opened)));
+            return openEngine().map(opened -> untimed(() -> inspect.at(opened)));
         }
         return Optional.of(untimed(() -> {
-            var record = new NodeRecordFile(disk, shared.partitioner()).read();
-            try (var opened = StorageEngine.open(
-                    disk,
-                    new ImmediateIo(),
-                    shared.clock(),
-                    shared.partitioner(),
-                    Storage.tables(disk, record, shared.schema()),
-                    shared.settings(),
-                    SSTableWriter.Options.DEFAULT)) {
+            try (var opened = open(disk)) {
                 return inspect.at(opened);
             }
         }));

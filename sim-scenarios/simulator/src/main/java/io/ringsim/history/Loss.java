@@ -1,3 +1,15 @@
+package io.ringsim.history;
+
+import io.ringsim.data.Amounts;
+import java.time.Duration;
+import java.util.List;
+import io.ringsim.ring.NodeId;
+import java.util.Optional;
+import io.ringsim.data.Partition;
+import io.ringsim.coordinator.PartitionId;
+import java.util.function.Predicate;
+import java.util.SortedMap;
+import io.ringsim.coordinator.StoredHint;
 /**
  * What the end of a process, or the loss of a disk, has destroyed on one node. The simulator reads the node's data
  * immediately before and after the event. A loss is a fact, and excuses nothing by itself. Immutable.

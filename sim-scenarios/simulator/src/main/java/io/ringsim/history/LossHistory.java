@@ -1,3 +1,25 @@
+package io.ringsim.history;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.time.Duration;
+import java.util.LinkedHashSet;
+import java.util.List;
+import io.ringsim.hardware.NodeData;
+import io.ringsim.ring.NodeId;
+import java.util.Optional;
+import io.ringsim.data.Partition;
+import io.ringsim.coordinator.PartitionId;
+import io.ringsim.ring.ReplicationStrategy;
+import java.util.SortedMap;
+import io.ringsim.coordinator.StoredHint;
+import io.ringsim.storage.engine.SyncMode;
+import java.util.TreeMap;
+import io.ringsim.deployment.RingNode;
+import io.ringsim.hardware.RowsNodeDisk;
+import io.ringsim.deployment.RunningRing;
+import io.ringsim.deployment.Shutdown;
+import static java.util.Objects.requireNonNull;
 /** Records what each stop of a process and each lost disk has destroyed, once clients have begun. Not thread-safe. */
 public final class LossHistory {
     private final RunningRing ring;
@@ -69,7 +91,7 @@ public final class LossHistory {
                 node.id(), Loss.Kind.DISK_LOSS, ring.now(), Duration.ZERO, new TreeMap<>(), true, hints, List.of()));
     }
 
-    private void record(RingNode node, Loss.Kind kind, Duration since, DiskContents before, DiskContents after) {
+    private void record(RingNode node, Loss.Kind kind, Duration since, NodeData before, NodeData after) {
         var copies = new TreeMap<PartitionId, Loss.Copy>();
         before.partitions().forEach((partition, had) -> {
             var has = after.partitions().getOrDefault(partition, Optional.empty());

@@ -1,6 +1,31 @@
+package io.ringsim.history;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.time.Duration;
+import java.util.IdentityHashMap;
+import java.util.List;
+import io.ringsim.ring.movement.MissingData;
+import io.ringsim.ring.NaiveReplicas;
+import io.ringsim.node.Node;
+import io.ringsim.ring.NodeId;
+import io.ringsim.operation.Operation;
+import java.util.Optional;
+import io.ringsim.spi.RangeStreamer;
+import io.ringsim.operation.Rebuild;
+import io.ringsim.ring.ReplicationStrategy;
+import io.ringsim.ring.RingView;
+import java.util.SortedMap;
+import io.ringsim.ring.TokenRing;
+import java.util.TreeMap;
+import io.ringsim.data.Key;
+import io.ringsim.deployment.NodeRole;
+import io.ringsim.deployment.RingNode;
+import io.ringsim.workload.RingViews;
+import io.ringsim.deployment.RunningRing;
 /**
  * The sequence of token rings of a run, when each node learned of them, and what the operations between them did not
- * stream. Recording the nodes' states costs events, so it begins with the first client. Not thread-safe.
+ * stream. The views of a large ring take much memory, so until the first client it has only modes and processes. Not thread-safe.
  */
 public final class RingHistory implements RingViews {
     /** A change of the members or their tokens, at the time when the first node saw it. */
@@ -32,8 +57,6 @@ public final class RingHistory implements RingViews {
     private final SortedMap<NodeId, Seen> current = new TreeMap<>();
     private final SortedMap<NodeId, Duration> lastLearned = new TreeMap<>();
 
-    /** The start of each node whose states are being recorded. */
-    private final SortedMap<NodeId, Integer> watchedStarts = new TreeMap<>();
 
     private final IdentityHashMap<TokenRing, NaiveReplicas> placements = new IdentityHashMap<>();
     private boolean isWatching;
@@ -43,39 +66,37 @@ public final class RingHistory implements RingViews {
         this.initial = new Seen(RingView.of(ring.design().ring()), 0);
     }
 
-    /** Starts to record the states of the nodes. Only the first call has an effect. */
+    /** Starts to record every state of every node. Only the first call has an effect. */
     public void watch() {
         if (!isWatching) {
             isWatching = true;
-            ring.nodes().stream().filter(RingNode::isRunning).forEach(this::watch);
+            // The current states date from before this instant, so no older state counts for a request that is sent now.
+            var before = ring.now().minusNanos(1);
+            ring.nodes().forEach(node -> ring.peek(node).ifPresent(state -> record(before, state)));
+            ring.observeStates(state -> record(ring.now(), state));
         }
     }
 
-    private void watch(RingNode node) {
-        int start = node.starts();
-        watchedStarts.put(node.id(), start);
-        ring.watch(node, state -> {
-            if (node.isRunning() && node.starts() == start) {
-                timelines.record(ring.now(), state);
-            }
-            if (NodeTimelines.Role.of(state.mode()) == NodeTimelines.Role.SERVING) {
-                record(state.node(), state.knowledge().view());
-            }
-        });
+    private void record(Duration at, Node.State state) {
+        timelines.record(at, state);
+        if (NodeRole.of(state.mode()) == NodeRole.SERVING) {
+            record(at, state.node(), state.knowledge().view());
+        }
     }
+
+    void onModeChanged(RingNode node) {
+        ring.peek(node).ifPresent(state -> timelines.record(ring.now(), state));
+    }
+
 
     void onProcessChanged(RingNode node) {
-        boolean isNewProcess = node.isRunning() && watchedStarts.getOrDefault(node.id(), 0) != node.starts();
-        if (isWatching && (isNewProcess || !node.isRunning())) {
+        if (ring.peek(node).isEmpty()) {
             timelines.stopped(ring.now(), node.id());
-        }
-        if (isWatching && isNewProcess) {
-            watch(node);
         }
     }
 
     /** Records a node's view. A token ring that no node has seen before is a new change. */
-    private void record(NodeId node, RingView view) {
+    private void record(Duration at, NodeId node, RingView view) {
         var before = current.get(node);
         if (before != null && before.view().equals(view)) {
             return;
@@ -85,11 +106,11 @@ public final class RingHistory implements RingViews {
             index++;
         }
         if (index > changes.size()) {
-            changes.add(new Change(ring.now(), latest(), view.ring()));
+            changes.add(new Change(at, latest(), view.ring()));
         }
         current.put(node, new Seen(view, index));
         if (before == null || !before.view().ring().equals(view.ring())) {
-            lastLearned.put(node, ring.now());
+            lastLearned.put(node, at);
         }
     }
 
@@ -151,7 +172,7 @@ public final class RingHistory implements RingViews {
 
     /** Returns the replicas of a key in one of the rings of this history, by the reference implementation. */
     public List<NodeId> replicas(TokenRing members, ReplicationStrategy replication, Key key) {
-        return placements.computeIfAbsent(members, NaiveReplicas::in).of(replication, key.token());
+        return members.size() == 0 ? List.of() : placements.computeIfAbsent(members, NaiveReplicas::in).of(replication, key.token());
     }
 
     /** Returns the replicas of a key in each ring from a time until now, oldest first. */

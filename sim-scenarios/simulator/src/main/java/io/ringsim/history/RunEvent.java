@@ -525,16 +525,20 @@ public sealed interface RunEvent {
      * @param problem the kind of the violation
      */
     @JsonTypeName("violation")
-    record InvariantViolated(Duration at, String invariant, String detail, ViolationKind problem, String headline, List<NodeId> nodes) implements RunEvent {
+    record InvariantViolated(
+            Duration at, String invariant, String detail, ViolationKind problem, String headline, List<NodeId> nodes)
+            implements RunEvent {
         public InvariantViolated {
- nodes = List.copyOf(nodes);
- }
+            nodes = List.copyOf(nodes);
+        }
 
- public InvariantViolated(Duration at, String invariant, Violation violation) {
- this(at, invariant, violation.message(), violation.kind(), violation.headline(), violation.nodes());
- }
+        public InvariantViolated(Duration at, String invariant, Violation violation) {
+            this(at, invariant, violation.message(), violation.kind(), violation.headline(), violation.nodes());
+        }
 
- @Override public Optional<String> logText() { return Optional.of("check failed: " + invariant + ": " + detail);
+        @Override
+        public Optional<String> logText() {
+            return Optional.of("check failed: " + invariant + ": " + detail);
         }
     }
 

@@ -1,3 +1,17 @@
+package io.ringsim.history;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.time.Duration;
+import java.util.List;
+import io.ringsim.node.Node;
+import io.ringsim.scenario.Impact;
+import io.ringsim.deployment.RingNode;
+import io.ringsim.deployment.RingObserver;
+import io.ringsim.deployment.RingOperation;
+import io.ringsim.deployment.RunningRing;
+import io.ringsim.workload.RunningWorkload;
+import io.ringsim.deployment.Shutdown;
 /**
  * What has happened in a run so far: faults, processes, rings, operations, losses and the attempts of clients. Each is
  * recorded once, when it happens, and the checks and their exemptions read it here. Not thread-safe.
@@ -85,6 +99,8 @@ public final class RunHistory implements RingObserver {
     public void onEvent(Duration now, Node.Event event) {
         if (event instanceof Node.OperationProgressed progress) {
             rings.onProgress(progress);
+        } else if (event instanceof Node.ModeChanged changed) {
+            rings.onModeChanged(ring.node(changed.node()));
         }
     }
 

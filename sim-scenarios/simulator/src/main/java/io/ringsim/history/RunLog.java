@@ -13,9 +13,6 @@ import io.ringsim.operation.Request;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Token;
 import io.ringsim.scenario.Expectation;
-import io.ringsim.scenario.Fault;
-import io.ringsim.scenario.FaultTarget;
-import io.ringsim.scenario.Impact;
 import io.ringsim.scenario.KeyspaceSpec;
 import io.ringsim.scenario.Observations;
 import io.ringsim.scenario.OperatorAction;
@@ -274,6 +271,11 @@ public final class RunLog implements RingObserver {
         } else {
             hasChanges = true;
         }
+    }
+
+    /** Signals an event that the log does not record, but that the run must look at. */
+    public void signal() {
+        hasChanges = true;
     }
 
     /** Clears the flag that signals new events. */

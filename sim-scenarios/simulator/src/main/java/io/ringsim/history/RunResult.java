@@ -58,7 +58,10 @@ import org.immutables.value.Value;
     "profile",
     "membership",
     "outcome",
-    "headline", "reason", "failure", "virtualTime",
+    "headline",
+    "reason",
+    "failure",
+    "virtualTime",
     "wallTime",
     "events",
     "traceHash",
@@ -96,7 +99,9 @@ public record RunResult(
         @JsonSetter(nulls = Nulls.AS_EMPTY) List<BacklogSize> backlogs,
         Optional<EarlyEnd> earlyEnd,
         Optional<String> tokenAllocation,
-        SortedMap<String, Long> probes, Optional<Violation> failure) implements WithRunResult {
+        SortedMap<String, Long> probes,
+        Optional<Violation> failure)
+        implements WithRunResult {
 
     public RunResult {
         operations = List.copyOf(operations);
@@ -125,7 +130,14 @@ public record RunResult(
     public static RunResult error(String scenario, long seed, String reason, Throwable thrown) {
         var trace = new StringWriter();
         thrown.printStackTrace(new PrintWriter(trace));
-        return withoutVerdict( scenario, seed, reason, Duration.ZERO, List.of(), new EarlyEnd(EarlyEnd.Kind.ERROR, trace.toString())).withFailure(Optional.of(Violation.thrown(thrown)));
+        return withoutVerdict(
+                        scenario,
+                        seed,
+                        reason,
+                        Duration.ZERO,
+                        List.of(),
+                        new EarlyEnd(EarlyEnd.Kind.ERROR, trace.toString()))
+                .withFailure(Optional.of(Violation.thrown(thrown)));
     }
 
     private static RunResult withoutVerdict(
@@ -151,7 +163,10 @@ public record RunResult(
                 Optional.empty(),
                 List.of(),
                 List.of(),
-                Optional.of(end), Optional.empty(), new TreeMap<>(), Optional.empty());
+                Optional.of(end),
+                Optional.empty(),
+                new TreeMap<>(),
+                Optional.empty());
     }
 
     /** Returns what happened in a failed run, in the user's terms: {@code a deleted value returned}. */
@@ -171,7 +186,8 @@ public record RunResult(
     /** Returns the check that found the {@link #failure}; empty if an expectation, a step or a test failed. */
     public Optional<InvariantRun> failedCheck() {
         return invariants.stream()
-                .filter(check -> check.failsRun() && failure.equals(check.findings().stream().findFirst()))
+                .filter(check -> check.failsRun()
+                        && failure.equals(check.findings().stream().findFirst()))
                 .findFirst();
     }
 
@@ -261,8 +277,21 @@ public record RunResult(
      * @param tolerated the anomalies that an exemption covers
      * @param findings the violations, in the order in which they were found
      */
-    @JsonPropertyOrder({"name", "status", "checks", "examined", "unit", "reason", "expected", "failedFirst", "violations", "tolerated"})
-@JsonIgnoreProperties(value = {"violations", "locations"}, allowGetters = true)
+    @JsonPropertyOrder({
+        "name",
+        "status",
+        "checks",
+        "examined",
+        "unit",
+        "reason",
+        "expected",
+        "failedFirst",
+        "violations",
+        "tolerated"
+    })
+    @JsonIgnoreProperties(
+            value = {"violations", "locations"},
+            allowGetters = true)
     public record InvariantRun(
             String name,
             CheckResult.Status status,
@@ -275,7 +304,8 @@ public record RunResult(
             @JsonInclude(JsonInclude.Include.NON_DEFAULT) @JsonSetter(nulls = Nulls.AS_EMPTY)
             boolean failedFirst,
 
-            List<Violation> findings, List<CheckResult.Tolerated> tolerated) {
+            List<Violation> findings,
+            List<CheckResult.Tolerated> tolerated) {
         public InvariantRun {
             findings = List.copyOf(findings);
             tolerated = List.copyOf(tolerated);
@@ -326,13 +356,13 @@ public record RunResult(
                     reason,
                     expected,
                     false,
-                    result.violations(), result.tolerated());
+                    result.violations(),
+                    result.tolerated());
         }
 
         /** Returns this entry, marked as the check that found the earliest unexpected violation. */
         public InvariantRun asFailedFirst() {
-            return new InvariantRun(
-                    name, status, checks, examined, unit, reason, expected, true, findings, tolerated);
+            return new InvariantRun(name, status, checks, examined, unit, reason, expected, true, findings, tolerated);
         }
 
         /** Returns whether the check found a violation that the scenario does not expect. */
@@ -441,7 +471,7 @@ public record RunResult(
      * @param missed the threshold of a client metric that is not met, if any
      */
     @JsonIgnoreProperties(value = "location", allowGetters = true)
- public record ExpectationRun(
+    public record ExpectationRun(
             String name,
             CheckResult.Status status,
             boolean passed,
@@ -484,7 +514,9 @@ public record RunResult(
                     Optional.empty());
         }
 
-        public boolean failsRun() { return status == CheckResult.Status.FAILED; }
+        public boolean failsRun() {
+            return status == CheckResult.Status.FAILED;
+        }
 
         /** Returns the data that the evidence is about. */
         @JsonProperty
@@ -495,7 +527,8 @@ public record RunResult(
         /** Returns the violation of an expectation that has failed. Its evidence says best what happened. */
         public Violation violation() {
             return evidence.map(found -> found.withMessage(name + ": " + detail))
-                    .orElseGet(() -> Violation.of(ViolationKind.EXPECTATION_NOT_MET, detail).withSubject(name));
+                    .orElseGet(() -> Violation.of(ViolationKind.EXPECTATION_NOT_MET, detail)
+                            .withSubject(name));
         }
     }
 

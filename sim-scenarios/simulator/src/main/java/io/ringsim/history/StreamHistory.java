@@ -1,5 +1,6 @@
 package io.ringsim.history;
 
+import io.ringsim.schema.Schema;
 import io.ringsim.node.Mode;
 import io.ringsim.ring.RingView;
 import java.util.NavigableSet;
@@ -156,15 +157,21 @@ public final class StreamHistory implements RingObserver, NetworkObserver {
         return !one.ring().equals(other.ring()) || !one.futureRings().equals(other.futureRings());
     }
 
+    /** A node changes its store after it has learned a schema, and before it publishes that schema. Both therefore count. */
     private void compareSchemas(Session session) {
         for (var end : session.ends) {
             ring.peek(ring.node(end)).ifPresent(state -> {
-                for (var table : session.tables) {
-                    if (state.schema().isObsolete(table) || state.schema().isBehind(table)) {
-                        session.changedTable = table;
-                    }
-                }
+                compare(session, state.schema());
+                state.record().metadata().schema().ifPresent(learned -> compare(session, learned));
             });
+        }
+    }
+
+    private static void compare(Session session, Schema schema) {
+        for (var table : session.tables) {
+            if (schema.isObsolete(table) || schema.isBehind(table)) {
+                session.changedTable = table;
+            }
         }
     }
 

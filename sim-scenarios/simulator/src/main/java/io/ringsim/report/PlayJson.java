@@ -240,12 +240,18 @@ final class PlayJson {
     }
 
     /** The last item has the node of the operation whose outcome the violation restates, if it does. */
- private static List<?> played(RunEvent.InvariantViolated found) {
- boolean isOfOperation = found.problem() == ViolationKind.OPERATION_OUTCOME || found.problem() == ViolationKind.OPERATION_HUNG;
- return List.of(found.at().toMillis(), found.invariant(), found.detail(), found.headline(), isOfOperation ? found.nodes() : List.of());
- }
+    private static List<?> played(RunEvent.InvariantViolated found) {
+        boolean isOfOperation =
+                found.problem() == ViolationKind.OPERATION_OUTCOME || found.problem() == ViolationKind.OPERATION_HUNG;
+        return List.of(
+                found.at().toMillis(),
+                found.invariant(),
+                found.detail(),
+                found.headline(),
+                isOfOperation ? found.nodes() : List.of());
+    }
 
- private static <T, R> List<R> map(Collection<T> items, Function<T, R> mapping) {
+    private static <T, R> List<R> map(Collection<T> items, Function<T, R> mapping) {
         return items.stream().map(mapping).toList();
     }
 

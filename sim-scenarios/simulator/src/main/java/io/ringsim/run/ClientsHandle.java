@@ -1,48 +1,51 @@
 package io.ringsim.run;
 
+import io.ringsim.data.Amounts;
+import io.ringsim.check.client.WorkloadChecks;
 import io.ringsim.sim.RingClients;
 import io.ringsim.verdict.Violation;
 import io.ringsim.workload.History;
-import io.ringsim.workload.RunningWorkload;
 import io.ringsim.workload.Workload;
 import java.util.List;
 import java.util.Optional;
 
 /** The implementation of {@link RingClients}. */
-record ClientsHandle(RingHandle ring, RunningWorkload clients) implements RingClients {
+record ClientsHandle(RingHandle ring, WorkloadChecks checks) implements RingClients {
     @Override
     public Workload workload() {
-        return clients.workload();
+        return checks.clients().workload();
     }
 
     @Override
     public void stop() {
-        clients.stop();
+        ring.control().script("stop the clients");
+        checks.clients().stop();
     }
 
     @Override
     public boolean isStopped() {
-        return clients.isStopped();
+        return checks.clients().isStopped();
     }
 
     @Override
     public void finish() {
-        clients.finish();
+        ring.control().script("stop the clients");
+        checks.clients().finish();
     }
 
     @Override
     public boolean isDone() {
-        return clients.isDone();
+        return checks.clients().isDone();
     }
 
     @Override
     public History history() {
-        return clients.history();
+        return checks.clients().history();
     }
 
     @Override
     public List<String> unanswered() {
-        return clients.unanswered().stream().map(Violation::message).toList();
+        return checks.unanswered().stream().map(Violation::message).toList();
     }
 
     @Override
@@ -51,8 +54,13 @@ record ClientsHandle(RingHandle ring, RunningWorkload clients) implements RingCl
             ring.control().script("wait for the clients").finishClients();
         }
         if (!isDone()) {
-            ring.await("the final reads of the clients", clients::isDone, Optional.empty());
+            ring.await("the final reads of the clients", checks.clients()::isDone, Optional.empty());
         }
-        return clients.acknowledgedWritesLost();
+        var unread = history().unread();
+        if (!unread.isEmpty()) {
+            throw new AssertionError("the number of lost writes is unknown, because the final read of "
+                    + Amounts.count(unread.size(), "key") + " failed; restart the replicas and heal the faults first");
+        }
+        return checks.lostWrites().size();
     }
 }

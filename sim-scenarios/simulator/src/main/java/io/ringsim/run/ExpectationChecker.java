@@ -1,9 +1,11 @@
 package io.ringsim.run;
 
+import io.ringsim.check.client.ClientChecks;
+import io.ringsim.verdict.Violation;
+import io.ringsim.check.client.WorkloadChecks;
 import io.ringsim.check.InvariantChecks;
 import io.ringsim.check.RingInvariants;
 import io.ringsim.check.expectation.Expectations;
-import io.ringsim.check.statement.Statements;
 import io.ringsim.deployment.RingOperation;
 import io.ringsim.deployment.RunningRing;
 import io.ringsim.history.RunLog;
@@ -35,7 +37,7 @@ final class ExpectationChecker implements Observations {
     private final Scenario scenario;
     private final RunningRing ring;
     private final RunLog log;
-    private final Supplier<List<RunningWorkload>> clients;
+    private final ClientChecks clients;
     private final Supplier<List<RunResult.StepRun>> steps;
     private final SettlingTracker settling;
     private final InvariantChecks invariants;
@@ -48,7 +50,7 @@ final class ExpectationChecker implements Observations {
             Scenario scenario,
             RunningRing ring,
             RunLog log,
-            Supplier<List<RunningWorkload>> clients,
+            ClientChecks clients,
             Supplier<List<RunResult.StepRun>> steps,
             SettlingTracker settling,
             InvariantChecks invariants,
@@ -106,7 +108,12 @@ final class ExpectationChecker implements Observations {
 
     @Override
     public List<RunningWorkload> clients() {
-        return clients.get();
+        return clients.all().stream().map(WorkloadChecks::clients).toList();
+    }
+
+    @Override
+    public List<Violation> lostWrites() {
+        return clients.lostWrites();
     }
 
     @Override

@@ -169,7 +169,7 @@ final class FaultInjector implements FaultContext {
         if (++scheduled > SCHEDULED_MAX) {
             throw new IllegalStateException("plug-ins may inject at most " + SCHEDULED_MAX + " faults in a run");
         }
-        }
+    }
 
     Fault parse(String step) {
         return Faults.parse(step, ring, model);

@@ -133,25 +133,25 @@ record NodeHandle(RingHandle ring, RingNode node) implements SimulatedNode {
     public <T> ClientRequest<T> ask(Class<T> outcome, Function<ActorRef<? super T>, Node.Command> request) {
         var sent = node.ask(outcome, request);
         return new ClientRequest<>() {
-    @Override
-    public NodeId coordinator() {
-        return sent.coordinator();
-    }
+            @Override
+            public NodeId coordinator() {
+                return sent.coordinator();
+            }
 
-    @Override
-    public Duration began() {
-        return sent.began();
-    }
+            @Override
+            public Duration began() {
+                return sent.began();
+            }
 
-    @Override
-    public Optional<Duration> ended() {
-        return sent.ended();
-    }
+            @Override
+            public Optional<Duration> ended() {
+                return sent.ended();
+            }
 
-    @Override
-    public Optional<T> outcome() {
-        return sent.outcome();
-    }
+            @Override
+            public Optional<T> outcome() {
+                return sent.outcome();
+            }
         };
     }
 
@@ -169,7 +169,8 @@ record NodeHandle(RingHandle ring, RingNode node) implements SimulatedNode {
 
     @Override
     public void setClock(Duration ahead) {
-        ring.control().clear(fault -> fault instanceof ClockSkew skew && process().contains(skew.node()));
+        ring.control()
+                .clear(fault -> fault instanceof ClockSkew skew && process().contains(skew.node()));
         if (!ahead.isZero()) {
             ring.inject(new ClockSkew(id(), ahead, Optional.empty()));
         }

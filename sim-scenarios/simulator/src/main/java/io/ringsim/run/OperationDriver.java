@@ -79,7 +79,6 @@ final class OperationDriver implements RingObserver {
     /** The joins that a node began at its start, and whose outcome is that of a later step. */
     private final IdentityHashMap<RingOperation, RunLog.RequestedOperation> awaited = new IdentityHashMap<>();
 
-    private boolean hasStoppedNodes;
 
     OperationDriver(
             RunningRing ring,
@@ -201,7 +200,6 @@ final class OperationDriver implements RingObserver {
     private void restartJoin(NodeId id, boolean resetProgress) {
         ring.find(id).filter(node -> node.unfinishedJoin().isPresent()).ifPresent(node -> {
             if (node.isRunning()) {
-                hasStoppedNodes = true;
                 new Crash(Crash.Kind.KILL, List.of(id), Optional.empty()).inject(faults);
             }
             node.setResetBootstrapProgress(resetProgress);
@@ -250,7 +248,6 @@ final class OperationDriver implements RingObserver {
 
     private void abort(OperatorAction failed) {
         if (ring.find(failed.node()).filter(this::isStuckMoving).isPresent()) {
-            hasStoppedNodes = true;
             new Crash(failed.node(), Optional.of(RESTART_DELAY)).inject(faults);
             return;
         }
@@ -273,10 +270,8 @@ final class OperationDriver implements RingObserver {
         } else if (mode.filter(is -> is == Mode.JOINING || (is == Mode.STARTING && hasBegunToJoin(failed)))
                 .isPresent()) {
             stopped.add(failed.node());
-            hasStoppedNodes = true;
             new Crash(failed.node(), Optional.empty()).inject(faults);
         } else if (mode.filter(Mode.LEAVING::equals).isPresent()) {
-            hasStoppedNodes = true;
             new Crash(failed.node(), Optional.of(RESTART_DELAY)).inject(faults);
         }
     }
@@ -301,10 +296,6 @@ final class OperationDriver implements RingObserver {
                         .isPresent();
     }
 
-    /** Returns whether an operation was aborted by stopping its node, which the ring sees as a crash. */
-    boolean hasStoppedNodes() {
-        return hasStoppedNodes;
-    }
 
     /** Checks the outcome of each operation that has ended since the previous call, or schedules its retry. */
     void checkEnded() {
@@ -356,8 +347,11 @@ final class OperationDriver implements RingObserver {
         var node = requested.operation().node();
         var message = requested.word() + " " + node + " " + ending.word() + ": " + outcome.reason();
         var causes = new TreeSet<>(List.of(outcome.cause().name()));
- outcome.sessions().stream().filter(session -> !session.completed()).forEach(session -> causes.add(session.cause().name()));
- return List.of(Violation.of(ViolationKind.OPERATION_OUTCOME, message, node)
-                .withSubject(requested.word() + " " + ending.word()).withCause(causes.toString()));
+        outcome.sessions().stream()
+                .filter(session -> !session.completed())
+                .forEach(session -> causes.add(session.cause().name()));
+        return List.of(Violation.of(ViolationKind.OPERATION_OUTCOME, message, node)
+                .withSubject(requested.word() + " " + ending.word())
+                .withCause(causes.toString()));
     }
 }

@@ -34,7 +34,8 @@ record OperationHandle(RingHandle ring, RingOperation operation) implements Runn
         if (isDone()) {
             requireSuccess();
             if (progress.bytes() == 0) {
-                throw ring.control().failure(this + " completed without streaming, so it never reached " + percent + "%");
+                throw ring.control()
+                        .failure(this + " completed without streaming, so it never reached " + percent + "%");
             }
         }
     }
@@ -56,7 +57,8 @@ record OperationHandle(RingHandle ring, RingOperation operation) implements Runn
     private void requireSuccess() {
         if (!hasSucceeded()) {
             var summary = operation.isCompleted() ? " left data missing: " : isBegun() ? " failed: " : " was refused: ";
-            var error = ring.control().failure(this + summary + operation.outcome().orElseThrow().reason());
+            var error = ring.control()
+                    .failure(this + summary + operation.outcome().orElseThrow().reason());
             ring.control().onOutcomeSeen(operation, Optional.of(error));
             throw error;
         }
@@ -132,20 +134,20 @@ record OperationHandle(RingHandle ring, RingOperation operation) implements Runn
     public StreamProgress progress() {
         var live = operation.progress();
         return new StreamProgress() {
-    @Override
-    public Optional<Duration> began() {
-        return live.began();
-    }
+            @Override
+            public Optional<Duration> began() {
+                return live.began();
+            }
 
-    @Override
-    public long bytes() {
-        return live.bytes();
-    }
+            @Override
+            public long bytes() {
+                return live.bytes();
+            }
 
-    @Override
-    public long total() {
-        return live.total();
-    }
+            @Override
+            public long total() {
+                return live.total();
+            }
         };
     }
 

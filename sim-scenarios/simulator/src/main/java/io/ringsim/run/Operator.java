@@ -182,8 +182,14 @@ final class Operator {
                 .filter(later -> find(later.getKey()).isEmpty())
                 .flatMap(later -> later.getValue().stream())
                 .toList();
-        return ring.newTokens().allocate(
-                allocator.get(), join.node(), join.location(), join.numTokens(), reserved, RingNode::hasAbandonedJoin);
+        return ring.newTokens()
+                .allocate(
+                        allocator.get(),
+                        join.node(),
+                        join.location(),
+                        join.numTokens(),
+                        reserved,
+                        RingNode::hasAbandonedJoin);
     }
 
     private Optional<RingNode> anyMemberBut(NodeId dead) {

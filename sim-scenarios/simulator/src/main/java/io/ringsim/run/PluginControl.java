@@ -65,9 +65,12 @@ record PluginControl(RunParts parts, Caller caller) implements RingControl, Faul
     public boolean runUntil(BooleanSupplier condition, Optional<Duration> within) {
         if (caller != Caller.FINAL_INVARIANT) {
             throw new IllegalStateException("a plug-in cannot wait while the timeline runs; "
-                    + (caller == Caller.FAULT ? "use context.inject with a delay" : "remove the wait, or the key every"));
+                    + (caller == Caller.FAULT
+                            ? "use context.inject with a delay"
+                            : "remove the wait, or the key every"));
         }
-        return parts.ring.runUntil(condition, within.orElse(parts.scenario().limits().virtual()));
+        return parts.ring.runUntil(
+                condition, within.orElse(parts.scenario().limits().virtual()));
     }
 
     @Override

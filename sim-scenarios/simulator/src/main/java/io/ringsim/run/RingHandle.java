@@ -114,7 +114,9 @@ final class RingHandle implements SimulatedRing {
         requireKnown("datacenter", datacenter, names);
         var spec = datacenters().get(names.indexOf(datacenter));
         requireKnown("rack", rack, spec.racks());
-        if (ring.find(new NodeId(name)).isPresent() || names.contains(name) || spec.racks().contains(name)) {
+        if (ring.find(new NodeId(name)).isPresent()
+                || names.contains(name)
+                || spec.racks().contains(name)) {
             throw new IllegalArgumentException(name + " already exists; give the new node an unused name");
         }
         return new NodeHandle(this, run.add(new NodeId(name), spec, rack));
@@ -181,7 +183,7 @@ final class RingHandle implements SimulatedRing {
 
     @Override
     public RingClients clients() {
-        var started = control.parts().ringClients();
+        var started = control.parts().clients.all();
         if (started.isEmpty()) {
             throw new IllegalStateException("the ring has no clients; start them with clients(QUORUM)");
         }

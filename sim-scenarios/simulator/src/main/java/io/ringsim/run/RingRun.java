@@ -1,5 +1,6 @@
 package io.ringsim.run;
 
+import io.ringsim.check.client.WorkloadChecks;
 import io.ringsim.deployment.RingOperation;
 import io.ringsim.hardware.UnreadableDisk;
 import io.ringsim.history.EarlyEnd;
@@ -12,7 +13,6 @@ import io.ringsim.runtime.ActorFailed;
 import io.ringsim.scenario.OperatorAction;
 import io.ringsim.scenario.Scenario;
 import io.ringsim.scenario.Step;
-import io.ringsim.workload.RunningWorkload;
 import io.ringsim.workload.Workload;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -122,7 +122,7 @@ final class RingRun implements AutoCloseable {
         return parts.invariants.fatalViolation().map(first -> first.describe(parts.invariants.failedFirst()));
     }
 
-    /** Updates the record of the timeline, from which the checks derive their exemptions. Executes no step. */
+    /** Updates the record of the timeline, which the run saves for a replay. Executes no step. */
     void amend(Consumer<List<Step>> change) {
         var steps = new ArrayList<>(parts.scenario().timeline());
         change.accept(steps);
@@ -131,7 +131,7 @@ final class RingRun implements AutoCloseable {
     }
 
     /** Starts a workload that a test has requested. */
-    RunningWorkload startClients(Workload workload, List<Token> joining) {
+    WorkloadChecks startClients(Workload workload, List<Token> joining) {
         var started = workloads.start(workload, joining);
         timeline.include(workload);
         return started;
@@ -162,7 +162,8 @@ final class RingRun implements AutoCloseable {
         var scenario = parts.scenario();
         parts.amend(scenario.withExpect(
                 Stream.concat(scenario.expect().stream(), expected.stream()).toList()));
-        var testFailure = thrown.map(failure -> String.valueOf(failure instanceof AssertionError ? failure.getMessage() : failure)
+        var testFailure =
+                thrown.map(failure -> String.valueOf(failure instanceof AssertionError ? failure.getMessage() : failure)
                         .strip()
                         .replaceAll("\\s+", " "));
         return thrown.flatMap(verdict::abortIfFatal).orElseGet(() -> run(testFailure));

@@ -1,5 +1,6 @@
 package io.ringsim.run;
 
+import io.ringsim.workload.RunningWorkload;
 import io.ringsim.data.Amounts;
 import io.ringsim.deployment.RunningRing;
 import io.ringsim.history.EarlyEnd;
@@ -48,7 +49,7 @@ final class RunLimits {
             return Optional.of(EarlyEnd.limit(
                     "the limit of " + Units.formatDuration(limits.virtual()) + " of virtual time was reached"));
         }
-        if (parts.clients.stream().anyMatch(RunClients::isAtLimit)) {
+        if (parts.history.workloads().stream().anyMatch(RunningWorkload::isAtLimit)) {
             return Optional.of(EarlyEnd.limit("the limit of " + Amounts.count(Clients.REQUESTS_MAX, "request")
                     + " (a workload's requests: key replaces it) was reached"));
         }

@@ -1,10 +1,14 @@
 package io.ringsim.run;
 
+import io.ringsim.check.client.ClientChecks;
+import io.ringsim.scenario.Expectation;
+import io.ringsim.history.RunHistory;
+import io.ringsim.check.client.WorkloadChecks;
+import io.ringsim.workload.Workloads;
 import io.ringsim.history.StreamHistory;
 import io.ringsim.check.InvariantChecks;
 import io.ringsim.check.availability.AvailabilityChecker;
 import io.ringsim.check.availability.RingHealth;
-import io.ringsim.check.statement.Statements;
 import io.ringsim.deployment.RingNode;
 import io.ringsim.deployment.RunningRing;
 import io.ringsim.history.RunListener;
@@ -28,9 +32,7 @@ import io.ringsim.scenario.generate.ScenarioGenerator;
 import io.ringsim.scenario.generate.ScenarioRing;
 import io.ringsim.setup.TokenAllocation;
 import io.ringsim.sim.FaultPlugin;
-import io.ringsim.workload.RunningWorkload;
 import io.ringsim.workload.Workload;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
@@ -62,7 +64,9 @@ final class RunParts {
     final RingWatchers watchers;
     final HangDetector hangs;
     final StreamHistory streams;
-    final List<RunClients> clients = new ArrayList<>();
+    final RunHistory history;
+    final ClientChecks clients;
+    private final Workloads workloads;
 
     private final RingHealth health;
     private Scenario scenario;
@@ -89,19 +93,22 @@ final class RunParts {
         this.log = new RunLog(listener, ring);
         this.progress = new RunProgress(ring, log, listener);
         this.stepClient = new StepClient(ring, agenda, listener, scenario.clientTimeout());
-        this.health = new RingHealth(ring, log.faults(), scenario.model());
+        this.history = new RunHistory(ring, log.faults());
+        this.workloads = new Workloads(ring, history.rings());
+        this.health = new RingHealth(history, scenario.model());
         this.streams = new StreamHistory(ring, ring.deployment().usesDataChannels());
         this.faults = new FaultInjector(ring, agenda, log, scenario.model(), this::runPlugin);
         this.probes = new ProbeLog(ring);
         this.settling = new SettlingTracker(ring, faults);
         this.invariants = new InvariantChecks(ring, log, scenario);
         this.hangs = new HangDetector(scenario, ring, log, settling, invariants);
-        this.statements = new Statements(scenario, ring, log, invariants, health, this::judge);
+        this.clients = new ClientChecks(invariants, scenario.expect().stream().anyMatch(Expectation::allowsLostWrites));
+        this.statements = new Statements(scenario, history, workloads, log, invariants, health, this::judge);
         this.watchers = RingWatchers.of(scenario, ring, log, invariants);
         var joining = start.joiners().values().stream().flatMap(List::stream).toList();
         scenario.workloads().forEach(workload -> startClients(workload, joining));
         this.checker = new ExpectationChecker(
-                scenario, ring, log, this::ringClients, this::steps, settling, invariants, hangs, statements, probes);
+                scenario, ring, log, clients, this::steps, settling, invariants, hangs, statements, probes);
         var operator = new Operator(ring, start.configuredTokens(scenario), this::tokenAllocator);
         this.operations = new OperationDriver(ring, operator, agenda, log, checker, settling, invariants, faults);
         this.timeline = new StepScheduler(scenario.timeline(), checker, log, agenda, settling, this::act);
@@ -129,7 +136,8 @@ final class RunParts {
         };
         scenario.ring().nodes().forEach(member -> setOrigin.accept(member.node(), member.tokens()));
         scenario.bootstraps().forEach(joining -> setOrigin.accept(joining.node(), joining.tokens()));
-        ScenarioRing.lockedAllocations(scenario, seed, progress).forEach(node -> ring.newTokens().setOrigin(node, generated));
+        ScenarioRing.lockedAllocations(scenario, seed, progress)
+                .forEach(node -> ring.newTokens().setOrigin(node, generated));
     }
 
     static Launch.TokenOrigin generatedOrigin(Scenario scenario) {
@@ -155,7 +163,7 @@ final class RunParts {
         return scenario;
     }
 
-    /** Updates the record of the scenario, from which the checks derive their exemptions. */
+    /** Updates the record of the scenario, which the run saves for a replay. */
     void amend(Scenario amended) {
         scenario = amended;
     }
@@ -178,26 +186,19 @@ final class RunParts {
         return timeline.steps();
     }
 
-    List<RunningWorkload> ringClients() {
-        return clients.stream().map(RunClients::clients).toList();
-    }
 
-    RunningWorkload startClients(Workload workload, List<Token> joining) {
-        var started = RunClients.start(scenario, workload, joining, ring, log);
+    WorkloadChecks startClients(Workload workload, List<Token> joining) {
+        var started = new WorkloadChecks(history, workloads, workload, joining, log::signal);
         if (!scenario.workloads().contains(workload)) {
             scenario = scenario.withWorkloads(Stream.concat(scenario.workloads().stream(), Stream.of(workload))
                     .toList());
         }
         clients.add(started);
-        invariants.clientsStarted();
+        started.clients().listen(event -> log.onEvent(ring.now(), event));
         started.clients().observe(judge());
-        return started.clients();
+        return started;
     }
 
-    /** Reports the responses and anomalies of all workloads since the previous report. */
-    void checkClients() {
-        clients.forEach(some -> some.report(invariants));
-    }
 
     /** Hands a step to the object that executes its kind of action. */
     StepProgress act(Step step) {

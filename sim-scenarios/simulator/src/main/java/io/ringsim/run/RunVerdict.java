@@ -58,10 +58,10 @@ final class RunVerdict {
      * @param testFailure the failure of the Java test that drove the run, if any
      */
     RunResult conclude(Optional<EarlyEnd> limit, Optional<String> testFailure) {
- var ofTest = testFailure.map(this::failureOfTest);
- ring.flushStreams();
+        var ofTest = testFailure.map(this::failureOfTest);
+        ring.flushStreams();
         parts.watchers.membership().finish();
-        if (!parts.clients.isEmpty()) {
+        if (!parts.history.workloads().isEmpty()) {
             long successes = parts.availability().orElseThrow().serialSuccesses();
             invariants.report(Check.CONDITIONAL_WRITES_ARE_LINEARIZABLE, CheckResult.of(successes, List.of()));
         }
@@ -70,13 +70,13 @@ final class RunVerdict {
         parts.log.sessions().close(ring.now());
         parts.watchers.sources().finish();
         new StreamChecks(parts.scenario(), ring, parts.log, parts.streams, invariants).check(parts.watchers.sendingRates());
-        parts.checkClients();
+        parts.clients.reportResponses();
         var counts = Stream.concat(
                         parts.availability().stream().flatMap(judged -> judged.counts().stream()),
-                        parts.statements.check().stream())
+                        parts.statements.checks().checkResponses().stream())
                 .toList();
         var histories =
-                parts.ringClients().stream().map(RunningWorkload::history).toList();
+                parts.history.workloads().stream().map(RunningWorkload::history).toList();
         if (!histories.isEmpty()) {
             parts.listener.onHistory(histories);
         }
@@ -92,7 +92,8 @@ final class RunVerdict {
 
     private RunResult judge(
             Optional<EarlyEnd> limit,
-            Optional<Failure> testFailure, List<History> histories,
+            Optional<Failure> testFailure,
+            List<History> histories,
             List<RequestCounts> counts) {
         var findings = parts.checker.findings();
         var nodes = nodes();
@@ -113,12 +114,14 @@ final class RunVerdict {
                 ? RunResult.Verdict.FAILED
                 : limit.isPresent() ? RunResult.Verdict.UNDECIDED : RunResult.Verdict.PASSED;
         return result(
-                verdict, reason.orElse(""), failure.map(Failure::violation),
+                verdict,
+                reason.orElse(""),
+                failure.map(Failure::violation),
                 earlyEnd,
                 invariants.results(earlyEnd.map(EarlyEnd::reason)),
                 expectations,
                 nodes,
-                parts.clients.isEmpty() && parts.statements.measured().isEmpty()
+                parts.history.workloads().isEmpty() && parts.statements.measured().isEmpty()
                         ? Optional.empty()
                         : Optional.of(RunResult.ClientsRun.of(
                                 Stream.concat(
@@ -144,12 +147,13 @@ final class RunVerdict {
     /** Abandons the simulation, whose nodes cannot be queried any more, and returns a result in which this check failed. */
     private RunResult abort(Check check, Violation violation) {
         invariants.report(check, CheckResult.of(1, List.of(violation)));
-        parts.checkClients();
+        parts.clients.reportResponses();
         var earlyEnd = new EarlyEnd(EarlyEnd.Kind.CHECK_FAILED, "the simulation was abandoned");
         var checked = invariants.results(Optional.of(earlyEnd.reason()));
         var result = result(
                 RunResult.Verdict.FAILED,
-                check.title() + ": " + violation.message(), Optional.of(violation),
+                check.title() + ": " + violation.message(),
+                Optional.of(violation),
                 Optional.of(earlyEnd),
                 checked,
                 parts.checker.skipAll(earlyEnd.reason()),
@@ -160,7 +164,9 @@ final class RunVerdict {
     }
 
     private RunResult result(
-            RunResult.Verdict verdict, String reason, Optional<Violation> failure,
+            RunResult.Verdict verdict,
+            String reason,
+            Optional<Violation> failure,
             Optional<EarlyEnd> earlyEnd,
             List<RunResult.InvariantRun> checked,
             List<RunResult.ExpectationRun> expectations,
@@ -189,7 +195,8 @@ final class RunVerdict {
                 parts.log.backlogs(),
                 earlyEnd,
                 parts.start.isBalanced() ? Optional.of("balanced") : Optional.empty(),
-                parts.probes.counts(), failure);
+                parts.probes.counts(),
+                failure);
     }
 
     /**
@@ -209,12 +216,17 @@ final class RunVerdict {
     /** The message of a plug-in's exception also names the plug-in. */
     private static Violation rootCause(Throwable failure) {
         var thrown = Violation.thrown(failure);
-        return PluginException.in(failure).map(Throwable::getMessage).map(thrown::withMessage).orElse(thrown);
+        return PluginException.in(failure)
+                .map(Throwable::getMessage)
+                .map(thrown::withMessage)
+                .orElse(thrown);
     }
 
     private Optional<Failure> firstFailure(List<RunResult.ExpectationRun> expectations) {
         var background = ring.backgroundFailure().map(full -> new Failure(full, full.message()));
-        var violated = invariants.firstViolation().map(first -> Failure.of(invariants.failedFirst().orElseThrow(), first));
+        var violated = invariants
+                .firstViolation()
+                .map(first -> Failure.of(invariants.failedFirst().orElseThrow(), first));
         var unmet = expectations.stream()
                 .filter(RunResult.ExpectationRun::failsRun)
                 .map(failed -> new Failure(failed.violation(), failed.name() + ": " + failed.detail()))
@@ -223,7 +235,10 @@ final class RunVerdict {
     }
 
     private Optional<Failure> untriggeredStep() {
-        return parts.timeline.untriggered().map(trigger -> Failure.of(Violation.of(ViolationKind.STEP_NOT_TRIGGERED, trigger).withCause(trigger)));
+        return parts.timeline
+                .untriggered()
+                .map(trigger -> Failure.of(
+                        Violation.of(ViolationKind.STEP_NOT_TRIGGERED, trigger).withCause(trigger)));
     }
 
     private static String open(List<Expectation.Finding> findings) {

@@ -1,5 +1,6 @@
 package io.ringsim.run;
 
+import io.ringsim.check.client.WorkloadChecks;
 import io.ringsim.deployment.RingNode;
 import io.ringsim.deployment.RingOperation;
 import io.ringsim.deployment.RunningRing;
@@ -21,14 +22,12 @@ import io.ringsim.scenario.Scenario;
 import io.ringsim.scenario.Step;
 import io.ringsim.scenario.fault.Heal;
 import io.ringsim.sim.SimulatedRing;
-import io.ringsim.workload.RunningWorkload;
 import io.ringsim.workload.Workload;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
@@ -57,7 +56,7 @@ public final class ScriptedRun implements RingControl, AutoCloseable {
     private final Set<RingOperation> seen = new LinkedHashSet<>();
 
     /** The operation whose outcome each error has reported. A test that ends with the error has not accepted the outcome. */
-    private final Map<Throwable, RingOperation> reported = new IdentityHashMap<>();
+    private final IdentityHashMap<Throwable, RingOperation> reported = new IdentityHashMap<>();
 
     /** The exception after which the simulation cannot continue, even if the test has caught it. */
     private Optional<Throwable> fatal = Optional.empty();
@@ -87,7 +86,7 @@ public final class ScriptedRun implements RingControl, AutoCloseable {
     /** Ends the run, and returns its result. Unless the test has failed, the ring first settles. */
     public RunResult finish(Optional<Throwable> testFailure) {
         hasEnded = true;
-        testFailure.map(reported::get).ifPresent(seen::remove);
+        testFailure.map(thrown -> reported.get(thrown)).ifPresent(seen::remove);
         return run.runAfterTest(testFailure.or(() -> fatal), seen::contains);
     }
 
@@ -276,7 +275,7 @@ public final class ScriptedRun implements RingControl, AutoCloseable {
         return operation;
     }
 
-    RunningWorkload startClients(Workload workload, List<Token> joining) {
+    WorkloadChecks startClients(Workload workload, List<Token> joining) {
         requireRunning();
         for (var other : scenario().workloads()) {
             workload.conflictWith(other).ifPresent(conflict -> {

@@ -50,15 +50,14 @@ final class SettlingPhase {
             parts.watchers.metadata().finish(time -> !ring.runUntil(parts.progress::isInterrupted, time));
             // After its response, a read waits for late replicas.
             ring.runUntil(
-                    () -> parts.progress.isInterrupted()
-                            || RingInvariants.holds(RingInvariants.requestsEnd(ring)),
+                    () -> parts.progress.isInterrupted() || RingInvariants.holds(RingInvariants.requestsEnd(ring)),
                     parts.scenario().clientTimeout());
             if (parts.progress.isStopped()) {
                 return Optional.of(EarlyEnd.INTERRUPTED);
             }
             invariants.check(Check.LIVENESS_IS_KNOWN, () -> RingInvariants.livenessIsKnown(ring));
         } else {
-            parts.statements.skipFinish(FAULT_AT_END);
+            parts.statements.checks().skipSettled(FAULT_AT_END);
             List.of(Check.LIVENESS_IS_KNOWN, Check.VOTERS_ARE_MEMBERS, Check.SCHEMAS_AGREE)
                     .forEach(check -> invariants.skip(check, FAULT_AT_END));
         }
@@ -75,7 +74,7 @@ final class SettlingPhase {
         invariants.check(Check.REQUESTS_END, () -> RingInvariants.requestsEnd(ring));
         invariants.check(Check.NOTHING_LEAKS, () -> RingInvariants.nothingLeaks(ring));
         parts.watchers.hosts().finish(parts.settling.faultFreeSince().isPresent());
-        var disks = new DiskChecks(parts.scenario().model(), ring, parts.log, invariants);
+        var disks = new DiskChecks(ring, parts.log, invariants);
         disks.checkCleanups(parts.faults.faultFreeSince());
         disks.checkFiles();
         disks.checkIndexes();

@@ -77,8 +77,7 @@ final class SettlingTracker {
     boolean isAgreed() {
         return !isAnyNodeRestarting()
                 && RingInvariants.holds(RingInvariants.viewsAgree(ring))
-                && (faultFreeSince().isEmpty()
-                        || RingInvariants.holds(RingInvariants.livenessIsKnown(ring)));
+                && (faultFreeSince().isEmpty() || RingInvariants.holds(RingInvariants.livenessIsKnown(ring)));
     }
 
     boolean isAnyNodeRestarting() {

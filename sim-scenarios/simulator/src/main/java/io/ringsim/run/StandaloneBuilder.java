@@ -95,12 +95,14 @@ public final class StandaloneBuilder implements RingBuilder {
     private Scenario scenario() {
         var keys = new ArrayList<String>();
         keys.add(DATACENTER + "={ nodes: " + nodes + ", racks: [r1, r2, r3] }");
-        keys.add("keyspaces.ks={ replication: { class: SimpleStrategy, replication_factor: " + replicationFactor.orElse(Math.min(3, nodes)) + " }, tables: { t: { " + rows.orElse(sizes) + " } } }");
+        keys.add("keyspaces.ks={ replication: { class: SimpleStrategy, replication_factor: "
+                + replicationFactor.orElse(Math.min(3, nodes)) + " }, tables: { t: { " + rows.orElse(sizes) + " } } }");
         keys.addAll(settings);
         try {
             return ScenarioReader.read(Source.of("ring", "ringsim: 1"), Path.of(""), keys, new Problems());
         } catch (BadInput invalid) {
-            throw new IllegalArgumentException(String.valueOf(invalid.getMessage()).replace("--set ", ""), invalid);
+            throw new IllegalArgumentException(
+                    String.valueOf(invalid.getMessage()).replace("--set ", ""), invalid);
         }
     }
 }

@@ -163,10 +163,10 @@ final class TimelinePhase {
     /** Checks the invariants that the events since the previous call may have broken. */
     private void checkAfterEvents() {
         parts.log.takeMovers().forEach(this::checkPendingRanges);
-        parts.clients.stream().filter(RunClients::hasFindings).forEach(some -> some.report(invariants));
+        parts.clients.reportAnomalies();
         if (areDisksDue) {
             areDisksDue = false;
-            parts.clients.forEach(some -> some.checkDisks(ring, invariants));
+            parts.clients.checkDisks();
         }
     }
 
@@ -175,7 +175,8 @@ final class TimelinePhase {
                 || (parts.faults.isFaultFreeFor(gossipLag())
                         && !hasRestartedRecently()
                         && !parts.watchers.quarantines().mayBeQuarantined(mover))) {
-            invariants.checkAlways(Check.PENDING_RANGES_ARE_KNOWN, () -> RingInvariants.pendingRangesAreKnown(ring, mover));
+            invariants.checkAlways(
+                    Check.PENDING_RANGES_ARE_KNOWN, () -> RingInvariants.pendingRangesAreKnown(ring, mover));
         } else {
             invariants.skip(Check.PENDING_RANGES_ARE_KNOWN, "a recent fault may have delayed gossip");
         }
@@ -186,7 +187,7 @@ final class TimelinePhase {
     private void pollHangs() {
         parts.rethrowPluginFailure();
         parts.hangs.poll();
-        new DiskChecks(parts.scenario().model(), ring, parts.log, invariants).checkIndexes();
+        new DiskChecks(ring, parts.log, invariants).checkIndexes();
         limits.pollExpectations();
         parts.scheduledChecks.at(ring.now().plus(HangDetector.INTERVAL), this::pollHangs);
     }

@@ -1,28 +1,26 @@
 package io.ringsim.run;
 
+import io.ringsim.check.client.WorkloadChecks;
 import io.ringsim.check.InvariantChecks;
 import io.ringsim.check.RingInvariants;
-import io.ringsim.check.client.ClientInvariants;
 import io.ringsim.coordinator.HintSettings;
 import io.ringsim.deployment.RingNode;
 import io.ringsim.deployment.RunningRing;
 import io.ringsim.history.EarlyEnd;
 import io.ringsim.ring.Token;
 import io.ringsim.verdict.Check;
-import io.ringsim.verdict.CheckResult;
-import io.ringsim.verdict.Violation;
-import io.ringsim.verdict.ViolationKind;
-import io.ringsim.workload.RunningWorkload;
 import io.ringsim.workload.Workload;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Supplier;
 
 /** The second phase of a run. Ends the workloads, waits for hints, and checks the replicas and the final reads. */
 final class WorkloadPhase {
     /** The time allowed for hint delivery, which is attempted every 10 s and waits for the failure detector. */
     private static final Duration HINTS_MAX = Duration.ofMinutes(5);
+
+    /** The time limit for the final reads. They exceed it only if nodes do not respond. */
+    private static final Duration FINISHING_MAX = Duration.ofHours(1);
 
     private static final Duration HINTS_STEP = Duration.ofSeconds(5);
 
@@ -37,7 +35,7 @@ final class WorkloadPhase {
         this.invariants = parts.invariants;
     }
 
-    RunningWorkload start(Workload workload, List<Token> joining) {
+    WorkloadChecks start(Workload workload, List<Token> joining) {
         var started = parts.startClients(workload, joining);
         isFinished = false;
         return started;
@@ -55,16 +53,16 @@ final class WorkloadPhase {
 
     /** Stops the workload, reads all keys a final time, and checks the client invariants. */
     Optional<EarlyEnd> finish() {
-        if (parts.clients.isEmpty() || isFinished) {
+        if (parts.clients.all().isEmpty() || isFinished) {
             return Optional.empty();
         }
         isFinished = true;
         var running =
-                parts.clients.stream().filter(some -> !some.clients().isDone()).toList();
+                parts.clients.all().stream().filter(some -> !some.clients().isDone()).toList();
         running.forEach(some -> some.clients().stop());
         ring.runUntil(
                 () -> running.stream().allMatch(some -> some.clients().isStopped()) || parts.progress.isInterrupted(),
-                RunClients.FINISHING_MAX);
+                FINISHING_MAX);
         Optional<EarlyEnd> limit = Optional.empty();
         for (var some : running) {
             limit = limit.or(() -> finish(some));
@@ -72,38 +70,32 @@ final class WorkloadPhase {
         return limit;
     }
 
-    private Optional<EarlyEnd> finish(RunClients stopped) {
+    private Optional<EarlyEnd> finish(WorkloadChecks stopped) {
         var workloadClients = stopped.clients();
-        if (!awaitHints(workloadClients)) {
+        if (!awaitHints(stopped)) {
             return Optional.of(EarlyEnd.INTERRUPTED);
         }
-        invariants.report(Check.WRITES_ARE_DURABLE, ClientInvariants.acknowledgedWritesAreDurable(ring, workloadClients));
-        invariants.report(Check.REPAIR_UPDATES_REPLICAS, ClientInvariants.repairsReachReplicas(ring, workloadClients));
-        invariants.report(Check.SNAPSHOTS_ARE_COMPLETE, ClientInvariants.snapshotsAreComplete(ring, workloadClients));
+        var replicas = stopped.replicaData();
+        invariants.report(Check.WRITES_ARE_DURABLE, replicas.dropped());
+        invariants.report(Check.REPAIR_UPDATES_REPLICAS, replicas.missedByRepairs());
+        invariants.report(Check.SNAPSHOTS_ARE_COMPLETE, replicas.missedBySnapshots());
         if (!hasCoordinator()) {
             ring.runUntil(() -> hasCoordinator() || parts.progress.isInterrupted(), TimelinePhase.MIN_GOSSIP_LAG);
         }
         var finishing = ring.now();
         workloadClients.finish();
-        ring.runUntil(() -> workloadClients.isDone() || parts.progress.isInterrupted(), RunClients.FINISHING_MAX);
+        ring.runUntil(() -> workloadClients.isDone() || parts.progress.isInterrupted(), FINISHING_MAX);
         if (parts.progress.isStopped()) {
             return Optional.of(EarlyEnd.INTERRUPTED);
         }
-        stopped.report(invariants);
-        invariants.report(
-                Check.REQUESTS_ARE_ANSWERED,
-                CheckResult.of(
-                        workloadClients.history().attempts().size(),
-                        workloadClients.isDone()
-                                ? workloadClients.unanswered()
-                                : List.of(Violation.of(
-                                        ViolationKind.REQUEST_UNANSWERED, "the final reads did not finish"))));
+        parts.clients.reportResponses();
+        invariants.report(Check.REQUESTS_ARE_ANSWERED, stopped.responses());
         if (workloadClients.isDone()) {
             parts.availability().orElseThrow().checkFinalReads(workloadClients.history(), finishing);
         } else {
             invariants.skip(Check.FINAL_READS_SUCCEED, "the final reads did not finish");
         }
-        invariants.report(Check.READ_REPAIR_UPDATES_REPLICAS, ClientInvariants.readsRepairReplicas(ring, workloadClients));
+        invariants.report(Check.READ_REPAIR_UPDATES_REPLICAS, stopped.replicaData().unrepaired());
         return Optional.empty();
     }
 
@@ -111,7 +103,7 @@ final class WorkloadPhase {
      * Waits for hint delivery, if hints alone can bring all replicas up to date. Returns false if the run was
      * interrupted.
      */
-    private boolean awaitHints(RunningWorkload workloadClients) {
+    private boolean awaitHints(WorkloadChecks stopped) {
         var hints = parts.scenario()
                 .tunings()
                 .map(tuning -> tuning.requests().hints())
@@ -122,7 +114,7 @@ final class WorkloadPhase {
                     ? SettlingPhase.FAULT_AT_END
                     : "hinted handoff is disabled";
             invariants.skip(Check.WRITES_REACH_REPLICAS, reason);
-            if (workloadClients.workload().mix().batches() > 0) {
+            if (stopped.clients().workload().mix().batches() > 0) {
                 invariants.skip(Check.BATCHES_ARE_ATOMIC, reason);
             }
             return true;
@@ -136,24 +128,20 @@ final class WorkloadPhase {
                 .orElse(1);
         var began = ring.now();
         var end = began.plus(HINTS_MAX.multipliedBy(Math.max(1, slowdown)));
-        var firstFault = parts.operations.hasStoppedNodes()
-                ? Optional.of(Duration.ZERO)
-                : RunClients.firstFault(parts.scenario());
-        Supplier<CheckResult> arrive = () -> ClientInvariants.replicasGetEveryWrite(ring, 
-                workloadClients, firstFault, RunClients.hasOnlyCrashes(parts.scenario()));
-        Supplier<CheckResult> whole = () -> ClientInvariants.batchesAreAtomic(ring, workloadClients);
+        var replicas = stopped.replicaData();
         while (ring.now().compareTo(end) < 0
-                && !(RingInvariants.holds(arrive.get()) && RingInvariants.holds(whole.get()))
+                && !(RingInvariants.holds(replicas.missed()) && RingInvariants.holds(replicas.torn()))
                 && !parts.progress.isStopped()) {
             // Each test reads all replicas, so the interval grows: a lost write is awaited for the whole time.
             var backoff = ring.now().minus(began).dividedBy(10);
             ring.runUntil(parts.progress::isInterrupted, backoff.compareTo(HINTS_STEP) > 0 ? backoff : HINTS_STEP);
+            replicas = stopped.replicaData();
         }
         if (parts.progress.isStopped()) {
             return false; // hints may still be on their way
         }
-        invariants.check(Check.WRITES_REACH_REPLICAS, arrive);
-        invariants.check(Check.BATCHES_ARE_ATOMIC, whole);
+        invariants.report(Check.WRITES_REACH_REPLICAS, replicas.missed());
+        invariants.report(Check.BATCHES_ARE_ATOMIC, replicas.torn());
         return true;
     }
 

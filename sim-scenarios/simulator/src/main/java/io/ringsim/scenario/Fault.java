@@ -127,9 +127,10 @@ public non-sealed interface Fault extends Step.Action {
      * @throws IllegalArgumentException if the fault has no duration, or a fixed one
      */
     default Fault lasting(Duration time) {
-        throw new IllegalArgumentException(hasFixedDuration()
-                ? "the duration of " + name() + " cannot be changed; set it with for: in its options"
-                : name() + " has no duration, so it cannot be ended; remove the call of during or heal");
+        throw new IllegalArgumentException(
+                hasFixedDuration()
+                        ? "the duration of " + name() + " cannot be changed; set it with for: in its options"
+                        : name() + " has no duration, so it cannot be ended; remove the call of during or heal");
     }
 
     /** Returns whether the fault ends only when it has matched its number of messages. */

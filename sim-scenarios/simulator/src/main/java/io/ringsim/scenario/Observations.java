@@ -1,5 +1,6 @@
 package io.ringsim.scenario;
 
+import io.ringsim.verdict.Violation;
 import io.ringsim.deployment.RingNode;
 import io.ringsim.deployment.RingOperation;
 import io.ringsim.deployment.RunningRing;
@@ -38,6 +39,9 @@ public interface Observations {
 
     /** Returns the clients of each workload. */
     List<RunningWorkload> clients();
+
+    /** Returns one violation for each acknowledged write that a read has missed, and that no replica had. */
+    List<Violation> lostWrites();
 
     /** Returns the requests of all workloads and statements that have ended. */
     List<MeasuredRequest> requests();

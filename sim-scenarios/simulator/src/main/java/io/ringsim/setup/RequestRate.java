@@ -84,6 +84,7 @@ public record RequestRate(List<Stage> stages) {
      * Returns the time by which, starting at {@code since}, as many requests have arrived as the peak rate sends in the
      * given nanoseconds. Returns empty if the rate drops to zero for good before that.
      */
+    @API(status = API.Status.INTERNAL)
     public Optional<Duration> advance(Duration since, double nanosAtPeak) {
         double peak = peak();
         double left = nanosAtPeak;

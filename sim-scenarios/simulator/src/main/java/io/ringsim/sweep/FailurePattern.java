@@ -11,12 +11,14 @@ import java.util.Optional;
  * @param kind the kind of the {@link RunResult#failure}; empty if the run reached a limit or was interrupted
  * @param end that limit or interruption
  */
-public record FailurePattern(RunResult.Verdict outcome, Optional<ViolationKind> kind, String subject, String cause, Optional<EarlyEnd> end) {
+public record FailurePattern(
+        RunResult.Verdict outcome, Optional<ViolationKind> kind, String subject, String cause, Optional<EarlyEnd> end) {
     public static FailurePattern of(RunResult run) {
         if (run.failure().isEmpty()) {
             return new FailurePattern(run.outcome(), Optional.empty(), "", "", run.earlyEnd());
         }
         var failure = run.failure().get();
-        return new FailurePattern(run.outcome(), Optional.of(failure.kind()), failure.subject(), failure.cause(), Optional.empty());
+        return new FailurePattern(
+                run.outcome(), Optional.of(failure.kind()), failure.subject(), failure.cause(), Optional.empty());
     }
 }

@@ -1,5 +1,6 @@
 package io.ringsim.trace;
 
+import io.ringsim.verdict.DataLocation;
 import io.ringsim.data.Bytes;
 import io.ringsim.data.Candidates;
 import io.ringsim.data.Cell;
@@ -17,7 +18,6 @@ import io.ringsim.data.TableId;
 import io.ringsim.deployment.RunningRing;
 import io.ringsim.input.Units;
 import io.ringsim.runtime.VirtualClock;
-import io.ringsim.workload.Clients;
 import io.ringsim.workload.TableRequests;
 import java.time.Duration;
 import java.time.Instant;
@@ -92,7 +92,7 @@ final class DataText {
     }
 
     static String place(TableId table, Key key) {
-        return table + " key " + Clients.name(key);
+        return table + " key " + DataLocation.name(key);
     }
 
     String query(PartitionQuery query) {
@@ -123,7 +123,7 @@ final class DataText {
                 .sorted(Comparator.comparing(partition -> !first.equals(Optional.of(partition.key()))))
                 .toList();
         String data = abbreviations.list(
-                partitions, " | ", partition -> "key " + Clients.name(partition.key()) + ": " + partition(partition));
+                partitions, " | ", partition -> "key " + DataLocation.name(partition.key()) + ": " + partition(partition));
         return (partitions.isEmpty() ? "no data" : data)
                 + page.end().map(end -> " | page ends at " + position(end)).orElse("");
     }
@@ -186,7 +186,7 @@ final class DataText {
     }
 
     private String position(RangeQuery.PagingPosition position) {
-        return "key " + Clients.name(position.key())
+        return "key " + DataLocation.name(position.key())
                 + position.clustering().map(row -> " row " + name(row)).orElse("");
     }
 

@@ -1,6 +1,6 @@
 package io.ringsim.trace;
 
-import static io.ringsim.workload.Clients.name;
+import static io.ringsim.verdict.DataLocation.name;
 
 import io.ringsim.data.Amounts;
 import io.ringsim.data.Mutation;

@@ -1,5 +1,6 @@
 package io.ringsim.trace;
 
+import io.ringsim.verdict.DataLocation;
 import io.ringsim.data.Key;
 import io.ringsim.deployment.RunningRing;
 import io.ringsim.input.BadInput;
@@ -61,8 +62,8 @@ public final class RunKeys {
         var surrounded = SURROUNDINGS.matcher(text.strip());
         String bare = surrounded.matches() ? surrounded.group(1) : text;
         String lower = bare.toLowerCase(Locale.ROOT);
-        return first(key -> Clients.name(key).equals(text))
-                .or(() -> first(key -> Clients.name(key).equals(bare)))
+        return first(key -> DataLocation.name(key).equals(text))
+                .or(() -> first(key -> DataLocation.name(key).equals(bare)))
                 .or(() -> first(key -> hex(key).equals(lower) || hex(key).equals("0x" + lower)))
                 .or(() -> first(key -> key.token().toString().equals(bare)))
                 .or(() -> first(key -> key.toString().equals(bare) || ("0x" + key).equals(bare)))
@@ -71,7 +72,7 @@ public final class RunKeys {
 
     /** Returns the names of all keys. */
     List<String> names() {
-        return keys.stream().map(Clients::name).toList();
+        return keys.stream().map(DataLocation::name).toList();
     }
 
     /** Returns the names of a few keys, for an error message. */
@@ -91,7 +92,7 @@ public final class RunKeys {
         var matching = keys.stream()
                 .filter(key -> ((hasDots || lower.startsWith("0x")) && hex(key).startsWith(lower))
                         || (hasDots && hex(key).startsWith("0x" + lower))
-                        || (hasDots && Clients.name(key).startsWith(prefix)))
+                        || (hasDots && DataLocation.name(key).startsWith(prefix)))
                 .toList();
         if (matching.size() > 1) {
             throw BadInput.in(
@@ -112,7 +113,7 @@ public final class RunKeys {
     }
 
     private static String examples(List<Key> some) {
-        return some.stream().limit(EXAMPLES).map(Clients::name).collect(Collectors.joining(", "));
+        return some.stream().limit(EXAMPLES).map(DataLocation::name).collect(Collectors.joining(", "));
     }
 
     private static String hex(Key key) {

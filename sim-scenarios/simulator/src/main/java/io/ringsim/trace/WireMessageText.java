@@ -1,5 +1,6 @@
 package io.ringsim.trace;
 
+import io.ringsim.verdict.DataLocation;
 import io.ringsim.client.WriteOutcome;
 import io.ringsim.coordinator.StorageMessage;
 import io.ringsim.data.Amounts;
@@ -25,7 +26,6 @@ import io.ringsim.ring.Token;
 import io.ringsim.ring.TokenRange;
 import io.ringsim.ring.movement.Transfer;
 import io.ringsim.streaming.StreamMessage;
-import io.ringsim.workload.Clients;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -133,7 +133,7 @@ final class WireMessageText {
     private void addValues() {
         Stream.of(NodeId.class, Token.class, TokenRange.class, TableId.class, Transfer.class)
                 .forEach(type -> add(type, Object::toString));
-        add(Key.class, Clients::name);
+        add(Key.class, DataLocation::name);
         add(Bytes.class, data::value);
         add(Mutation.class, data::mutation);
         add(Partition.class, data::partition);

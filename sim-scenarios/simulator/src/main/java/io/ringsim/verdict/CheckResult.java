@@ -1,5 +1,6 @@
 package io.ringsim.verdict;
 
+import io.ringsim.check.CheckTally;
 import java.util.List;
 
 /**

@@ -6,7 +6,6 @@ import io.ringsim.ring.NodeId;
 import io.ringsim.ring.TokenRange;
 import io.ringsim.ring.TokenRing;
 import io.ringsim.storage.Coverage;
-import io.ringsim.workload.Clients;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -83,7 +82,7 @@ public record DataLocation(
     public static DataLocation of(TableId table, Key key, TokenRing ring, List<NodeId> replicas) {
         var range = ends(ring.primaryRange(key.token()));
         return new DataLocation(
-                table.toString(), Optional.of(Clients.name(key)), key.token().toString(), range, replicas, List.of());
+                table.toString(), Optional.of(name(key)), key.token().toString(), range, replicas, List.of());
     }
 
     /** Returns the location of a range that has one set of replicas, without senders. */
@@ -139,5 +138,11 @@ public record DataLocation(
 
     private static String join(List<NodeId> nodes, String separator) {
         return nodes.stream().map(NodeId::value).collect(Collectors.joining(separator));
+    }
+
+    /** Returns the name of a key in messages: its text if that is printable ASCII, else {@code 0x} and its bytes. */
+    public static String name(Key key) {
+        var text = key.bytes().toUtf8();
+        return text.chars().allMatch(c -> c > ' ' && c < 127) ? text : "0x" + key.bytes().toHex();
     }
 }

@@ -22,14 +22,14 @@ import java.util.stream.Stream;
  */
 public record Violation(
         ViolationKind kind,
-         String subject,
-         String cause,
-         List<NodeId> nodes,
-         List<RequestRef> requests,
-         List<String> keys,
-         List<Long> epochs,
+        String subject,
+        String cause,
+        List<NodeId> nodes,
+        List<RequestRef> requests,
+        List<String> keys,
+        List<Long> epochs,
         Optional<DataLocation> location,
-         String message) {
+        String message) {
 
     public Violation {
         nodes = List.copyOf(nodes);
@@ -109,7 +109,8 @@ public record Violation(
 
     /** Returns the headline, the message, and the name of the check that found the violation, if a check did. */
     public String describe(Optional<String> check) {
-        return headline() + ": " + message + check.map(name -> " (check: " + name + ")").orElse("");
+        return headline() + ": " + message
+                + check.map(name -> " (check: " + name + ")").orElse("");
     }
 
     @Override

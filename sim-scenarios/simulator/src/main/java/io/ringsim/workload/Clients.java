@@ -1,13 +1,5 @@
 package io.ringsim.workload;
 
-import io.ringsim.check.client.StatementWorkload;
-import io.ringsim.check.client.ReplicaOverlap;
-import io.ringsim.check.client.CounterWorkload;
-import io.ringsim.check.client.Register;
-import io.ringsim.check.client.QueueWorkload;
-import io.ringsim.check.client.ConsistencyLevelCheck;
-import io.ringsim.check.client.ConsistencyChecker;
-import io.ringsim.check.client.Anomaly;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.ChildFailed;
@@ -17,29 +9,16 @@ import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.Receive;
 import akka.actor.typed.javadsl.TimerScheduler;
-import io.ringsim.data.Key;
-import io.ringsim.data.Partition;
-import io.ringsim.data.TableId;
 import io.ringsim.ring.NodeId;
-import io.ringsim.ring.Partitioner;
-import io.ringsim.ring.ReplicationStrategy;
 import io.ringsim.ring.RingView;
-import io.ringsim.ring.TokenRing;
 import io.ringsim.runtime.Clock;
 import io.ringsim.runtime.Randomness;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.SortedMap;
-import java.util.function.BiFunction;
-import java.util.function.Function;
 import java.util.function.IntFunction;
-import java.util.function.Predicate;
-import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The parent actor of a workload's clients. It passes their attempts to the record and to an observer.

@@ -3,8 +3,6 @@ package io.ringsim.workload;
 import static io.ringsim.workload.TableRequests.blob;
 import static io.ringsim.workload.TableRequests.quoted;
 
-import io.ringsim.check.client.SerialWorkload;
-import io.ringsim.check.client.CasRegister;
 import io.ringsim.client.CasRequest;
 import io.ringsim.client.ConditionalOutcome;
 import io.ringsim.data.Bytes;

@@ -1,12 +1,10 @@
 package io.ringsim.workload;
 
-import akka.actor.typed.ActorRef;
 import io.ringsim.client.ConsistencyLevel;
 import io.ringsim.client.RequestListener;
 import io.ringsim.data.Bytes;
 import io.ringsim.data.Key;
 import io.ringsim.data.TableId;
-import io.ringsim.ring.NodeId;
 import java.util.List;
 import java.util.Optional;
 import org.apiguardian.api.API;

@@ -32,7 +32,7 @@ import java.util.stream.Collectors;
  * <p>The values and the success of a request are those of the CQL response. The checks also need to know which
  * replicas responded, which the protocol does not say, so that is taken from the coordinator's own outcome.
  */
-public final class CqlTransport {
+final class CqlTransport {
     /** What identifies a request at its coordinator. Requests with equal ones are matched in the order of sending. */
     private record Signature(NodeId coordinator, Class<?> command, Object keyOrRange, ConsistencyLevel level) {}
 
@@ -46,11 +46,13 @@ public final class CqlTransport {
         }
     }
 
+    private final Workloads workloads;
     private final RunningRing ring;
     private final SortedMap<NodeId, ActorRef<Node.Command>> gateways = new TreeMap<>();
     private final List<Exchange> open = new ArrayList<>();
 
-    public CqlTransport(RunningRing ring) {
+    CqlTransport(Workloads workloads, RunningRing ring) {
+        this.workloads = workloads;
         this.ring = ring;
     }
 
@@ -136,7 +138,7 @@ public final class CqlTransport {
     private void send(
             RingNode node, String cql, Exchange exchange, ActorRef<?> client, Function<CqlReply, Outcome> success) {
         open.add(exchange);
-        node.cql().send(cql, exchange.signature.level(), 0, CqlRequest.Paging.NONE, reply -> {
+        workloads.cql(node).send(cql, exchange.signature.level(), 0, CqlRequest.Paging.NONE, reply -> {
             open.remove(exchange);
             var outcome = reply.status() == CqlReply.Status.OK ? success.apply(reply) : failure(reply, exchange);
             client.unsafeUpcast().tell(outcome);

@@ -1,6 +1,5 @@
 package io.ringsim.workload;
 
-import io.ringsim.check.client.Anomaly;
 import java.util.List;
 import org.apiguardian.api.API;
 

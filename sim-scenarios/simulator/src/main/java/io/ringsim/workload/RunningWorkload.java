@@ -1,3 +1,20 @@
+package io.ringsim.workload;
+
+import akka.actor.typed.ActorRef;
+import java.util.ArrayList;
+import java.util.function.Consumer;
+import java.time.Duration;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import java.util.TreeMap;
+import io.ringsim.ring.NodeId;
+import io.ringsim.client.RequestListener;
+import java.util.Map;
+import io.ringsim.coordinator.PartitionId;
+import io.ringsim.runtime.Randomness;
+import io.ringsim.verdict.DataLocation;
+import io.ringsim.deployment.RunningRing;
+import static java.util.Objects.requireNonNull;
 /**
  * The clients of one workload, and the record of their attempts. They write and read while the ring runs, until the
  * workload ends or they are stopped. Not thread-safe.

@@ -1,6 +1,5 @@
 package io.ringsim.workload;
 
-import io.ringsim.check.client.Anomaly;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.AbstractBehavior;
@@ -12,8 +11,6 @@ import io.ringsim.client.RequestListener;
 import io.ringsim.data.Key;
 import io.ringsim.ring.NodeId;
 import io.ringsim.runtime.Clock;
-import io.ringsim.runtime.Randomness;
-import io.ringsim.verdict.ViolationKind;
 import io.ringsim.workload.ClientSession.Route;
 import java.time.Duration;
 import java.util.ArrayList;

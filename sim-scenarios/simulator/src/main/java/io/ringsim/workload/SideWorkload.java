@@ -1,15 +1,15 @@
 package io.ringsim.workload;
 
+import java.util.List;
+import io.ringsim.coordinator.PartitionId;
+import io.ringsim.runtime.Randomness;
 import akka.actor.typed.ActorRef;
 import io.ringsim.client.ConsistencyLevel;
 import io.ringsim.client.RequestListener;
 import io.ringsim.data.Key;
-import io.ringsim.data.Partition;
 import io.ringsim.node.Node;
 import io.ringsim.ring.NodeId;
-import io.ringsim.verdict.Violation;
 import java.time.Duration;
-import java.util.Optional;
 import java.util.function.Function;
 
 /**

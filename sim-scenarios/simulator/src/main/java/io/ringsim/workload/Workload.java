@@ -1,7 +1,5 @@
 package io.ringsim.workload;
 
-import io.ringsim.check.client.StatementWorkload;
-import io.ringsim.check.client.CounterWorkload;
 import io.ringsim.client.ConsistencyLevel;
 import io.ringsim.data.TableId;
 import io.ringsim.runtime.copy.CopyStyle;

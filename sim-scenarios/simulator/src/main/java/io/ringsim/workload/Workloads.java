@@ -1,48 +1,22 @@
 package io.ringsim.workload;
 
-import io.ringsim.check.client.Anomaly;
-import io.ringsim.check.DataLocator;
-import io.ringsim.check.ReplicaComparison;
-import io.ringsim.check.exemption.PossibleLosses;
-import io.ringsim.data.Amounts;
-import io.ringsim.data.Key;
-import io.ringsim.data.Partition;
-import io.ringsim.data.TableId;
-import io.ringsim.data.TableMetadata;
-import io.ringsim.deployment.Guardian;
+import java.util.HashMap;
+import java.util.Map;
+import io.ringsim.deployment.RingObserver;
 import io.ringsim.deployment.RingNode;
 import io.ringsim.deployment.RingOperation;
 import io.ringsim.deployment.RunningRing;
-import io.ringsim.hardware.DiskFaultHistory;
-import io.ringsim.hardware.RowsNodeDisk;
 import io.ringsim.node.Node;
 import io.ringsim.operation.Bootstrap;
-import io.ringsim.operation.Cleanup;
-import io.ringsim.operation.Operation;
-import io.ringsim.operation.OperationKind.Effect;
-import io.ringsim.operation.Rebuild;
 import io.ringsim.ring.Keyspace;
-import io.ringsim.ring.NaiveReplicas;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Token;
-import io.ringsim.ring.TokenRing;
-import io.ringsim.setup.RingSettings;
-import io.ringsim.spi.RangeStreamer;
-import io.ringsim.storage.engine.SyncMode;
-import io.ringsim.workload.NodeTimelines.Role;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.Consumer;
-import java.util.function.Function;
-import java.util.function.Predicate;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** Connects clients to the nodes of a ring, as a driver does, and starts the workloads. Not thread-safe. */
 public final class Workloads implements RingObserver {
@@ -80,6 +54,7 @@ public final class Workloads implements RingObserver {
         this.ring = ring;
         this.views = views;
         this.cqlTransport = new CqlTransport(this, ring);
+        ring.tapCommands(cqlTransport::tap);
         ring.listen(this);
     }
 

@@ -136,7 +136,8 @@ class OperationsUnderWritesTest {
                 ring.runFor(MOMENT);
                 running = operation.equals("remove") || operation.equals("assassinate")
                         ? begin(subject, asked)
-                        : ring.node(running.node()).operate(ring.node(running.node()).resumption());
+                        : ring.node(running.node())
+                                .operate(ring.node(running.node()).resumption());
                 ring.runUntil(running::isDone, HOUR);
             }
             assertThat(isOver(running, subject))
@@ -164,7 +165,10 @@ class OperationsUnderWritesTest {
             ring.runUntil(clients::isDone, Duration.ofMinutes(1));
             assertThat(clients.history().writes().succeeded()).as(description).isGreaterThan(30);
             Rings.expectConsistentReads(clients);
-            Rings.expect(RingInvariants.viewsAgree(ring), RingInvariants.sessionsAgree(ring), RingInvariants.nothingLeaks(ring));
+            Rings.expect(
+                    RingInvariants.viewsAgree(ring),
+                    RingInvariants.sessionsAgree(ring),
+                    RingInvariants.nothingLeaks(ring));
             if (isWhole || !OF_THE_DEAD.contains(operation)) {
                 Rings.expect(RingInvariants.replicasHoldTheirRanges(ring));
             }
@@ -207,7 +211,8 @@ class OperationsUnderWritesTest {
         private RingOperation begin(RingNode subject, RingNode asked) {
             var id = subject.id();
             return switch (operation) {
-                case "bootstrap" -> Rings.add(ring, "n6", TokenAllocation.RANDOM).bootstrap();
+                case "bootstrap" ->
+                    Rings.add(ring, "n6", TokenAllocation.RANDOM).bootstrap();
                 case "replace" -> Rings.add(ring, "n6", TokenAllocation.RANDOM).replace(id.value());
                 case "decommission" -> subject.decommission();
                 case "remove" -> asked.remove(id);

@@ -42,7 +42,9 @@ class PaxosAcrossRingChangesTest {
                             ConditionalOutcome.class,
                             replyTo -> new ClientCommand.WriteIf(
                                     query, insert, ConsistencyLevel.SERIAL, ConsistencyLevel.QUORUM, replyTo));
-            assertThat(ring.runUntil(write::isDone, MINUTE)).as("the write to time out").isTrue();
+            assertThat(ring.runUntil(write::isDone, MINUTE))
+                    .as("the write to time out")
+                    .isTrue();
             assertThat(write.outcome()).containsInstanceOf(WriteOutcome.WriteTimedOut.class);
             lostProposals.uninstall();
             assertThat(rowsWithout(ring, "n1", "n2", query)).isZero();

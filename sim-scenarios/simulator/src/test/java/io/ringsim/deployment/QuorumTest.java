@@ -69,8 +69,7 @@ class QuorumTest {
 
     private static Run run(long seed) {
         var settings = RingSettings.defaults().with(SyncMode.batch());
-        try (var ring =
-                Rings.of(5).rows(20, 100).seed(seed).settings(settings).start()) {
+        try (var ring = Rings.of(5).rows(20, 100).seed(seed).settings(settings).start()) {
             var random = Randomness.of(seed).fork("faults");
             var clients = ring.run(CLIENTS, List.of());
             boolean grown = false;

@@ -38,8 +38,7 @@ class RemovalTest {
     private static int remove(MembershipKind membership, long seed) {
         var settings =
                 RingSettings.defaults().with(SyncMode.batch()).with(membership).with(OPERATIONS);
-        try (var ring =
-                Rings.of(5).rows(60, 100).seed(seed).settings(settings).start()) {
+        try (var ring = Rings.of(5).rows(60, 100).seed(seed).settings(settings).start()) {
             var random = Randomness.of(seed).fork("clients");
             var clients = ring.run(QuorumTest.CLIENTS, List.of());
             ring.runFor(Duration.ofSeconds(2));

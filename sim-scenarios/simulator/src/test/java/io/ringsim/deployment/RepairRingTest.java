@@ -84,7 +84,10 @@ class RepairRingTest {
             alter(ring, 1);
             assertThat(RingInvariants.onlyReplicasHoldData(ring).messages()).isNotEmpty();
             Rings.cleanUp(ring);
-            Rings.expect(RingInvariants.replicasHoldTheirRanges(ring), RingInvariants.onlyReplicasHoldData(ring), RingInvariants.viewsAgree(ring));
+            Rings.expect(
+                    RingInvariants.replicasHoldTheirRanges(ring),
+                    RingInvariants.onlyReplicasHoldData(ring),
+                    RingInvariants.viewsAgree(ring));
         }
     }
 
@@ -106,12 +109,8 @@ class RepairRingTest {
         var requests =
                 CoordinatorSettings.defaults().withHints(HintSettings.defaults().withWindow(Duration.ZERO));
         var settings = RingSettings.defaults().with(OPERATIONS).with(requests);
-        try (var ring = Rings.of(3)
-                .tokens(1)
-                .rows(rows, 200)
-                .seed(1)
-                .settings(settings)
-                .start()) {
+        try (var ring =
+                Rings.of(3).tokens(1).rows(rows, 200).seed(1).settings(settings).start()) {
             var away = ring.node("n3");
             away.crash();
             ring.runFor(Duration.ofMinutes(1));
@@ -146,11 +145,8 @@ class RepairRingTest {
     void replicasAreTheSameAfterClientsWroteWhileNodesWereDown() {
         for (long seed : Seeds.upTo(1)) {
             var settings = RingSettings.defaults().with(SyncMode.batch()).with(OPERATIONS);
-            try (var ring = Rings.of(4)
-                    .rows(60, 100)
-                    .seed(seed)
-                    .settings(settings)
-                    .start()) {
+            try (var ring =
+                    Rings.of(4).rows(60, 100).seed(seed).settings(settings).start()) {
                 var clients = ring.run(QuorumTest.CLIENTS, List.of());
                 for (var node : List.of(ring.node("n1"), ring.node("n3"))) {
                     node.crash();

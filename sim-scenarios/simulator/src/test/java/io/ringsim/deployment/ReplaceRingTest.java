@@ -145,11 +145,8 @@ class ReplaceRingTest {
         long acknowledged = 0;
         for (long seed = 1; seed <= 2; seed++) {
             var settings = RingSettings.defaults().with(SyncMode.batch());
-            try (var ring = Rings.of(5)
-                    .rows(20, 100)
-                    .seed(seed)
-                    .settings(settings)
-                    .start()) {
+            try (var ring =
+                    Rings.of(5).rows(20, 100).seed(seed).settings(settings).start()) {
                 var clients = ring.run(QuorumTest.CLIENTS, List.of());
                 ring.runFor(Duration.ofSeconds(5));
                 ring.node("n4").crash();

@@ -103,7 +103,8 @@ public final class Rings {
     }
 
     public RunningRing start() {
-        return RunningRing.start(design(), settings, SimulationSettings.defaults().seed(seed));
+        return RunningRing.start(
+                design(), settings, SimulationSettings.defaults().seed(seed));
     }
 
     RingDesign design() {
@@ -138,7 +139,8 @@ public final class Rings {
         var id = new NodeId(name);
         var location = location(ring.nodes().size() + 1);
         int count = ring.design().members().get(0).tokens().size();
-        return ring.add(id, location, ring.newTokens().allocate(allocator, id, location, count, List.of(), any -> false));
+        return ring.add(
+                id, location, ring.newTokens().allocate(allocator, id, location, count, List.of(), any -> false));
     }
 
     /** Partitions the network between a node and all others that exist now. */
@@ -154,7 +156,9 @@ public final class Rings {
         ring.runUntil(operation::isDone, Duration.ofDays(1));
         assertThat(operation.outcome())
                 .get()
-                .isInstanceOfSatisfying(Operation.Completed.class, done -> assertThat(done.missing()).isEmpty());
+                .isInstanceOfSatisfying(
+                        Operation.Completed.class,
+                        done -> assertThat(done.missing()).isEmpty());
     }
 
     static void cleanUp(RunningRing ring) {

@@ -52,12 +52,10 @@ class RowsRingTest {
             var minimum = ring.design().partitioner().minimum();
             var all = Coverage.of(List.of(new TokenRange(minimum, minimum)));
 
-            var table = new DataLocator(ring, ring.design().ring(), ring.keyspaces().get(0).replication(), new TableId("ks", "t"));
+            var table = new DataLocator(
+                    ring, ring.design().ring(), ring.keyspaces().get(0).replication(), new TableId("ks", "t"));
 
-            assertThat(table.missing(new NodeId("n1"), all))
-                    .get()
-                    .asString()
-                    .contains(" of its 600 rows of ks.t");
+            assertThat(table.missing(new NodeId("n1"), all)).get().asString().contains(" of its 600 rows of ks.t");
         }
     }
 
@@ -186,7 +184,10 @@ class RowsRingTest {
                             Operation.Failed.class,
                             failed -> assertThat(failed.reason()).contains("space"));
             settle(ring);
-            Rings.expect(RingInvariants.sessionsAgree(ring), RingInvariants.nothingLeaks(ring), RingInvariants.viewsAgree(ring));
+            Rings.expect(
+                    RingInvariants.sessionsAgree(ring),
+                    RingInvariants.nothingLeaks(ring),
+                    RingInvariants.viewsAgree(ring));
 
             node.disk().full(false);
             var second = node.bootstrap();

@@ -70,8 +70,7 @@ class SerialWritesTest {
 
     private static int run(long seed) {
         var settings = RingSettings.defaults().with(SyncMode.batch());
-        try (var ring =
-                Rings.of(3).rows(5, 100).seed(seed).settings(settings).start()) {
+        try (var ring = Rings.of(3).rows(5, 100).seed(seed).settings(settings).start()) {
             var random = Randomness.of(seed).fork("clients");
             var adds = new ArrayList<Add>();
             var reads = new ArrayList<ClientRequest<ReadOutcome>>();

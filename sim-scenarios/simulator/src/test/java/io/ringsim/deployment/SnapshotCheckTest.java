@@ -31,7 +31,8 @@ class SnapshotCheckTest {
 
             ((RowsNodeDisk) node.disk()).files().delete("snapshots/monday/snapshot-manifest");
 
-            assertThat(ClientInvariants.snapshotsAreComplete(ring, clients).messages()).containsExactly("n1 has lost its snapshot monday");
+            assertThat(ClientInvariants.snapshotsAreComplete(ring, clients).messages())
+                    .containsExactly("n1 has lost its snapshot monday");
         }
     }
 }

@@ -39,7 +39,10 @@ class WholeHostsTest {
             ring.runFor(Duration.ofMinutes(1));
 
             assertThat(ring.node("n4").mode()).isEqualTo(Mode.NORMAL);
-            Rings.expect(RingInvariants.viewsAgree(ring), RingInvariants.replicasHoldTheirRanges(ring), RingInvariants.sessionsAgree(ring));
+            Rings.expect(
+                    RingInvariants.viewsAgree(ring),
+                    RingInvariants.replicasHoldTheirRanges(ring),
+                    RingInvariants.sessionsAgree(ring));
         }
     }
 

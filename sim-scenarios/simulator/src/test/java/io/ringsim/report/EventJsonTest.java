@@ -157,8 +157,12 @@ class EventJsonTest {
                         "'kind':'backlog','node':'n1','compaction_bytes':'4096','hints':'7'",
                         "n1 backlog (compaction bytes 4096, hints 7)"),
                 new Example(
-                        new RunEvent.InvariantViolated(AT, "views agree", Violation.of(ViolationKind.VIEWS_DIFFER, "n1 differs", new NodeId("n1"))),
-                        "'kind':'violation','detail':'n1 differs','headline':'nodes disagree about the ring'," + "'invariant':'views agree','nodes':'n1','problem':'VIEWS_DIFFER'",
+                        new RunEvent.InvariantViolated(
+                                AT,
+                                "views agree",
+                                Violation.of(ViolationKind.VIEWS_DIFFER, "n1 differs", new NodeId("n1"))),
+                        "'kind':'violation','detail':'n1 differs','headline':'nodes disagree about the ring',"
+                                + "'invariant':'views agree','nodes':'n1','problem':'VIEWS_DIFFER'",
                         "ring check failed: views agree: n1 differs"));
     }
 

@@ -171,7 +171,9 @@ class ReportTest {
                         "unit",
                         "reason",
                         "expected",
-                        "violations", "tolerated", "findings");
+                        "violations",
+                        "tolerated",
+                        "findings");
         assertThat(json.get("expectations").get(0).fieldNames())
                 .toIterable()
                 .containsExactly("name", "status", "passed", "detail");

@@ -98,7 +98,8 @@ final class Samples {
                 List.of(),
                 Optional.empty(),
                 Optional.empty(),
-                new TreeMap<>(), Optional.empty());
+                new TreeMap<>(),
+                Optional.empty());
         var events = events(result);
         return new StoredRun(
                 result,
@@ -184,7 +185,8 @@ final class Samples {
                 List.of(),
                 Optional.empty(),
                 Optional.empty(),
-                new TreeMap<>(), Optional.empty());
+                new TreeMap<>(),
+                Optional.empty());
         return new StoredRun(result, run.before(), run.recording(), run.events(), run.eventCount(), run.folder());
     }
 
@@ -247,14 +249,18 @@ final class Samples {
                 List.of(),
                 Optional.empty(),
                 Optional.empty(),
-                new TreeMap<>(), Optional.empty());
+                new TreeMap<>(),
+                Optional.empty());
         var at = Duration.ofSeconds(1);
         var events = List.<RunEvent>of(
                 new RunEvent.Untyped(at, name, Optional.of(node), new TreeMap<>(Map.of(name, name, "kind_", name))),
                 new RunEvent.OperationStarted(at, node, name, Optional.of(node), 0),
                 new RunEvent.OperationEnded(at, node, name, Outcome.FAILED, name, 0),
                 new RunEvent.FaultStarted(at, name, name, FaultTarget.of(node), Impact.NONE, Injection.LASTING),
-                new RunEvent.InvariantViolated(at, name, Violation.of(ViolationKind.CUSTOM_INVARIANT, name).withSubject(name)));
+                new RunEvent.InvariantViolated(
+                        at,
+                        name,
+                        Violation.of(ViolationKind.CUSTOM_INVARIANT, name).withSubject(name)));
         return new StoredRun(
                 result, List.of(there), recording(events, result.virtualTime()), events, events.size(), Path.of("out"));
     }
@@ -352,8 +358,10 @@ final class Samples {
     }
 
     static InvariantRun invariant(String name, long checks, List<String> violations) {
-        var findings = violations.stream().map(text -> Violation.of(ViolationKind.RANGE_MISSING, text)).toList();
- var status = CheckResult.of(checks, findings).status();
- return new InvariantRun(name, status, checks, checks, "view", "", false, false, findings, List.of());
- }
+        var findings = violations.stream()
+                .map(text -> Violation.of(ViolationKind.RANGE_MISSING, text))
+                .toList();
+        var status = CheckResult.of(checks, findings).status();
+        return new InvariantRun(name, status, checks, checks, "view", "", false, false, findings, List.of());
+    }
 }

@@ -1,5 +1,6 @@
 package io.ringsim.run;
 
+import io.ringsim.verdict.DataLocation;
 import static io.ringsim.spi.NodeRecord.Stage.COMPLETED;
 
 import io.ringsim.coordinator.StorageMessage;
@@ -20,7 +21,6 @@ import io.ringsim.spi.Maintenance;
 import io.ringsim.spi.Membership;
 import io.ringsim.spi.RangeStreamer;
 import io.ringsim.storage.StreamStore;
-import io.ringsim.workload.Clients;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -97,7 +97,7 @@ enum Bug {
         void store(BuggySubsystems.BugState node, LocalStore.Command command, Consumer<LocalStore.Command> next) {
             next.accept(withUpdates(
                     command,
-                    update -> Clients.name(update.key()).equals("total") ? Partition.empty(update.key()) : update));
+                    update -> DataLocation.name(update.key()).equals("total") ? Partition.empty(update.key()) : update));
         }
     },
     /** A write counts as acknowledged by a replica as soon as it is sent. */

@@ -52,9 +52,23 @@ class GarbledViolationsTest {
 
     @BeforeAll
     static void loadAGarblingSimulator(@TempDir Path classes) throws IOException {
-        var source = Files.readString(Path.of(System.getProperty("ringsim.root"), "sim-scenarios/simulator/src/main/java/io/ringsim/verdict/Violation.java"));
-        var patched = Files.writeString(classes.resolve("Violation.java"), source.replace(CONSTRUCTOR, CONSTRUCTOR + " message = Integer.toHexString(message.hashCode());"));
-        int status = ToolProvider.getSystemJavaCompiler().run(null, null, null, "-proc:none", "-cp", System.getProperty("java.class.path"), patched.toString(), "-d", classes.toString());
+        var source = Files.readString(Path.of(
+                System.getProperty("ringsim.root"),
+                "sim-scenarios/simulator/src/main/java/io/ringsim/verdict/Violation.java"));
+        var patched = Files.writeString(
+                classes.resolve("Violation.java"),
+                source.replace(CONSTRUCTOR, CONSTRUCTOR + " message = Integer.toHexString(message.hashCode());"));
+        int status = ToolProvider.getSystemJavaCompiler()
+                .run(
+                        null,
+                        null,
+                        null,
+                        "-proc:none",
+                        "-cp",
+                        System.getProperty("java.class.path"),
+                        patched.toString(),
+                        "-d",
+                        classes.toString());
         assertThat(status).isZero();
         garbled = new ChildFirstLoader(classes.toUri().toURL(), placeOf(Violation.class), placeOf(Readers.class));
     }
@@ -73,7 +87,8 @@ class GarbledViolationsTest {
             metadata          | two nodes committed different metadata for one epoch    | named
             expectation       | an expectation was not met: n2 is LEFT                  | shrunk
             """)
-    void garblingChangesNoVerdictExcerptGroupOrShrunkScenario(String name, String headline, String evidence) throws ReflectiveOperationException {
+    void garblingChangesNoVerdictExcerptGroupOrShrunkScenario(String name, String headline, String evidence)
+            throws ReflectiveOperationException {
         var plain = new Readers().apply(name);
         var other = decide(garbled.loadClass(Readers.class.getName()), name);
 
@@ -111,11 +126,17 @@ class GarbledViolationsTest {
                 case "counter" -> decisions(buggy(Bug.LOSES_INCREMENTS), read("""
                         workload: { clients: 1, rate: 8/s, mix: { statements: 100% }, keys: { count: 1 }, for: 20s }
                         """), false);
- case "conditional write" -> decisions(buggy(Bug.FORGETS_ITS_PROMISES), read("""
+                case "conditional write" -> decisions(buggy(Bug.FORGETS_ITS_PROMISES), read("""
                         workload: { clients: 3, rate: 30/s, mix: { writes: 10%, adds: 100% }, keys: { count: 1 }, for: 10s }
                         """), false);
-                case "metadata" -> decisions(buggy(Bug.COUNTS_VOTES_THAT_WERE_REQUESTED),
-                        (Scenario) MetadataChecksTest.plantedBugs().findFirst().orElseThrow().get()[2], false);
+                case "metadata" ->
+                    decisions(
+                            buggy(Bug.COUNTS_VOTES_THAT_WERE_REQUESTED),
+                            (Scenario) MetadataChecksTest.plantedBugs()
+                                    .findFirst()
+                                    .orElseThrow()
+                                    .get()[2],
+                            false);
                 default -> decisions(new RingRunner(), read("""
                         timeline: [{ at: 1s, do: flush, node: n1 }]
                         expect: [{ node: n2, state: LEFT }]
@@ -138,15 +159,25 @@ class GarbledViolationsTest {
                 var run = runner.run(scenario, seed, RunListener.SILENT);
                 sweep.add(run);
                 lines.add(run.outcome() + " " + run.traceHash() + " " + Offender.first(run));
-                run.invariants().forEach(check -> lines.add(check.status() + " " + check.findings().size()));
+                run.invariants()
+                        .forEach(check -> lines.add(
+                                check.status() + " " + check.findings().size()));
             }
-            sweep.failures().forEach(group -> lines.add(group.seeds() + " " + group.first().headline()));
+            sweep.failures()
+                    .forEach(group ->
+                            lines.add(group.seeds() + " " + group.first().headline()));
             var failed = sweep.failures().get(0).first();
             for (var event : excerpt(runner, scenario, failed)) {
-                event.focus().ifPresent(focus -> lines.add(focus + " " + event.at() + " " + event.node() + " " + event.event()));
+                event.focus()
+                        .ifPresent(focus ->
+                                lines.add(focus + " " + event.at() + " " + event.node() + " " + event.event()));
             }
             if (shrinks) {
-                var shrunk = Shrinker.shrink(scenario.withSeed(failed.seed()), new TrialExecutor(() -> runner, 1, () -> false), progress -> {}).orElseThrow();
+                var shrunk = Shrinker.shrink(
+                                scenario.withSeed(failed.seed()),
+                                new TrialExecutor(() -> runner, 1, () -> false),
+                                progress -> {})
+                        .orElseThrow();
                 lines.add("shrunk in " + shrunk.runs() + " runs to " + BriefScenario.write(shrunk.scenario()));
             }
             return Map.of("text", failed.summary(), "decisions", String.join("\n", lines));
@@ -155,10 +186,12 @@ class GarbledViolationsTest {
         private static List<KeyHistory.Entry> excerpt(RingRunner runner, Scenario scenario, RunResult failed) {
             if (Offender.isMissing(failed)) {
                 var recorder = new MetadataRecorder();
-                return recorder.log(runner.run(scenario, failed.seed(), recorder)).events();
+                return recorder.log(runner.run(scenario, failed.seed(), recorder))
+                        .events();
             }
             var recorder = new HistoryRecorder(failed, "", "");
-            return recorder.history(runner.run(scenario, failed.seed(), recorder)).events();
+            return recorder.history(runner.run(scenario, failed.seed(), recorder))
+                    .events();
         }
     }
 

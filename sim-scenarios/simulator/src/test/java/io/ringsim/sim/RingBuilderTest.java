@@ -20,8 +20,8 @@ class RingBuilderTest {
     @Test
     void aKeyThatIsSetBeforeTheProfileTakesEffect() {
         var usual = timeOfABootstrap(SimulatedRing.of(3).profile("4.1"));
-        var delayed =
-                timeOfABootstrap(SimulatedRing.of(3).set("model.ring_delay", "5m").profile("4.1"));
+        var delayed = timeOfABootstrap(
+                SimulatedRing.of(3).set("model.ring_delay", "5m").profile("4.1"));
 
         assertThat(delayed).isGreaterThan(usual.plusMinutes(4));
     }
@@ -52,10 +52,13 @@ class RingBuilderTest {
     @Test
     void theRingHasTheRequestedTokensAndRacks() {
         var random = Partitioner.named("RandomPartitioner");
-        try (var ring = SimulatedRing.of(4).partitioner(random).randomTokens().tokens(2).start()) {
+        try (var ring =
+                SimulatedRing.of(4).partitioner(random).randomTokens().tokens(2).start()) {
             var added = ring.add("n5");
 
-            assertThat(added.tokens()).hasSize(2).allMatch(token -> Partitioner.of(token).equals(random));
+            assertThat(added.tokens())
+                    .hasSize(2)
+                    .allMatch(token -> Partitioner.of(token).equals(random));
             assertThat(ring.nodes()).map(node -> node.location().rack()).containsExactly("r1", "r2", "r3", "r1", "r2");
         }
     }

@@ -43,7 +43,8 @@ class SimulatedRingTest {
     @Test
     void aFaultIsInjectedByName() {
         try (var ring = SimulatedRing.of(3).start()) {
-            assertThatCode(() -> ring.inject("slow-disk", "node: n1, factor: 10")).doesNotThrowAnyException();
+            assertThatCode(() -> ring.inject("slow-disk", "node: n1, factor: 10"))
+                    .doesNotThrowAnyException();
         }
     }
 
@@ -64,7 +65,8 @@ class SimulatedRingTest {
         joinWithoutData(ring);
         ring.isolate("n5");
 
-        assertThatThrownBy(ring::close).hasMessageContaining(Invariant.replicasHoldTheirRanges().name());
+        assertThatThrownBy(ring::close)
+                .hasMessageContaining(Invariant.replicasHoldTheirRanges().name());
     }
 
     @Test
@@ -128,10 +130,13 @@ class SimulatedRingTest {
             assertThat(rejected).isNotEmpty();
             rejected.clear();
 
-            ring.await("the call", () -> {
-                crash.run();
-                return true;
-            }, ofSeconds(1));
+            ring.await(
+                    "the call",
+                    () -> {
+                        crash.run();
+                        return true;
+                    },
+                    ofSeconds(1));
 
             assertThat(rejected).isNotEmpty().allMatch(message -> message.contains("cannot change the ring"));
             assertThat(ring.node("n1").isRunning()).isTrue();
@@ -180,17 +185,15 @@ class SimulatedRingTest {
             ring.await("the removal", removal::isDone, ofMinutes(5));
 
             assertThat(removal.outcome().orElseThrow().reason()).contains("did not confirm");
-            ring.nodes().stream().filter(SimulatedNode::isRunning).forEach(node -> node.repair().await());
+            ring.nodes().stream()
+                    .filter(SimulatedNode::isRunning)
+                    .forEach(node -> node.repair().await());
         }
     }
 
     @Test
     void theEndOfEachFaultIsRecordedInItsStep() {
-        var scenario = ScenarioReader.read(
-                Source.of("ring", THREE_NODES),
-                Path.of(""),
-                List.of(),
-                new Problems());
+        var scenario = ScenarioReader.read(Source.of("ring", THREE_NODES), Path.of(""), List.of(), new Problems());
         try (var run = new ScriptedRun(scenario, 1, RunListener.SILENT)) {
             var ring = run.ring();
             var faults = List.of(

@@ -13,15 +13,21 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class FailurePatternTest {
-    private static final Violation FAILED_JOIN = Violation.of(ViolationKind.OPERATION_OUTCOME, "n2 went down", new NodeId("n1")).withSubject("bootstrap failed");
+    private static final Violation FAILED_JOIN = Violation.of(
+                    ViolationKind.OPERATION_OUTCOME, "n2 went down", new NodeId("n1"))
+            .withSubject("bootstrap failed");
 
     private static FailurePattern pattern(Violation failure) {
-        return FailurePattern.of(RunResult.undecided("test", 1, failure.message(), Duration.ZERO, List.of()).withOutcome(RunResult.Verdict.FAILED).withFailure(Optional.of(failure)));
+        return FailurePattern.of(RunResult.undecided("test", 1, failure.message(), Duration.ZERO, List.of())
+                .withOutcome(RunResult.Verdict.FAILED)
+                .withFailure(Optional.of(failure)));
     }
 
     @Test
     void otherNodesKeysAndWordsAreTheSameFailure() {
-        var other = Violation.of(ViolationKind.OPERATION_OUTCOME, "reset by n12", new NodeId("n7")).withSubject("bootstrap failed").withKeys(List.of("k1"));
+        var other = Violation.of(ViolationKind.OPERATION_OUTCOME, "reset by n12", new NodeId("n7"))
+                .withSubject("bootstrap failed")
+                .withKeys(List.of("k1"));
 
         assertThat(pattern(other)).isEqualTo(pattern(FAILED_JOIN));
     }
@@ -36,7 +42,9 @@ class FailurePatternTest {
 
     @Test
     void exceptionsAreTheSameFailureIfTheirClassAndPlaceAre() {
-        var thrown = Stream.of("n1", "n2").map(node -> Violation.thrown(new IllegalStateException(node))).toList();
+        var thrown = Stream.of("n1", "n2")
+                .map(node -> Violation.thrown(new IllegalStateException(node)))
+                .toList();
 
         assertThat(pattern(thrown.get(0)))
                 .isEqualTo(pattern(thrown.get(1)))

@@ -48,7 +48,8 @@ class TrialExecutorTest {
                 List.of(),
                 Optional.empty(),
                 Optional.empty(),
-                new TreeMap<>(), Optional.empty());
+                new TreeMap<>(),
+                Optional.empty());
     }
 
     @ParameterizedTest

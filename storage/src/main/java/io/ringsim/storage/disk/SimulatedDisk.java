@@ -150,7 +150,8 @@ public final class SimulatedDisk implements Disk {
 
     /** Returns an independent disk without faults, with all data that has reached this disk, fsynced or not. */
     public SimulatedDisk snapshot() {
-        return new SimulatedDisk(settings, new SimulatedFaults(), hung.orElse(names).snapshot());
+        return new SimulatedDisk(
+                settings, new SimulatedFaults(), hung.orElse(names).snapshot());
     }
 
     /**

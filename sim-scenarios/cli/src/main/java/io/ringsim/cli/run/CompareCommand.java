@@ -77,18 +77,19 @@ public final class CompareCommand implements Callable<Integer> {
         this.shell = shell;
     }
 
-    record Side(String folder, String scenario, long seed, RunResult.Verdict outcome, String reason) {
+    record Side(String folder, String scenario, long seed, RunResult.Verdict outcome, String reason, String summary) {
         Side(StoredRun run) {
             this(
                     run.folder().toString(),
                     run.result().scenario(),
                     run.result().seed(),
                     run.result().outcome(),
-                    run.result().reason());
+                    run.result().reason(),
+                    run.result().summary());
         }
 
         String text(Terminal terminal) {
-            return folder + ": " + terminal.verdict(outcome) + (reason.isEmpty() ? "" : ", " + reason);
+            return folder + ": " + terminal.verdict(outcome) + (summary.isEmpty() ? "" : ", " + summary);
         }
     }
 

@@ -101,7 +101,7 @@ public final class ShrinkCommand implements Callable<Integer> {
                                 ? original.name() + "-shrunk"
                                 : ScenarioReader.nameOf(target));
         String reason = found.failure().reason();
- String summary = found.failure().summary();
+        String summary = found.failure().summary();
         Outputs.write(
                 target, "# Fails: " + summary.lines().findFirst().orElse("") + "\n" + BriefScenario.write(small), true);
         if (output.format() == Format.TEXT) {

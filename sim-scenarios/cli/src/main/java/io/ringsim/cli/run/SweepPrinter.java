@@ -207,7 +207,13 @@ final class SweepPrinter {
         }
     }
 
-    record FailureJson(RunResult.Verdict outcome, Optional<String> headline, String reason, int count, List<Long> seeds, String replay) {}
+    record FailureJson(
+            RunResult.Verdict outcome,
+            Optional<String> headline,
+            String reason,
+            int count,
+            List<Long> seeds,
+            String replay) {}
 
     /** The percentiles are durations or numbers, depending on the unit of the metric. */
     record MetricJson(String name, int count, Object p50, Object p90, Object p99, Object max) {}
@@ -233,7 +239,9 @@ final class SweepPrinter {
         var first = group.first();
         var listed = group.seeds().stream().limit(SEEDS_LISTED).toList();
         return new FailureJson(
-                first.outcome(), first.headline(), first.reason(),
+                first.outcome(),
+                first.headline(),
+                first.reason(),
                 group.seeds().size(),
                 listed,
                 variant.folder().replay(first));

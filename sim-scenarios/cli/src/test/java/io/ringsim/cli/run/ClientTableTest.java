@@ -46,7 +46,8 @@ class ClientTableTest {
                 List.of(),
                 Optional.empty(),
                 Optional.empty(),
-                new TreeMap<>(), Optional.empty())));
+                new TreeMap<>(),
+                Optional.empty())));
     }
 
     private static RunResult.ClientsRun clients(RequestCounts... requests) {

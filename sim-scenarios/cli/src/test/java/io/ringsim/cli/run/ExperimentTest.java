@@ -93,7 +93,8 @@ class ExperimentTest {
                 List.of(),
                 Optional.empty(),
                 Optional.empty(),
-                new TreeMap<>(), Optional.empty());
+                new TreeMap<>(),
+                Optional.empty());
     }
 
     private CommandResult run(String... options) {

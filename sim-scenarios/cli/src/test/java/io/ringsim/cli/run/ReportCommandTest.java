@@ -56,7 +56,8 @@ class ReportCommandTest {
                 List.of(),
                 Optional.empty(),
                 Optional.empty(),
-                new TreeMap<>(), Optional.empty());
+                new TreeMap<>(),
+                Optional.empty());
         try (var folder = RunFolder.open(directory.resolve("out"), "quiet", 7, "")) {
             folder.finish(result);
         }

@@ -11,7 +11,7 @@ import io.ringsim.run.ScenarioRunner;
 import io.ringsim.scenario.Scenario;
 import io.ringsim.verdict.Check;
 import io.ringsim.verdict.CheckResult;
-import io.ringsim.verdict.CheckTally;
+import io.ringsim.check.CheckTally;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -70,7 +70,8 @@ class RunCommandTest {
                     List.of(),
                     Optional.empty(),
                     Optional.empty(),
-                    new TreeMap<>(), Optional.empty());
+                    new TreeMap<>(),
+                    Optional.empty());
         }
     }
 

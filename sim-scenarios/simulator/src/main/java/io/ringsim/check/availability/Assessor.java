@@ -1,5 +1,6 @@
 package io.ringsim.check.availability;
 
+import io.ringsim.deployment.NodeRole;
 import java.util.ArrayList;
 import io.ringsim.check.exemption.Assessment;
 import io.ringsim.check.exemption.Assessment.Standing;
@@ -11,8 +12,7 @@ import io.ringsim.ring.NaiveReplicas;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.RingView;
 import io.ringsim.ring.TokenRing;
-import io.ringsim.workload.NodeTimelines;
-import io.ringsim.workload.NodeTimelines.Role;
+import io.ringsim.history.NodeTimelines;
 import io.ringsim.workload.RequestType;
 import java.time.Duration;
 import java.util.IdentityHashMap;
@@ -47,7 +47,7 @@ final class Assessor {
 
     /** Returns whether the node has been a running member without a fault from the given time until now. */
     boolean isHealthy(NodeId node, Duration since) {
-        return has(node, Role.SERVING, since) && !health.isAffected(node, since);
+        return has(node, NodeRole.SERVING, since) && !health.isAffected(node, since);
     }
 
     /** Returns whether a coordinator and a replica have been healthy and connected from the given time until now. */
@@ -63,7 +63,7 @@ final class Assessor {
         }
         var known = ring.nodes().stream()
                 .flatMap(node -> timelines.statesSince(node.id(), since).stream())
-                .filter(state -> Role.of(state.mode()) != Role.OUTSIDE)
+                .filter(state -> NodeRole.of(state.mode()) != NodeRole.OUTSIDE)
                 .map(state -> state.schema()
                         .table(table)
                         .map(found -> found.metadata().id()))
@@ -72,7 +72,7 @@ final class Assessor {
         return known.size() == 1 && known.get(0).isPresent();
     }
 
-    private boolean has(NodeId node, Role role, Duration since) {
+    private boolean has(NodeId node, NodeRole role, Duration since) {
         return timelines.roleSince(node, since).filter(role::equals).isPresent();
     }
 
@@ -193,7 +193,7 @@ final class Assessor {
         long markedUp = states.stream()
                 .filter(state -> state.knowledge().alive(coordinator).test(replica))
                 .count();
-        boolean isAble = (has(replica, Role.SERVING, began) || (isPending && has(replica, Role.JOINING, began)))
+        boolean isAble = (has(replica, NodeRole.SERVING, began) || (isPending && has(replica, NodeRole.JOINING, began)))
                 && !health.isAffected(replica, began)
                 && !health.isAffected(coordinator, replica, began);
         if (isAble && (markedUp == states.size() || isDetected(coordinator, replica, began))) {
@@ -203,7 +203,7 @@ final class Assessor {
         if (isAble && haveKeptRoles(coordinator, replica, since) && !wereDisturbed(coordinator, replica, since)) {
             return Standing.CONVICTED;
         }
-        boolean isGone = has(replica, Role.STOPPED, since) || health.areSeparated(coordinator, replica, since);
+        boolean isGone = has(replica, NodeRole.STOPPED, since) || health.areSeparated(coordinator, replica, since);
         return markedUp == 0 || (isGone && isDetected(coordinator, replica, began)) ? Standing.DOWN : Standing.SUSPECT;
     }
 

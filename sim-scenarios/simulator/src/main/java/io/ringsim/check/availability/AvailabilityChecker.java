@@ -1,5 +1,6 @@
 package io.ringsim.check.availability;
 
+import io.ringsim.verdict.DataLocation;
 import io.ringsim.deployment.RingNode;
 import io.ringsim.check.exemption.RequestRules;
 import io.ringsim.check.exemption.Rule;
@@ -21,14 +22,12 @@ import io.ringsim.setup.RingSettings;
 import io.ringsim.storage.engine.SyncMode;
 import io.ringsim.verdict.Check;
 import io.ringsim.verdict.CheckResult;
-import io.ringsim.verdict.CheckTally;
+import io.ringsim.check.CheckTally;
 import io.ringsim.verdict.RequestRef;
 import io.ringsim.verdict.Violation;
 import io.ringsim.verdict.ViolationKind;
-import io.ringsim.workload.Clients;
 import io.ringsim.workload.CqlRequest;
 import io.ringsim.workload.History;
-import io.ringsim.workload.NodeTimelines;
 import io.ringsim.workload.RequestObserver;
 import io.ringsim.workload.RequestType;
 import java.time.Duration;
@@ -305,7 +304,7 @@ public final class AvailabilityChecker implements RequestObserver, RingObserver 
                     Check.CONDITIONAL_WRITES_PROGRESS, contention(call).timedOut(sent.began(), failure));
         }
         if (call.kind() == RequestType.READ) {
-            lastFailedReads.put(Clients.name(call.keys().get(0)), new Failure(sent.began(), judgement, failure));
+            lastFailedReads.put(DataLocation.name(call.keys().get(0)), new Failure(sent.began(), judgement, failure));
         }
     }
 
@@ -321,7 +320,7 @@ public final class AvailabilityChecker implements RequestObserver, RingObserver 
             return CheckResult.skipped(
                     "only the first " + Amounts.count(LISTED_MAX) + " failures are listed for the reason: " + exemption);
         }
-        return new CheckTally().tolerate(failure.message(), exemption.toString()).result();
+        return new CheckTally().tolerate(failure.message(), exemption).result();
     }
 
     private Assessment assess(Sent sent) {
@@ -403,7 +402,7 @@ public final class AvailabilityChecker implements RequestObserver, RingObserver 
                 .withCause(
                         sent.call().kind() + " " + outcome.map(Outcome::result).orElse(Result.TIMEOUT))
                 .withRequests(List.of(new RequestRef(sent.coordinator(), sent.began())))
-                .withKeys(sent.call().keys().stream().map(Clients::name).toList());
+                .withKeys(sent.call().keys().stream().map(DataLocation::name).toList());
     }
 
     /**
@@ -418,12 +417,12 @@ public final class AvailabilityChecker implements RequestObserver, RingObserver 
             var last = lastFailedReads.get(key);
             if (last == null || last.began().compareTo(since) < 0) {
                 var exemption = RequestRules.unreadableKey(Optional.of("no member was running"));
-                tally.tolerate("key " + key + " was not read", exemption.orElseThrow().toString());
+                tally.tolerate("key " + key + " was not read", exemption.orElseThrow());
                 continue;
             }
             var exemption = RequestRules.unreadableKey(last.judgement().shortage()).or(last.judgement()::exemption);
             if (exemption.isPresent()) {
-                tally.tolerate(last.violation().message(), exemption.get().toString());
+                tally.tolerate(last.violation().message(), exemption.get());
             } else {
                 tally.examined(1).violation(last.violation());
             }

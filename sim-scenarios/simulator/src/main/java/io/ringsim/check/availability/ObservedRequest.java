@@ -1,5 +1,6 @@
 package io.ringsim.check.availability;
 
+import io.ringsim.verdict.DataLocation;
 import io.ringsim.client.ConsistencyLevel;
 import io.ringsim.data.Key;
 import io.ringsim.data.Mutation;
@@ -11,7 +12,6 @@ import io.ringsim.ring.Partitioner;
 import io.ringsim.ring.Token;
 import io.ringsim.ring.TokenRange;
 import io.ringsim.ring.TokenRing;
-import io.ringsim.workload.Clients;
 import io.ringsim.workload.CqlRequest;
 import io.ringsim.workload.RequestType;
 import java.util.ArrayList;
@@ -131,7 +131,7 @@ record ObservedRequest(
             return "table " + table;
         }
         return Stream.concat(
-                        keys.stream().map(key -> "key " + Clients.name(key) + " at token " + key.token()),
+                        keys.stream().map(key -> "key " + DataLocation.name(key) + " at token " + key.token()),
                         ranges.stream().map(range -> "range " + range))
                 .collect(Collectors.joining(" and "));
     }

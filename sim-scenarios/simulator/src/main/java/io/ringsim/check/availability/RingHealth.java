@@ -1,6 +1,8 @@
 package io.ringsim.check.availability;
 
-import io.ringsim.workload.NodeTimelines;
+import io.ringsim.history.RingHistory;
+import io.ringsim.history.RunHistory;
+import io.ringsim.history.NodeTimelines;
 import io.ringsim.deployment.RingNode;
 import io.ringsim.deployment.RingObserver;
 import io.ringsim.deployment.RunningRing;
@@ -40,7 +42,7 @@ public final class RingHealth implements RingObserver {
 
     private final RunningRing ring;
     private final FaultHistory faults;
-    private final NodeTimelines timelines = new NodeTimelines();
+    private final RingHistory rings;
     private final boolean isLossless;
     private final Duration detectionTime;
 
@@ -48,9 +50,10 @@ public final class RingHealth implements RingObserver {
     private Duration lastChange = SETTLING.negated();
 
     /** Creates the view of a run, which the caller must register with the ring. */
-    public RingHealth(RunningRing ring, FaultHistory faults, Model model) {
-        this.ring = ring;
-        this.faults = faults;
+    public RingHealth(RunHistory history, Model model) {
+        this.ring = history.ring();
+        this.rings = history.rings();
+        this.faults = history.faults();
         this.isLossless = model.isLossless();
         this.detectionTime = detectionTime(model);
     }
@@ -62,16 +65,10 @@ public final class RingHealth implements RingObserver {
         return model.gossipInterval().multipliedBy((long) Math.ceil(rounds)).plus(silence.orElse(Duration.ZERO));
     }
 
-    /**
-     * Starts to record every state of every node, and returns the record. Until then, it has only the changes of modes and
-     * processes, because the views of a large ring take much memory.
-     */
+    /** Returns the states of the nodes, all of which are recorded from now on. */
     NodeTimelines recordAllStates() {
-        // The current states date from before this instant, so no older state counts for a request that is sent now.
-        var before = ring.now().minusNanos(1);
-        ring.nodes().forEach(node -> ring.peek(node).ifPresent(state -> timelines.record(before, state)));
-        ring.observeStates(state -> timelines.record(ring.now(), state));
-        return timelines;
+        rings.watch();
+        return rings.timelines();
     }
 
     Duration detectionTime() {
@@ -80,9 +77,8 @@ public final class RingHealth implements RingObserver {
 
     @Override
     public void onEvent(Duration now, Node.Event event) {
-        if (event instanceof Node.ModeChanged changed) {
+        if (event instanceof Node.ModeChanged) {
             lastChange = now;
-            ring.peek(ring.node(changed.node())).ifPresent(state -> timelines.record(now, state));
         }
     }
 
@@ -96,9 +92,6 @@ public final class RingHealth implements RingObserver {
     @Override
     public void onProcessChanged(Duration now, RingNode node) {
         lastChange = now;
-        if (ring.peek(node).isEmpty()) {
-            timelines.stopped(now, node.id());
-        }
     }
 
     /**

@@ -1,3 +1,9 @@
+package io.ringsim.check.client;
+
+import java.util.Optional;
+import io.ringsim.check.exemption.Exemption;
+import io.ringsim.verdict.Violation;
+import io.ringsim.verdict.ViolationKind;
 /**
  * A response that contradicts earlier responses, or its consistency level.
  *

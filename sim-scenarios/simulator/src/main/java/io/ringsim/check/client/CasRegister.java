@@ -1,5 +1,6 @@
 package io.ringsim.check.client;
 
+import io.ringsim.workload.CompareAndSet;
 import io.ringsim.verdict.RequestRef;
 import io.ringsim.verdict.Violation;
 import io.ringsim.verdict.ViolationKind;

@@ -1,5 +1,20 @@
 package io.ringsim.check.client;
 
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import java.util.TreeMap;
+import io.ringsim.workload.WorkloadRequest.Write;
+import java.util.function.Function;
+import io.ringsim.ring.NodeId;
+import java.util.OptionalLong;
+import io.ringsim.workload.Attempt;
+import io.ringsim.verdict.RequestRef;
+import io.ringsim.verdict.Violation;
+import io.ringsim.verdict.ViolationKind;
+import static java.util.Objects.requireNonNull;
 import io.ringsim.workload.Attempt.Found;
 import io.ringsim.workload.WorkloadRequest.Read;
 /** Finds the reads of a workload's main keys that contradict earlier acknowledged writes or reads. */

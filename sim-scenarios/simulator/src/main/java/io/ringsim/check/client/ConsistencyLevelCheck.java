@@ -1,7 +1,7 @@
 package io.ringsim.check.client;
 
+import io.ringsim.verdict.DataLocation;
 import io.ringsim.workload.Attempt;
-import io.ringsim.workload.Clients;
 import io.ringsim.client.ConsistencyLevel;
 import io.ringsim.data.Key;
 import io.ringsim.ring.NaiveReplicas;
@@ -77,7 +77,7 @@ public final class ConsistencyLevelCheck {
         for (var replicas : replicaGroups(attempt, ring, replicas(ring, key))) {
             int required = required(attempt.request().level(), replicas.size());
             if (attempt.replicas().stream().filter(replicas::contains).count() < required) {
-                var name = Clients.name(key);
+                var name = DataLocation.name(key);
                 var sentence = AnomalyMessages.tooFew(attempt, name, replicas, required, afterwards);
                 var violation = Violation.of(ViolationKind.TOO_FEW_REPLICAS, sentence, attempt.coordinator())
                         .withRequests(List.of(attempt.ref()));

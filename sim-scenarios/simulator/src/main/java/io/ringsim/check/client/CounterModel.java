@@ -1,5 +1,9 @@
 package io.ringsim.check.client;
 
+import java.util.ArrayList;
+import java.time.Duration;
+import io.ringsim.data.Partition;
+import java.util.function.ToLongFunction;
 import io.ringsim.data.Row;
 import io.ringsim.verdict.Violation;
 import io.ringsim.verdict.ViolationKind;

@@ -1,9 +1,10 @@
 package io.ringsim.check.client;
 
+import akka.Done;
+import io.ringsim.coordinator.PartitionId;
 import io.ringsim.workload.Workload;
 import io.ringsim.workload.SideWorkload;
 import io.ringsim.workload.RequestType;
-import io.ringsim.workload.Clients;
 import io.ringsim.workload.Contact;
 import io.ringsim.client.ConsistencyLevel;
 import io.ringsim.client.ReadOutcome;
@@ -20,7 +21,6 @@ import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Partitioner;
 import io.ringsim.runtime.Randomness;
 import io.ringsim.verdict.RequestRef;
-import io.ringsim.workload.SideWorkload.Inconsistent;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

@@ -1,5 +1,6 @@
 package io.ringsim.check.client;
 
+import java.time.Duration;
 import io.ringsim.verdict.RequestRef;
 import io.ringsim.verdict.Violation;
 import io.ringsim.verdict.ViolationKind;
@@ -9,7 +10,6 @@ import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.stream.Stream;
 
 /**
  * The model of a queue partition, kept by its only client. Rows are numbered from 1, and each is inserted once and

@@ -1,9 +1,11 @@
 package io.ringsim.check.client;
 
+import akka.Done;
+import io.ringsim.coordinator.PartitionId;
+import io.ringsim.verdict.DataLocation;
 import io.ringsim.workload.Workload;
 import io.ringsim.workload.SideWorkload;
 import io.ringsim.workload.RequestType;
-import io.ringsim.workload.Clients;
 import io.ringsim.client.ConsistencyLevel;
 import io.ringsim.client.ReadOutcome;
 import io.ringsim.data.Amounts;
@@ -25,7 +27,6 @@ import io.ringsim.ring.TokenRange;
 import io.ringsim.runtime.Clock;
 import io.ringsim.runtime.Randomness;
 import io.ringsim.verdict.RequestRef;
-import io.ringsim.workload.SideWorkload.Inconsistent;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -197,7 +198,7 @@ public final class QueueWorkload implements SideWorkload {
         var key = reading.queue().key();
         reading.queue().rows().read(reading.rows()).ifPresent(found -> {
             var read = Optional.of(new RequestRef(reading.through(), reading.began()));
-            var context = "a client read " + Clients.name(key) + " " + reading.description() + ", at QUORUM through "
+            var context = "a client read " + DataLocation.name(key) + " " + reading.description() + ", at QUORUM through "
                     + reading.through() + " at " + Amounts.timestamp(reading.began()) + ", and ";
             checks.report(new PartitionId(workload.table(), key), found.in(context, read), read);
         });

@@ -1,5 +1,12 @@
 package io.ringsim.check.client;
 
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.Set;
+import io.ringsim.check.exemption.Exemption;
+import io.ringsim.check.exemption.ReadRules;
+import static java.util.Objects.requireNonNull;
 import io.ringsim.workload.Attempt;
 import io.ringsim.workload.Version;
 import io.ringsim.verdict.ViolationKind;
@@ -16,7 +23,6 @@ import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,3 +1,16 @@
+package io.ringsim.check.client;
+
+import java.util.List;
+import io.ringsim.ring.NodeId;
+import java.util.Optional;
+import io.ringsim.data.Partition;
+import io.ringsim.coordinator.PartitionId;
+import java.util.function.Predicate;
+import io.ringsim.workload.WorkloadRequest.Write;
+import io.ringsim.check.exemption.AcknowledgedWrite;
+import io.ringsim.workload.Attempt;
+import io.ringsim.workload.TableRequests;
+import io.ringsim.workload.Version;
 /** Describes the writes of a workload's main keys for the rules, which look for them in copies and hints. */
 record RegisterWrites(TableRequests table, int clients) {
     PartitionId partition(int key) {
@@ -25,6 +38,11 @@ record RegisterWrites(TableRequests table, int clients) {
     /** Returns a version as reads must see it, after a write or a read has proved that replicas have it. */
     AcknowledgedWrite visible(Version version, Attempt proof) {
         return of(proof, proof.request().key(), proof.replicas(), copy -> shows(copy, version));
+    }
+
+    /** Returns whether a replica is known to have acknowledged a write. */
+    boolean isAcknowledgedBy(Attempt write, NodeId replica) {
+        return isSingle(write) && write.replicas().contains(replica);
     }
 
     /** The response to a batch lists the replicas of all its writes, and not which replica acknowledged which write. */

@@ -1,7 +1,13 @@
 package io.ringsim.check.client;
 
+import io.ringsim.check.exemption.Exemption;
+import java.util.function.Function;
+import io.ringsim.check.exemption.ReplicaRules;
+import io.ringsim.check.RingInvariants;
+import io.ringsim.ring.RingView;
+import io.ringsim.history.RunHistory;
+import java.util.function.Supplier;
 import io.ringsim.check.DataLocator;
-import io.ringsim.check.exemption.WriteExemptions;
 import io.ringsim.client.ConsistencyLevel;
 import io.ringsim.data.Amounts;
 import io.ringsim.data.Partition;
@@ -16,7 +22,7 @@ import io.ringsim.ring.NodeId;
 import io.ringsim.ring.TokenRing;
 import io.ringsim.storage.Coverage;
 import io.ringsim.verdict.CheckResult;
-import io.ringsim.verdict.CheckTally;
+import io.ringsim.check.CheckTally;
 import io.ringsim.verdict.DataLocation;
 import io.ringsim.verdict.Violation;
 import io.ringsim.verdict.ViolationKind;
@@ -28,7 +34,6 @@ import io.ringsim.workload.History;
 import io.ringsim.workload.RunningWorkload;
 import io.ringsim.workload.TableRequests;
 import io.ringsim.workload.Version;
-import io.ringsim.workload.WorkloadRequest;
 import io.ringsim.workload.WorkloadRequest.Write;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -49,11 +54,11 @@ import java.util.stream.Stream;
  */
 public final class ReplicaData {
     /**
-     * Why a check asks whether a replica has a write.
+     * Why a check asks whether a replica has a write. Both parts are needed only if it has not.
      *
-     * @param exemption why the replica may lack the write nevertheless; empty if it must have it
+     * @param exemption returns why the replica may lack the write nevertheless
      */
-    private record Requirement(String reason, Optional<String> exemption) {}
+    private record Requirement(Supplier<String> reason, Supplier<Optional<Exemption>> exemption) {}
 
     /** A key on one replica. */
     private record Place(NodeId replica, int key) {}
@@ -70,14 +75,25 @@ public final class ReplicaData {
     private final RunningRing ring;
     private final RunningWorkload clients;
     private final History history;
+
+    /** The ring as a running member sees it; empty if no member is running. */
+    private final Optional<TokenRing> members;
+
+    private final TokenRing latest;
+    private final ReplicaRules rules;
+    private final RegisterWrites forRules;
     private final Map<Long, Write> writes = new TreeMap<>();
     private final Map<Integer, NavigableSet<Version>> deletions = new TreeMap<>();
     private final Map<Integer, List<NodeId>> replicas = new TreeMap<>();
     /** The cached disk reads. An entry is empty if the disk cannot be inspected. */
     private final Map<Place, Optional<StoredData>> seen = new HashMap<>();
 
-    public ReplicaData(RunningRing ring, RunningWorkload clients) {
-        this.ring = ring;
+    ReplicaData(RunHistory run, RunningWorkload clients, RegisterWrites forRules) {
+        this.ring = run.ring();
+        this.members = RingInvariants.referenceView(ring).map(RingView::ring);
+        this.latest = run.rings().latest();
+        this.rules = new ReplicaRules(run);
+        this.forRules = forRules;
         this.clients = clients;
         this.history = clients.history();
         for (var attempt : history.attempts()) {
@@ -92,20 +108,14 @@ public final class ReplicaData {
         }
     }
 
-    /**
-     * Finds replicas that lack an acknowledged write although nothing prevented its delivery.
-     *
-     * @see WriteExemptions#fromDelivery
-     */
-    public CheckResult missed(TokenRing members, Optional<Duration> firstFault, boolean hasOnlyCrashes) {
+    /** Finds replicas that lack an acknowledged write although nothing prevented its delivery. */
+    public CheckResult missed() {
         String expiry = hintExpiry();
-        var exemptions = new WriteExemptions(ring, clients, members, this::contains);
         return lacking(
                 ViolationKind.WRITE_NOT_DELIVERED,
-                members,
                 (write, replica) -> Optional.of(new Requirement(
-                        write.replicas() + " acknowledged it" + expiry,
-                        exemptions.fromDelivery(write, replica, firstFault, hasOnlyCrashes))));
+                        () -> write.replicas() + " acknowledged it" + expiry,
+                        () -> rules.mayHaveMissed(forRules.stored(write), replica))));
     }
 
     /** Describes the hints that have expired, if any. Expiry exempts no write: the replica is stale until a repair. */
@@ -123,33 +133,42 @@ public final class ReplicaData {
     }
 
     /** Finds replicas that lack a write that they acknowledged. */
-    public CheckResult dropped(TokenRing members) {
-        var exemptions = new WriteExemptions(ring, clients, members, this::contains);
+    public CheckResult dropped() {
         return lacking(
                 ViolationKind.WRITE_NOT_DURABLE,
-                members,
-                (write, replica) -> clients.isAcknowledgedBy(write, replica)
+                (write, replica) -> forRules.isAcknowledgedBy(write, replica)
                         ? Optional.of(new Requirement(
-                                "this replica had acknowledged the write", exemptions.fromDurability(write, replica)))
+                                () -> "this replica had acknowledged the write",
+                                () -> rules.mayHaveLost(forRules.stored(write), replica)))
                         : Optional.empty());
     }
 
     /** Finds replicas that lack a write that was acknowledged before a repair of one of the key's replicas. */
-    public CheckResult missedByRepairs(TokenRing members) {
-        var exemptions = new WriteExemptions(ring, clients, members, this::contains);
-        var repairs =
-                ring.operations().stream().filter(RingOperation::hasRepaired).toList();
-        return lacking(
-                ViolationKind.WRITE_NOT_REPAIRED,
-                members,
-                (write, replica) -> repairs.stream()
-                        .filter(repair ->
-                                replicas(members, write.request().key()).contains(repair.node())
-                                        && repair.started().compareTo(write.ended()) > 0)
-                        .map(repair -> new Requirement(
-                                repair.node() + " was repaired at " + Amounts.timestamp(repair.started()),
-                                exemptions.fromRepair(write, replica, repair)))
-                        .reduce((earlier, later) -> earlier.exemption().isEmpty() ? earlier : later));
+    public CheckResult missedByRepairs() {
+        var repairs = ring.operations().stream().filter(RingOperation::hasRepaired).toList();
+        if (repairs.isEmpty()) {
+            return new CheckTally().result();
+        }
+        return lacking(ViolationKind.WRITE_NOT_REPAIRED, (write, replica) -> {
+            var later = repairs.stream()
+                    .filter(repair -> replicas(write.request().key()).contains(repair.node())
+                            && repair.started().compareTo(write.ended()) > 0)
+                    .toList();
+            return later.isEmpty() ? Optional.empty() : Optional.of(afterRepairs(write, replica, later));
+        });
+    }
+
+    /** Returns the requirement of the first repair that no rule excuses, or else of the last one. */
+    private Requirement afterRepairs(Attempt write, NodeId replica, List<RingOperation> repairs) {
+        Function<RingOperation, Optional<Exemption>> exemption =
+                repair -> rules.mayBeUnrepaired(forRules.stored(write), replica, repair);
+        Supplier<RingOperation> decisive = () -> repairs.stream()
+                .filter(repair -> exemption.apply(repair).isEmpty())
+                .findFirst()
+                .orElse(repairs.get(repairs.size() - 1));
+        return new Requirement(
+                () -> decisive.get().node() + " was repaired at " + Amounts.timestamp(decisive.get().started()),
+                () -> exemption.apply(decisive.get()));
     }
 
     /** Checks that each completed snapshot is on its disk, with the writes that its node had acknowledged before. */
@@ -185,7 +204,6 @@ public final class ReplicaData {
             return;
         }
         var table = clients.table();
-        var exemptions = new WriteExemptions(ring, clients, ring.latestMembers(), this::contains);
         var owned = Coverage.of(snapshot.get().spec().ranges().stream()
                 .filter(each -> each.keyspace().equals(table.table().keyspace()))
                 .flatMap(each -> each.ranges().stream())
@@ -194,67 +212,57 @@ public final class ReplicaData {
             if (attempt.request() instanceof Write write
                     && attempt.result() instanceof Acknowledged
                     && attempt.ended().compareTo(started) < 0
-                    && clients.isAcknowledgedBy(attempt, node.id())
+                    && forRules.isAcknowledgedBy(attempt, node.id())
                     && owned.contains(table.keys().get(write.key()).token())) {
-                var exemption = exemptions.fromDurability(attempt, node.id());
-                exemption.ifPresentOrElse(tally::skip, () -> tally.examined(1));
+                tally.examined(1);
                 var held = stored(
                         disk.read(snapshot.get(), table.table(), table.keys().get(write.key())));
-                if (exemption.isEmpty() && lacks(held, write)) {
-                    tally.violation(Violation.of(
+                if (lacks(held, write)) {
+ tally.add(Violation.of(
                                     ViolationKind.SNAPSHOT_INCOMPLETE,
                                     "in its snapshot " + name + ", " + lack(node.id(), held, attempt),
                                     node.id())
                             .withRequests(List.of(attempt.ref()))
-                            .withKeys(List.of(history.keys().get(write.key()))));
+                            .withKeys(List.of(history.keys().get(write.key()))), rules.mayHaveLost(forRules.stored(attempt), node.id()));
                 }
             }
         }
     }
 
-    /**
-     * Finds logged batches that were only partly applied. A batch with a write that a deletion may have removed cannot
-     * be judged.
-     */
-    public CheckResult torn(TokenRing members) {
-        var exemptions = new WriteExemptions(ring, clients, members, this::contains);
+    /** Finds logged batches that were only partly applied. A batch with a write that a deletion may have removed cannot be judged. */
+    public CheckResult torn() {
         var tally = new CheckTally();
         for (var attempt : history.attempts()) {
-            if (attempt.request() instanceof Write write && !write.together().isEmpty()) {
-                var parts = new ArrayList<>(write.together());
-                parts.add(write);
-                if (parts.stream().anyMatch(this::isDeleted)) {
-                    tally.skip("later deletions hide whether some batches were applied");
-                    continue;
-                }
-                long presentParts = parts.stream()
-                        .filter(part -> isOnAnyNode(members, part))
-                        .count();
-                var exemption = exemptions.fromAtomicity(attempt, parts);
-                exemption.ifPresentOrElse(tally::skip, () -> tally.examined(1));
-                if (presentParts > 0 && presentParts < parts.size()) {
-                    var violation = Violation.of(
-                                    ViolationKind.BATCH_TORN,
-                                    "the batch that client " + attempt.client() + " wrote through "
-                                            + attempt.coordinator()
-                                            + " at " + Amounts.timestamp(attempt.began()) + " is incomplete: only "
-                                            + presentParts
-                                            + " of "
-                                            + parts.size()
-                                            + " writes were applied",
-                                    attempt.coordinator())
-                            .withRequests(List.of(attempt.ref()))
-                            .at(locateMissing(members, attempt, parts));
-                    exemption.ifPresentOrElse(
-                            reason -> tally.tolerate(violation.message(), reason), () -> tally.violation(violation));
-                }
+            if (!(attempt.request() instanceof Write write) || write.together().isEmpty()) {
+                continue;
+            }
+            if (members.isEmpty()) {
+                return RingInvariants.noRunningMember();
+            }
+            var parts = new ArrayList<>(write.together());
+            parts.add(write);
+            if (parts.stream().anyMatch(this::isDeleted)) {
+                tally.skip("later deletions hide whether some batches were applied");
+                continue;
+            }
+            tally.examined(1);
+            long present = parts.stream().filter(this::isOnAnyNode).count();
+            if (present > 0 && present < parts.size()) {
+                var message = "the batch that client " + attempt.client() + " wrote through " + attempt.coordinator()
+                        + " at " + Amounts.timestamp(attempt.began()) + " is incomplete: only " + present + " of "
+                        + parts.size() + " writes were applied";
+                tally.add(
+                        Violation.of(ViolationKind.BATCH_TORN, message, attempt.coordinator())
+                                .withRequests(List.of(attempt.ref()))
+                                .at(locateMissing(attempt, parts)),
+                        rules.mayBeTorn(parts.stream().map(part -> forRules.stored(attempt, part)).toList()));
             }
         }
         return tally.result();
     }
 
-    private boolean isOnAnyNode(TokenRing members, Write write) {
-        return replicas(members, write.key()).stream()
+    private boolean isOnAnyNode(Write write) {
+        return replicas(write.key()).stream()
                 .flatMap(replica -> held(replica, write.key()).stream())
                 .anyMatch(held -> held.marks().contains(write.number()));
     }
@@ -262,43 +270,33 @@ public final class ReplicaData {
     /**
      * Finds the replicas that lack acknowledged writes, and reports the last missing write for each replica and key.
      *
-     * @param requirement returns empty if the check is not about the write on that replica
+     * @param requirements returns empty if the check is not about the write on that replica
      */
-    private CheckResult lacking(
-            ViolationKind kind, TokenRing members, BiFunction<Attempt, NodeId, Optional<Requirement>> requirement) {
+    private CheckResult lacking(ViolationKind kind, BiFunction<Attempt, NodeId, Optional<Requirement>> requirements) {
+        if (members.isEmpty()) {
+            return RingInvariants.noRunningMember();
+        }
         var tally = new CheckTally();
-        var violations = new TreeMap<String, Violation>();
-        var tolerated = new TreeMap<String, CheckResult.Tolerated>();
+        var last = new TreeMap<String, Runnable>();
         for (var attempt : history.attempts()) {
             if (!(attempt.request() instanceof Write write && attempt.result() instanceof Acknowledged)) {
                 continue;
             }
-            for (var replica : replicas(members, write.key())) {
-                requirement
-                        .apply(attempt, replica)
-                        .ifPresent(required -> inspect(replica, write.key(), tally)
-                                .ifPresent(held -> {
-                                    required.exemption().ifPresentOrElse(tally::skip, () -> tally.examined(1));
-                                    if (lacks(held, write)) {
-                                        var place = replica + " " + write.key();
-                                        var violation = Violation.of(
-                                                        kind,
-                                                        lack(replica, held, attempt) + "; " + required.reason(),
-                                                        replica)
-                                                .withRequests(List.of(attempt.ref()))
-                                                .at(locate(members, attempt, replica));
-                                        required.exemption()
-                                                .ifPresentOrElse(
-                                                        reason -> tolerated.put(
-                                                                place,
-                                                                new CheckResult.Tolerated(violation.message(), reason)),
-                                                        () -> violations.put(place, violation));
-                                    }
-                                }));
+            for (var replica : replicas(write.key())) {
+                var requirement = requirements.apply(attempt, replica);
+                var held = requirement.isPresent() ? inspect(replica, write.key(), tally) : Optional.<StoredData>empty();
+                tally.examined(held.isPresent() ? 1 : 0);
+                if (held.isPresent() && lacks(held.get(), write)) {
+                    var exemption = requirement.get().exemption().get();
+                    last.put(replica + " " + write.key() + " " + exemption.isPresent(), () -> {
+                        var message = lack(replica, held.get(), attempt) + "; " + requirement.get().reason().get();
+                        var violation = Violation.of(kind, message, replica).withRequests(List.of(attempt.ref()));
+                        tally.add(violation.at(locate(attempt, replica)), exemption);
+                    });
+                }
             }
         }
-        violations.values().forEach(tally::violation);
-        tolerated.values().forEach(one -> tally.tolerate(one.anomaly(), one.reason()));
+        last.values().forEach(Runnable::run);
         return tally.result();
     }
 
@@ -337,41 +335,41 @@ public final class ReplicaData {
     }
 
     /** Locates a write. Its coordinator should have sent it, unless the replica got the key's range by a later stream. */
-    private DataLocation locate(TokenRing members, Attempt write, NodeId replica) {
+    private DataLocation locate(Attempt write, NodeId replica) {
         var table = clients.table();
         var key = table.keys().get(write.request().key());
-        var locator = new DataLocator(ring, members, table.replication(), table.table());
+        var locator = new DataLocator(ring, ringToCheck(), table.replication(), table.table());
         var senders = locator.isDueFromCoordinator(write, replica)
                 ? List.of(write.coordinator())
                 : locator.sources(key.token(), replica);
-        return locate(members, write.request().key()).sentBy(senders, replica);
+        return locate(write.request().key()).sentBy(senders, replica);
     }
 
-    private DataLocation locate(TokenRing members, int key) {
+    private DataLocation locate(int key) {
         return DataLocation.of(
-                clients.table().table(), clients.table().keys().get(key), members, replicas(members, key));
+                clients.table().table(), clients.table().keys().get(key), ringToCheck(), replicas(key));
     }
 
     /** Locates the first write of a batch that no replica has. */
-    private DataLocation locateMissing(TokenRing members, Attempt batch, List<Write> parts) {
+    private DataLocation locateMissing(Attempt batch, List<Write> parts) {
         var missing = parts.stream()
-                .filter(part -> !isOnAnyNode(members, part))
+                .filter(part -> !isOnAnyNode(part))
                 .findFirst()
                 .orElseThrow();
-        var location = locate(members, missing.key());
+        var location = locate(missing.key());
         for (var replica : location.replicas()) {
             location = location.sentBy(List.of(batch.coordinator()), replica);
         }
         return location;
     }
 
-    private DataLocation locateRead(TokenRing members, Attempt read, NodeId replica) {
+    private DataLocation locateRead(Attempt read, NodeId replica) {
         var key = clients.table().keys().get(read.request().key());
         return DataLocation.of(
                         clients.table().table(),
                         key,
-                        members,
-                        members.nodes().stream().filter(read::wasKnownReplica).toList())
+                        ringToCheck(),
+                        ringToCheck().nodes().stream().filter(read::wasKnownReplica).toList())
                 .sentBy(List.of(read.coordinator()), replica);
     }
 
@@ -386,10 +384,10 @@ public final class ReplicaData {
      * Finds replicas that lack the value returned by the final read at ALL, which read repair should have written to
      * them.
      */
-    public CheckResult unrepaired(TokenRing members) {
+    public CheckResult unrepaired() {
         var tally = new CheckTally();
         for (var read : history.attempts()) {
-            if (isLast(read) && read.result() instanceof Found found) {
+            if (clients.isFinalRead(read) && read.request().level() == ConsistencyLevel.ALL && read.result() instanceof Found found) {
                 int key = read.request().key();
                 // a range read also contacts the replicas of other keys
                 var replicas =
@@ -407,18 +405,13 @@ public final class ReplicaData {
                                                     + "; read repair should have updated it",
                                             replica)
                                     .withRequests(List.of(read.ref()))
-                                    .at(locateRead(members, read, replica))));
+                                    .at(locateRead(read, replica))));
                 }
             }
         }
         return tally.result();
     }
 
-    private boolean isLast(Attempt attempt) {
-        return attempt.request() instanceof WorkloadRequest.Read read
-                && read.number() > clients.workload().requests()
-                && read.level() == ConsistencyLevel.ALL;
-    }
 
     private boolean isBehind(int key, long held, long found) {
         if (found == Found.NOTHING) {
@@ -458,9 +451,6 @@ public final class ReplicaData {
                 .map(this::stored);
     }
 
-    private boolean contains(Partition copy, Write write) {
-        return !lacks(stored(copy), write);
-    }
 
     private StoredData stored(Partition partition) {
         long now = ring.simulation().clock().instant().getEpochSecond();
@@ -473,18 +463,22 @@ public final class ReplicaData {
         return new StoredData(clients.table().number(partition, now), marks, oldest);
     }
 
-    private List<NodeId> replicas(TokenRing members, int key) {
-        return replicas.computeIfAbsent(key, any -> find(members, key));
+    private TokenRing ringToCheck() {
+        return members.orElse(latest);
     }
 
-    private List<NodeId> find(TokenRing members, int key) {
+    private List<NodeId> replicas(int key) {
+        return replicas.computeIfAbsent(key, any -> find(key));
+    }
+
+    private List<NodeId> find(int key) {
         var table = clients.table();
         var replication = ring.keyspaces().stream()
                 .filter(keyspace -> keyspace.name().equals(table.table().keyspace()))
                 .findFirst()
                 .orElseThrow()
                 .replication();
-        return NaiveReplicas.of(replication, members, table.keys().get(key).token());
+        return NaiveReplicas.of(replication, ringToCheck(), table.keys().get(key).token());
     }
 
     private static Version version(Attempt write) {

@@ -1,5 +1,6 @@
 package io.ringsim.check.client;
 
+import io.ringsim.check.exemption.ReadRules;
 import io.ringsim.client.ConsistencyLevel;
 import io.ringsim.ring.DatacenterShardStrategy;
 import io.ringsim.ring.NetworkTopologyStrategy;

@@ -1,5 +1,6 @@
 package io.ringsim.check.client;
 
+import io.ringsim.coordinator.PartitionId;
 import io.ringsim.workload.TransportFailure;
 import io.ringsim.workload.CompareAndSet;
 import io.ringsim.workload.Contact;

@@ -1,3 +1,25 @@
+package io.ringsim.check.client;
+
+import io.ringsim.data.Amounts;
+import java.util.function.BiConsumer;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableSet;
+import java.util.Optional;
+import io.ringsim.data.Partition;
+import io.ringsim.coordinator.PartitionId;
+import io.ringsim.ring.ReplicationStrategy;
+import java.util.TreeSet;
+import io.ringsim.check.exemption.AcknowledgedWrite;
+import io.ringsim.verdict.DataLocation;
+import io.ringsim.check.exemption.Exemption;
+import io.ringsim.check.exemption.ReadRules;
+import io.ringsim.verdict.RequestRef;
+import io.ringsim.verdict.Violation;
+import io.ringsim.verdict.ViolationKind;
+import static java.util.Objects.requireNonNull;
 /**
  * Passes the contradictions that the models of the side workloads find to {@link ReadRules}, and reports them as
  * anomalies. After a partition may have lost data, its model continues from the data on which a quorum agrees, and from

@@ -1,5 +1,8 @@
 package io.ringsim.check.client;
 
+import java.util.Collections;
+import akka.Done;
+import io.ringsim.coordinator.PartitionId;
 import static io.ringsim.client.ConsistencyLevel.QUORUM;
 import static io.ringsim.check.client.RandomStatements.literal;
 import static io.ringsim.workload.RequestType.BATCH;
@@ -14,7 +17,6 @@ import io.ringsim.workload.Workload;
 import io.ringsim.workload.SideWorkload;
 import io.ringsim.workload.CqlRequest;
 import io.ringsim.workload.RequestType;
-import io.ringsim.workload.Clients;
 import io.ringsim.data.Amounts;
 import io.ringsim.data.Bytes;
 import io.ringsim.data.Key;
@@ -33,10 +35,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 

@@ -1,6 +1,9 @@
 package io.ringsim.check.client;
 
-import io.ringsim.workload.Clients;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.stream.Stream;
+import io.ringsim.verdict.DataLocation;
 import io.ringsim.data.Amounts;
 import io.ringsim.data.Key;
 import io.ringsim.data.Partition;
@@ -91,7 +94,7 @@ final class TableModel {
 
         @Override
         public String toString() {
-            return Clients.name(key) + "/" + (id == STATIC_ROW ? "static" : id);
+            return DataLocation.name(key) + "/" + (id == STATIC_ROW ? "static" : id);
         }
     }
 

@@ -1,3 +1,39 @@
+package io.ringsim.check.client;
+
+import io.ringsim.data.Amounts;
+import java.util.ArrayList;
+import io.ringsim.operation.Cleanup;
+import java.util.Comparator;
+import java.time.Duration;
+import java.util.List;
+import io.ringsim.ring.NodeId;
+import java.util.Optional;
+import java.util.OptionalLong;
+import io.ringsim.coordinator.PartitionId;
+import io.ringsim.ring.RingView;
+import java.util.stream.Stream;
+import io.ringsim.ring.Token;
+import io.ringsim.host.HostSettings.Tuning;
+import io.ringsim.workload.Attempt;
+import io.ringsim.workload.AttemptObserver;
+import io.ringsim.verdict.Check;
+import io.ringsim.verdict.CheckResult;
+import io.ringsim.check.CheckTally;
+import io.ringsim.verdict.DataLocation;
+import io.ringsim.check.DataLocator;
+import io.ringsim.check.exemption.Exemption;
+import io.ringsim.check.InvariantChecks;
+import io.ringsim.data.Key;
+import io.ringsim.check.exemption.ReadRules;
+import io.ringsim.history.RunHistory;
+import io.ringsim.deployment.RunningRing;
+import io.ringsim.workload.RunningWorkload;
+import io.ringsim.workload.SideWorkload;
+import io.ringsim.workload.TableRequests;
+import io.ringsim.verdict.Violation;
+import io.ringsim.verdict.ViolationKind;
+import io.ringsim.workload.Workload;
+import io.ringsim.workload.Workloads;
 /**
  * The checks of one workload's responses. Each response is checked when it arrives, because the rules and the difference
  * between a stale read and a lost write depend on the disks at that time. Not thread-safe.
@@ -192,25 +228,27 @@ public final class WorkloadChecks implements AttemptObserver {
         return lost;
     }
 
-    /** Checks that each request got a response, unless its coordinator stopped or its client gave up first. */
+    /** Checks that each request got a response, and that the final reads have ended. */
     public CheckResult responses() {
-        var attempts = clients.history().attempts();
-        var tally = new CheckTally().examined(attempts.size());
-        if (!clients.isDone()) {
-            tally.violation(Violation.of(ViolationKind.REQUEST_UNANSWERED, "the final reads did not finish"));
-        }
-        for (var attempt : attempts) {
+        var unfinished = Violation.of(ViolationKind.REQUEST_UNANSWERED, "the final reads did not finish");
+        return CheckResult.of(clients.history().attempts().size(), clients.isDone() ? unanswered() : List.of(unfinished));
+    }
+
+    /** Returns one violation for each request that got no response, unless its coordinator or its client gave up first. */
+    public List<Violation> unanswered() {
+        var violations = new ArrayList<Violation>();
+        for (var attempt : clients.history().attempts()) {
             var coordinator = attempt.coordinator();
             if (attempt.result() == Attempt.ClientTimeout.INSTANCE
                     && history.processes().wasResponsive(coordinator, attempt.began(), attempt.ended())
                     && attempt.ended().minus(attempt.began()).compareTo(longestTimeout(attempt)) > 0) {
                 var message = coordinator + " never responded to the request that client " + attempt.client()
                         + " sent at " + Amounts.timestamp(attempt.began());
-                tally.violation(Violation.of(ViolationKind.REQUEST_UNANSWERED, message, coordinator)
+                violations.add(Violation.of(ViolationKind.REQUEST_UNANSWERED, message, coordinator)
                         .withRequests(List.of(attempt.ref())));
             }
         }
-        return tally.result();
+        return violations;
     }
 
     private Duration longestTimeout(Attempt attempt) {

@@ -1,3 +1,15 @@
+package io.ringsim.check.exemption;
+
+import io.ringsim.client.ConsistencyLevel;
+import java.time.Duration;
+import java.util.List;
+import io.ringsim.ring.NodeId;
+import java.util.Optional;
+import io.ringsim.data.Partition;
+import io.ringsim.coordinator.PartitionId;
+import java.util.function.Predicate;
+import io.ringsim.ring.ReplicationStrategy;
+import io.ringsim.coordinator.StoredHint;
 /**
  * A write or deletion that a client knows to be stored, in the form in which the rules judge it. Workloads and CQL steps
  * all use this form. For a value that a client has only read, the times and replicas are those of that read.

@@ -1,5 +1,23 @@
 package io.ringsim.check.exemption;
 
+import java.util.ArrayList;
+import io.ringsim.operation.Bootstrap;
+import java.util.Comparator;
+import java.time.Duration;
+import io.ringsim.operation.OperationKind.Effect;
+import java.util.List;
+import io.ringsim.ring.NodeId;
+import java.util.Optional;
+import io.ringsim.data.Partition;
+import io.ringsim.coordinator.PartitionId;
+import io.ringsim.operation.Replace;
+import io.ringsim.ring.ReplicationStrategy;
+import io.ringsim.ring.TokenRing;
+import io.ringsim.history.Loss;
+import io.ringsim.history.RingHistory;
+import io.ringsim.deployment.RingOperation;
+import io.ringsim.history.RunHistory;
+import io.ringsim.deployment.RunningRing;
 import io.ringsim.check.exemption.Gaps.Gap;
     /** The rules by which an event of the history may cost a replica of one partition its writes. Each method is one rule. */
     final class GapRules {

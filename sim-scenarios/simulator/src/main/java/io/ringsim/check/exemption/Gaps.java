@@ -1,3 +1,14 @@
+package io.ringsim.check.exemption;
+
+import java.util.ArrayList;
+import java.time.Duration;
+import java.util.List;
+import io.ringsim.ring.NodeId;
+import java.util.Optional;
+import io.ringsim.data.Partition;
+import java.util.function.Predicate;
+import java.util.function.ToLongFunction;
+import io.ringsim.history.Loss;
 /**
  * The events that may have cost the replicas of one partition some writes, oldest first. Immutable.
  */

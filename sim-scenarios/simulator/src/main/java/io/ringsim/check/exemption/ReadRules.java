@@ -1,3 +1,23 @@
+package io.ringsim.check.exemption;
+
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import io.ringsim.ring.NaiveReplicas;
+import io.ringsim.ring.NodeId;
+import java.util.Optional;
+import io.ringsim.data.Partition;
+import io.ringsim.coordinator.PartitionId;
+import io.ringsim.ring.ReplicationStrategy;
+import java.util.function.ToLongFunction;
+import java.util.TreeSet;
+import io.ringsim.workload.Attempt;
+import io.ringsim.data.Key;
+import io.ringsim.verdict.RequestRef;
+import io.ringsim.history.RingHistory;
+import io.ringsim.history.RunHistory;
+import io.ringsim.deployment.RunningRing;
 /**
  * Decides whether a read may miss an acknowledged write. It is the only judge of that question, for registers, counters,
  * queues, conditional writes and CQL statements. Not thread-safe.

@@ -1,3 +1,28 @@
+package io.ringsim.check.exemption;
+
+import io.ringsim.operation.Cleanup;
+import java.util.Collections;
+import io.ringsim.operation.Decommission;
+import java.time.Duration;
+import io.ringsim.operation.OperationKind.Effect;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import io.ringsim.node.Mode;
+import io.ringsim.ring.NodeId;
+import java.util.Optional;
+import io.ringsim.coordinator.PartitionId;
+import java.util.function.Predicate;
+import io.ringsim.operation.Replace;
+import io.ringsim.coordinator.StoredHint;
+import io.ringsim.scenario.Impact;
+import io.ringsim.history.Loss;
+import io.ringsim.history.RingHistory;
+import io.ringsim.deployment.RingNode;
+import io.ringsim.deployment.RingOperation;
+import io.ringsim.hardware.RowsNodeDisk;
+import io.ringsim.history.RunHistory;
+import io.ringsim.deployment.RunningRing;
 /**
  * Decides whether one replica may lack an acknowledged write on its disk. It is the only judge of that question. Each
  * public method lists the rules that apply to one check, and returns empty if the replica must have the write. An

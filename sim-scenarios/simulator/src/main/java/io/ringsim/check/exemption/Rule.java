@@ -12,6 +12,78 @@ public enum Rule {
     /** A power loss under periodic commit log sync has destroyed a copy of a recent write. */
     UNSYNCED_WRITE,
 
+    /** A disk was replaced with an empty one. */
+    LOST_DISK,
+
+    /** A fault has corrupted files of the node, or of a node from which it streamed. */
+    CORRUPT_FILE,
+
+    /** A node deleted a key while it was not one of its replicas. */
+    FORMER_REPLICA,
+
+    // Consistency
+
+    /** A dead replica had a write that no quorum had. */
+    DEAD_REPLICA,
+
+    /** A failed write was read from the former replicas, and has not reached a new one. */
+    FAILED_WRITE,
+
+    /** An operation has reported that it cannot stream the key from enough replicas. */
+    REPORTED_MISSING,
+
+    /** A node has gained the key without streaming it. */
+    NOT_STREAMED,
+
+    /** A bootstrap without consistent range movement has streamed from a replica that stays. */
+    INCONSISTENT_MOVEMENT,
+
+    /** The scenario expects lost writes. */
+    EXPECTED_LOSS,
+
+    // Convergence
+
+    /** Hinted handoff was disabled when a replica needed a hint. */
+    HINTS_DISABLED,
+
+    /** A stop or a lost disk has destroyed the hint. */
+    LOST_HINT,
+
+    /** The hint is on the disk of a node that is down or evicted. */
+    STRANDED_HINT,
+
+    /** A power loss has destroyed the write on a node from which a new replica could stream it. */
+    LOSS_AT_SOURCE,
+
+    /** The replicas of the key changed after a repair had begun. */
+    MOVED_DURING_REPAIR,
+
+    /** The repair or rebuild that was to fill a gap did not complete. */
+    UNFINISHED_REFILL,
+
+    /** A node that may have held the batchlog entry is down, has left, or lost power before its fsync. */
+    LOST_BATCHLOG,
+
+    /** A cleanup began while hints or writes could still bring data of former ranges. */
+    EARLY_CLEANUP,
+
+    // The Cassandra profiles
+
+    /** A coordinator had not learned of a topology change. */
+    STALE_VIEW,
+
+    /** A replacement or removal has streamed the key from one replica. */
+    SINGLE_SOURCE,
+
+    /** A replica with a full disk has rejected a write, for which it gets no hint. */
+    REJECTED_WRITE,
+
+    /** A new replica has streamed the key from one whose hints had not arrived. */
+    HINT_FOR_FORMER_REPLICA,
+
+    /** Paxos state was lost before its fsync, or did not move with its range. */
+    PAXOS_STATE_LOST,
+
     // Availability
 
     /** A modelled CPU, disk or link was measurably too slow for the timeout of a request. */

@@ -28,12 +28,15 @@ public record ReplicasAgree() implements Expectation {
     @Override
     public Finding evaluate(Observations run) {
         var violations = Stream.of(
-                        RingInvariants.replicasHoldTheirRanges(run.ring()), RingInvariants.replicasAgree(run.ring()), RingInvariants.bytesAreConserved(run.ring()))
+                        RingInvariants.replicasHoldTheirRanges(run.ring()),
+                        RingInvariants.replicasAgree(run.ring()),
+                        RingInvariants.bytesAreConserved(run.ring()))
                 .flatMap(result -> result.violations().stream())
                 .distinct()
                 .toList();
         var detail = violations.stream().map(Violation::message).collect(Collectors.joining("; "));
         return new Finding("replicas agree", violations.isEmpty(), true, detail)
-                .about(violations.stream().min(Comparator.comparing(found -> found.location().isEmpty())));
+                .about(violations.stream()
+                        .min(Comparator.comparing(found -> found.location().isEmpty())));
     }
 }

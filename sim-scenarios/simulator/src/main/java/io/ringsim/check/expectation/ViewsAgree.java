@@ -40,13 +40,17 @@ public record ViewsAgree(Optional<Duration> within) implements Expectation {
         var name = "views agree" + TimeLimits.format(within);
         var early = within.map(run::disagreementsAt).orElse(List.of());
         if (!early.isEmpty()) {
- return differing(name, false, "ring views still differed at the deadline: " + String.join("; ", early)).since(within);
- }
- var violations = RingInvariants.problems(RingInvariants.viewsAgree(run.ring()));
- return violations.isEmpty() ? new Finding(name, true, true, "") : differing(name, true, String.join("; ", violations));
- }
+            return differing(name, false, "ring views still differed at the deadline: " + String.join("; ", early))
+                    .since(within);
+        }
+        var violations = RingInvariants.problems(RingInvariants.viewsAgree(run.ring()));
+        return violations.isEmpty()
+                ? new Finding(name, true, true, "")
+                : differing(name, true, String.join("; ", violations));
+    }
 
- private static Finding differing(String name, boolean isOpen, String detail) {
- return new Finding(name, false, isOpen, detail).about(Optional.of(Violation.of(ViolationKind.VIEWS_DIFFER, detail)));
+    private static Finding differing(String name, boolean isOpen, String detail) {
+        return new Finding(name, false, isOpen, detail)
+                .about(Optional.of(Violation.of(ViolationKind.VIEWS_DIFFER, detail)));
     }
 }

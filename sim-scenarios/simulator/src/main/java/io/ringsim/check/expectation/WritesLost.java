@@ -1,19 +1,20 @@
 package io.ringsim.check.expectation;
 
+import io.ringsim.verdict.Violation;
 import static io.ringsim.check.expectation.ExpectationKind.key;
 
+import io.ringsim.check.client.Anomaly;
 import io.ringsim.data.Amounts;
 import io.ringsim.scenario.Expectation;
 import io.ringsim.scenario.Observations;
 import io.ringsim.scenario.syntax.KeyType;
-import io.ringsim.check.client.Anomaly;
 import io.ringsim.workload.RunningWorkload;
 import io.ringsim.yaml.MappingSchema;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Expects the number of acknowledged writes that can no longer be read, for any reason, to be within bounds. */
+/** Expects the number of acknowledged writes that a read has missed and no replica had, for any reason, to be within bounds. */
 public record WritesLost(Bounds bounds) implements Expectation {
 
     private static final KeyType<Bounds> BOUNDS = Bounds.orSingle(
@@ -39,10 +40,7 @@ public record WritesLost(Bounds bounds) implements Expectation {
     @Override
     public Finding evaluate(Observations run) {
         var clients = run.clients();
-        var lost = clients.stream()
-                .flatMap(some -> some.anomalies().stream())
-                .filter(Anomaly::isLoss)
-                .toList();
+        var lost = run.lostWrites();
         var found = bounds.evaluate("acknowledged writes lost", lost.size());
         var unread = clients.stream()
                 .flatMap(some -> some.history().unread().stream())
@@ -51,16 +49,17 @@ public record WritesLost(Bounds bounds) implements Expectation {
                 ? found.detail()
                 : "the number is unknown, because the final read of " + Amounts.count(unread.size(), "key")
                         + " failed (first " + unread.get(0) + "); known to be lost: " + found.detail();
-        var detail = Stream.concat(Stream.of(count), lost.stream().limit(1).map(Anomaly::toString))
+        var detail = Stream.concat(Stream.of(count), lost.stream().limit(1).map(Violation::message))
                 .collect(Collectors.joining("; "));
         boolean isKnown = unread.isEmpty() || bounds.max() == Long.MAX_VALUE;
         boolean isMet = found.holds() && isKnown;
- // A loss is not the reason for a failure if there were too few, or if their number is unknown.
- boolean showsLoss = isMet || lost.size() > bounds.max();
- return new Finding(
-                        found.name(), isMet,
+        // A loss is not the reason for a failure if there were too few, or if their number is unknown.
+        boolean showsLoss = isMet || lost.size() > bounds.max();
+        return new Finding(
+                        found.name(),
+                        isMet,
                         found.isOpen() && !clients.stream().allMatch(RunningWorkload::isDone),
                         detail)
-                .about(showsLoss ? lost.stream().findFirst().map(Anomaly::violation) : Optional.empty());
+                .about(showsLoss ? lost.stream().findFirst() : Optional.empty());
     }
 }

@@ -1,12 +1,17 @@
 package io.ringsim.check.statement;
 
+import io.ringsim.check.exemption.AcknowledgedWrite;
+import java.util.function.BiFunction;
+import io.ringsim.client.ConsistencyLevel;
+import io.ringsim.data.Partition;
+import io.ringsim.history.StatementAttempt;
 import io.ringsim.check.exemption.Exemption;
 import io.ringsim.check.exemption.RequestRules;
 import io.ringsim.data.Amounts;
 import io.ringsim.data.TableId;
 import io.ringsim.scenario.Statement.Kind;
 import io.ringsim.verdict.CheckResult;
-import io.ringsim.verdict.CheckTally;
+import io.ringsim.check.CheckTally;
 import io.ringsim.verdict.Violation;
 import io.ringsim.verdict.ViolationKind;
 import io.ringsim.workload.CqlReply.Status;
@@ -33,26 +38,27 @@ final class TableHistory {
     record Reads(CheckResult writes, CheckResult deletes) {}
 
     private final String name;
-    private final List<Call> calls;
-    private final List<Call> changes;
-    private final SortedMap<Integer, List<Call>> mutations = new TreeMap<>();
+    private final List<StatementAttempt> calls;
+    private final List<StatementAttempt> changes;
+    private final SortedMap<Integer, List<StatementAttempt>> mutations = new TreeMap<>();
     private final Duration settled;
-    private final List<DataLoss> losses;
+    private final BiFunction<StatementAttempt, StatementAttempt, Optional<Exemption>> mayMiss;
 
     /**
      * Selects the requests to a table.
      *
      * @param settled the time from which no request of unknown outcome takes effect
+     * @param mayMiss returns why a read, its second argument, may miss an acknowledged write or delete
      */
-    TableHistory(TableId table, List<Call> all, Duration settled, List<DataLoss> losses) {
+    TableHistory(TableId table, List<StatementAttempt> all, Duration settled, BiFunction<StatementAttempt, StatementAttempt, Optional<Exemption>> mayMiss) {
         this.name = table.toString();
         this.calls = all.stream()
                 .filter(call -> call.table().id().equals(table))
-                .sorted(Comparator.comparing(Call::number))
+                .sorted(Comparator.comparing(StatementAttempt::number))
                 .toList();
         this.changes = calls.stream().filter(call -> call.kind().changesTable()).toList();
         this.settled = settled;
-        this.losses = losses;
+        this.mayMiss = mayMiss;
         calls.stream()
                 .filter(call -> call.kind().changesRows())
                 .forEach(call -> mutations
@@ -60,8 +66,35 @@ final class TableHistory {
                         .add(call));
     }
 
+    /** Returns an acknowledged write or delete in the form in which the rules judge it. */
+    static AcknowledgedWrite asWrite(StatementAttempt mutation) {
+        var row = mutation.row().orElseThrow();
+        return new AcknowledgedWrite(
+                row.partition(),
+                row.replication(),
+                ConsistencyLevel.QUORUM,
+                Optional.of(mutation.via()),
+                mutation.start(),
+                mutation.end(),
+                List.of(),
+                row.sentTo(),
+                copy -> newest(copy) >= row.timestamp());
+    }
+
+    /** Returns the highest timestamp of a cell or a tombstone. */
+    private static long newest(Partition partition) {
+        long newest = partition.deletion().markedForDeleteAt();
+        for (var row : partition.rows()) {
+            newest = Math.max(newest, row.deletion().markedForDeleteAt());
+            for (var cell : row.cells()) {
+                newest = Math.max(newest, cell.timestamp());
+            }
+        }
+        return newest;
+    }
+
     /** Returns the latest time at which a request can take effect. */
-    private Duration deadline(Call call) {
+    private Duration deadline(StatementAttempt call) {
         return call.isAcknowledged() || isBefore(settled, call.end()) ? call.end() : settled;
     }
 
@@ -69,12 +102,12 @@ final class TableHistory {
         return one.compareTo(other) < 0;
     }
 
-    private Stream<Call> possible(Kind kind) {
+    private Stream<StatementAttempt> possible(Kind kind) {
         return changes.stream().filter(call -> call.kind() == kind && call.isPossible());
     }
 
-    private Stream<Call> acknowledged(Kind kind) {
-        return possible(kind).filter(Call::isAcknowledged);
+    private Stream<StatementAttempt> acknowledged(Kind kind) {
+        return possible(kind).filter(StatementAttempt::isAcknowledged);
     }
 
     /** Returns whether a request of this kind can have taken effect between the two times. */
@@ -83,12 +116,12 @@ final class TableHistory {
     }
 
     /** Returns whether a DROP or TRUNCATE can have removed the effect of a write or delete. */
-    boolean mayBeCleared(Call mutation) {
+    boolean mayBeCleared(StatementAttempt mutation) {
         return mayHappen(Kind.TRUNCATE, mutation.start(), settled) || mayHappen(Kind.DROP, mutation.start(), settled);
     }
 
     /** Returns the CREATE of the table that a read saw. */
-    private Optional<Call> creatorOf(Call read) {
+    private Optional<StatementAttempt> creatorOf(StatementAttempt read) {
         return changes.stream()
                 .filter(call ->
                         call.kind() == Kind.CREATE && read.response().columns().contains(call.column()))
@@ -96,10 +129,10 @@ final class TableHistory {
     }
 
     /** Returns the time by which a CREATE had taken effect, given that it did. */
-    private Duration createdBy(Call create) {
+    private Duration createdBy(StatementAttempt create) {
         return calls.stream()
                 .filter(call -> call.response().columns().contains(create.column()))
-                .map(Call::end)
+                .map(StatementAttempt::end)
                 .reduce(deadline(create), (one, other) -> isBefore(one, other) ? one : other);
     }
 
@@ -113,7 +146,7 @@ final class TableHistory {
             }
             var rows = read.rows();
             var keys = new TreeSet<>(rows.keySet());
-            keys.addAll(read.key() == Call.ALL_KEYS ? mutations.keySet() : List.of(read.key()));
+            keys.addAll(read.key() == StatementAttempt.ALL_KEYS ? mutations.keySet() : List.of(read.key()));
             var created = creatorOf(read).map(this::createdBy).orElse(Duration.ZERO);
             keys.forEach(key -> checkRow(read, key, Optional.ofNullable(rows.get(key)), created, writes, deletes));
             writes.endRead(read);
@@ -123,7 +156,7 @@ final class TableHistory {
     }
 
     private void checkRow(
-            Call read, int key, Optional<Integer> value, Duration created, Findings writes, Findings deletes) {
+            StatementAttempt read, int key, Optional<Integer> value, Duration created, Findings writes, Findings deletes) {
         var earlier = mutations.getOrDefault(key, List.of()).stream()
                 .filter(call -> call.isPossible() && !isBefore(read.end(), call.start()))
                 .toList();
@@ -160,9 +193,9 @@ final class TableHistory {
                         .anyMatch(call -> call.kind() == Kind.DELETE && call.number() >= required.number()));
         var anomaly = required + " was acknowledged, but the read returns "
                 + source.map(write -> "v = " + write.number()).orElse("no row");
-        var toleranceReason = isCurrent ? Optional.<String>empty() : toleranceReason(required, read.start());
-        if (toleranceReason.isPresent()) {
-            findings.tally.tolerate(read + ": " + anomaly, toleranceReason.get());
+        var exemption = isCurrent ? Optional.<Exemption>empty() : mayMiss.apply(required, read);
+        if (exemption.isPresent()) {
+            findings.tally.tolerate(read + ": " + anomaly, exemption.get());
             return;
         }
         findings.tally.examined(1);
@@ -172,7 +205,7 @@ final class TableHistory {
     }
 
     /** Returns a DROP or TRUNCATE that certainly came between a write and a read. */
-    private Optional<Call> clearedBy(Call write, Call read) {
+    private Optional<StatementAttempt> clearedBy(StatementAttempt write, StatementAttempt read) {
         return Stream.concat(acknowledged(Kind.DROP), acknowledged(Kind.TRUNCATE))
                 .filter(clear -> write.kind() == Kind.WRITE
                         && isBefore(deadline(write), clear.start())
@@ -180,44 +213,14 @@ final class TableHistory {
                 .findFirst();
     }
 
-    /** Returns why a quorum can lack an acknowledged write or delete at the given time. */
-    Optional<String> toleranceReason(Call mutation, Duration time) {
-        for (var loss : losses) {
-            var host = loss.process().get(0);
-            if (!isBefore(mutation.start(), loss.at())
-                    || isBefore(mutation.end(), loss.from())
-                    || isBefore(time, loss.at())) {
-                continue;
-            }
-            if (losses.stream()
-                    .anyMatch(other -> !other.process().equals(loss.process()) && other.isOpenAt(loss.at()))) {
-                return Optional.of(host + " lost its data before the loss of another replica was made up for");
-            } else if (loss.streamed().isEmpty() && loss.isOpenAt(time)) {
-                return Optional.of(host + " lost its copy at " + Amounts.timestamp(loss.at())
-                        + ", streaming was not reported as complete, and the ring had not been repaired yet");
-            }
-        }
-        return Optional.empty();
-    }
 
-    /** Returns why a single replica can lack an acknowledged write or delete at the end of the run. */
-    Optional<String> replicaToleranceReason(Call mutation, Duration end) {
-        return toleranceReason(mutation, end)
-                .or(() -> losses.stream()
-                        .filter(loss -> loss.repaired().isEmpty()
-                                && isBefore(mutation.start(), loss.streamed().orElse(end))
-                                && !isBefore(mutation.end(), loss.from()))
-                        .findFirst()
-                        .map(loss -> "writes before the data of "
-                                + loss.process().get(0) + " was restored, which only a repair brings to all replicas"));
-    }
 
     /** Collects the anomalies of one read into one violation. Each write or delete is reported once. */
     private final class Findings {
         private final CheckTally tally = new CheckTally();
         private final SortedSet<Integer> reported = new TreeSet<>();
         private final List<String> anomalies = new ArrayList<>();
-        private final List<Call> contradicted = new ArrayList<>();
+        private final List<StatementAttempt> contradicted = new ArrayList<>();
         private final ViolationKind kind;
         private final String symptom;
 
@@ -226,14 +229,14 @@ final class TableHistory {
             this.symptom = symptom;
         }
 
-        void add(Call mutation, String anomaly) {
+        void add(StatementAttempt mutation, String anomaly) {
             if (reported.add(mutation.number())) {
                 anomalies.add(anomaly);
                 contradicted.add(mutation);
             }
         }
 
-        void endRead(Call read) {
+        void endRead(StatementAttempt read) {
             if (!anomalies.isEmpty()) {
                 tally.violation(violation(
                                 kind,
@@ -276,9 +279,9 @@ final class TableHistory {
                         create));
     }
 
-    private Stream<Violation> schemaViolations(Call read) {
+    private Stream<Violation> schemaViolations(StatementAttempt read) {
         var columns = read.response().columns();
-        var found = creatorOf(read).filter(Call::isPossible);
+        var found = creatorOf(read).filter(StatementAttempt::isPossible);
         if (found.isEmpty()) {
             return Stream.of(violation(
                     ViolationKind.SCHEMA_CHANGE_INVENTED,
@@ -315,7 +318,7 @@ final class TableHistory {
      *
      * @param required the requests that had to succeed
      */
-    record Availability(List<Call> required, CheckResult result) {}
+    record Availability(List<StatementAttempt> required, CheckResult result) {}
 
     /**
      * Checks that the requests to a healthy ring succeeded. A request may fail while
@@ -324,10 +327,10 @@ final class TableHistory {
      * @param isDue selects the requests that had to succeed, as far as the health of the ring decides that
      * @param all the requests to all tables
      */
-    Availability checkAvailability(Predicate<Call> isDue, List<Call> all) {
+    Availability checkAvailability(Predicate<StatementAttempt> isDue, List<StatementAttempt> all) {
         var tally = new CheckTally();
         var allChanges = all.stream().filter(call -> call.kind().changesTable()).toList();
-        var required = new ArrayList<Call>();
+        var required = new ArrayList<StatementAttempt>();
         for (var call : calls) {
 
             boolean isInvalid = call.response().status() == Status.INVALID;
@@ -338,7 +341,7 @@ final class TableHistory {
                     ? Optional.<Exemption>empty()
                     : concurrentChange(call, call.kind().changesTable() ? allChanges : changes);
             if (exemption.isPresent()) {
-                tally.tolerate(call + " failed: " + call.response().error(), exemption.get().toString());
+                tally.tolerate(call + " failed: " + call.response().error(), exemption.get());
             } else {
                 required.add(call);
             }
@@ -354,18 +357,18 @@ final class TableHistory {
         return new Availability(required, tally.examined(required.size()).result());
     }
 
-    private static Violation violation(ViolationKind kind, String message, Call... requests) {
+    private static Violation violation(ViolationKind kind, String message, StatementAttempt... requests) {
         return Violation.of(kind, message)
-                .withRequests(Stream.of(requests).map(Call::ref).toList());
+                .withRequests(Stream.of(requests).map(StatementAttempt::ref).toList());
     }
 
-    private boolean certainlyExists(Call during) {
+    private boolean certainlyExists(StatementAttempt during) {
         return acknowledged(Kind.CREATE)
                 .anyMatch(create ->
                         isBefore(create.end(), during.start()) && !mayHappen(Kind.DROP, create.start(), during.end()));
     }
 
-    private static Optional<Exemption> concurrentChange(Call call, List<Call> conflicting) {
+    private static Optional<Exemption> concurrentChange(StatementAttempt call, List<StatementAttempt> conflicting) {
         return conflicting.stream()
                 .filter(other -> other.number() != call.number())
                 .flatMap(other ->

@@ -1,6 +1,5 @@
 package io.ringsim.scenario.fault;
 
-import io.ringsim.deployment.HostConfigs;
 import io.ringsim.deployment.RingNode;
 import io.ringsim.runtime.Injection;
 import io.ringsim.scenario.Fault;
@@ -8,15 +7,11 @@ import io.ringsim.scenario.FaultContext;
 import io.ringsim.scenario.FaultTarget;
 import io.ringsim.scenario.Impact;
 import io.ringsim.yaml.Keys;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
 /** Resets the TCP connections on some links. Data in flight is lost, stream sessions fail, and messaging reconnects. */
 public record ConnectionReset(Links links) implements Fault {
-    /** The time for which whole hosts can still lose messages, while Artery restarts its streams and they reconnect. */
-    private static final Duration RECONNECTION_OF_HOSTS = HostConfigs.RECONNECTION_TIME;
-
     static final String NAME = "reset";
     static final FaultKind<ConnectionReset> KIND = new FaultKind<>(
             NAME,

@@ -36,7 +36,8 @@ public record CustomFault(ConfiguredPlugin<FaultPlugin> plugin) implements Fault
 
     @Override
     public Fault lasting(Duration time) {
-        throw new IllegalArgumentException("the plug-in " + name() + " decides when its faults end; use its options, or ring.heal()");
+        throw new IllegalArgumentException(
+                "the plug-in " + name() + " decides when its faults end; use its options, or ring.heal()");
     }
 
     @Override

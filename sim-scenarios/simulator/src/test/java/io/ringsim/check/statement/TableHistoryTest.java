@@ -9,6 +9,7 @@ import static io.ringsim.scenario.Statement.Kind.TRUNCATE;
 import static io.ringsim.scenario.Statement.Kind.WRITE;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ringsim.history.StatementAttempt;
 import io.ringsim.data.Bytes;
 import io.ringsim.data.TableId;
 import io.ringsim.ring.NodeId;
@@ -30,21 +31,21 @@ class TableHistoryTest {
     private static final TableId TABLE = new TableId("shop", "t");
     private static final List<NodeId> N2 = List.of(new NodeId("n2"));
 
-    private final List<Call> calls = new ArrayList<>();
+    private final List<StatementAttempt> calls = new ArrayList<>();
     private final List<DataLoss> losses = new ArrayList<>();
-    private final Call create = call(CREATE, Status.OK);
+    private final StatementAttempt create = call(CREATE, Status.OK);
 
-    private Call call(Kind kind, Status status) {
+    private StatementAttempt call(Kind kind, Status status) {
         return call(kind, CqlReply.failed(status, "", ""));
     }
 
-    private Call call(Kind kind, CqlReply response) {
+    private StatementAttempt call(Kind kind, CqlReply response) {
         int number = calls.size() + 1;
         var start = Duration.ofSeconds(10L * number);
-        var call = new Call(
+        var call = new StatementAttempt(
                 number,
                 kind,
-                new Call.Table(TABLE, Optional.empty()),
+                new StatementAttempt.Table(TABLE, Optional.empty()),
                 KEY,
                 new NodeId("n1"),
                 start,
@@ -55,11 +56,11 @@ class TableHistoryTest {
     }
 
     /** Adds a read that returns the effects of the given CREATE, ALTER and write requests. */
-    private void read(Call... visible) {
+    private void read(StatementAttempt... visible) {
         var rows = Stream.of(visible)
                 .filter(call -> call.kind() == WRITE)
                 .map(write -> List.of(bytes(KEY), bytes(write.number())));
-        var columns = Stream.of(visible).filter(call -> call.kind() != WRITE).map(Call::column);
+        var columns = Stream.of(visible).filter(call -> call.kind() != WRITE).map(StatementAttempt::column);
         call(
                 READ,
                 CqlReply.of(

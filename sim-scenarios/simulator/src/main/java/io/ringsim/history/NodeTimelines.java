@@ -1,6 +1,6 @@
-package io.ringsim.workload;
+package io.ringsim.history;
 
-import io.ringsim.node.Mode;
+import io.ringsim.deployment.NodeRole;
 import io.ringsim.node.Node;
 import io.ringsim.ring.NodeId;
 import java.time.Duration;
@@ -12,26 +12,6 @@ import java.util.TreeMap;
 
 /** The states that each node has had since a workload started. Not thread-safe. */
 public final class NodeTimelines {
-    /** The requests that a node can take part in. */
-    public enum Role {
-        /** The process is not running. */
-        STOPPED,
-        /** The process is running, but is starting or has left the ring. */
-        OUTSIDE,
-        /** The node accepts writes as a pending replica. */
-        JOINING,
-        /** The node is a coordinator and a replica. */
-        SERVING;
-
-        /** Returns the role of a running node. */
-        public static Role of(Mode mode) {
-            return switch (mode) {
-                case NORMAL, MOVING, LEAVING -> SERVING;
-                case JOINING -> JOINING;
-                case STARTING, DECOMMISSIONED, DRAINING, DRAINED -> OUTSIDE;
-            };
-        }
-    }
 
     /**
      * The state of a node from a given time on.
@@ -40,15 +20,15 @@ public final class NodeTimelines {
      * @param roleSince the time since which the node has had its role; empty if it had that role from the start
      */
     private record Entry(Duration at, Optional<Node.State> state, Optional<Duration> roleSince) {
-        Role role() {
+        NodeRole role() {
             return roleOf(state);
         }
     }
 
     private final SortedMap<NodeId, List<Entry>> entries = new TreeMap<>();
 
-    private static Role roleOf(Optional<Node.State> state) {
-        return state.map(running -> Role.of(running.mode())).orElse(Role.STOPPED);
+    private static NodeRole roleOf(Optional<Node.State> state) {
+        return state.map(running -> NodeRole.of(running.mode())).orElse(NodeRole.STOPPED);
     }
 
     /** Records the state of a node that has been running since before the workload started, or a change of it. */
@@ -71,7 +51,7 @@ public final class NodeTimelines {
     }
 
     /** Returns the node's role if it has had only one from the given time until now. */
-    public Optional<Role> roleSince(NodeId node, Duration time) {
+    public Optional<NodeRole> roleSince(NodeId node, Duration time) {
         return last(node)
                 .filter(last -> last.roleSince()
                         .filter(since -> since.compareTo(time) >= 0)

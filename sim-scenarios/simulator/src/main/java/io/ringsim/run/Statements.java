@@ -1,23 +1,30 @@
-package io.ringsim.check.statement;
+package io.ringsim.run;
 
+import java.nio.ByteBuffer;
+import io.ringsim.data.Bytes;
+import io.ringsim.ring.Keyspace;
+import io.ringsim.node.Node;
+import io.ringsim.coordinator.PartitionId;
+import io.ringsim.operation.RingKnowledge;
+import io.ringsim.history.RunHistory;
+import io.ringsim.check.statement.StatementChecks;
+import io.ringsim.workload.Workloads;
 import static java.util.Objects.requireNonNull;
 
+import io.ringsim.history.StatementAttempt;
 import io.ringsim.check.availability.RingHealth;
 import io.ringsim.check.exemption.RequestRules;
 import io.ringsim.check.InvariantChecks;
 import io.ringsim.check.MetadataChecks;
 import io.ringsim.check.availability.AvailabilityChecker;
 import io.ringsim.client.ConsistencyLevel;
-import io.ringsim.client.RequestListener;
 import io.ringsim.data.Amounts;
 import io.ringsim.data.Key;
 import io.ringsim.data.TableId;
 import io.ringsim.deployment.RingNode;
 import io.ringsim.deployment.RunningRing;
-import io.ringsim.history.RequestCounts;
 import io.ringsim.history.RunEvent;
 import io.ringsim.history.RunLog;
-import io.ringsim.host.Profile;
 import io.ringsim.ring.NodeId;
 import io.ringsim.scenario.Scenario;
 import io.ringsim.scenario.Statement;
@@ -33,12 +40,9 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
-import java.util.BitSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -47,10 +51,10 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
- * The client that sends the {@link Statement} steps of a run, and the checks of its responses. Once the ring has settled,
+ * The client that sends the {@link Statement} steps of a run. {@link StatementChecks} judges its attempts. Once the ring has settled,
  * it waits for the hints, writes to a new table through every node, and reads every table through every node.
  */
-public final class Statements {
+final class Statements {
 
     /** The interval between the rows of one step. */
     private static final Duration ROW_INTERVAL = Duration.ofMillis(5);
@@ -67,19 +71,16 @@ public final class Statements {
     private final Scenario scenario;
     private final Duration clientTimeout;
     private final RunningRing ring;
+    private final RunHistory history;
+    private final Workloads workloads;
+    private final StatementChecks checks;
     private final RunLog log;
     private final InvariantChecks invariants;
-    private final Health health;
     private final RingHealth ringHealth;
     private final Supplier<AvailabilityChecker> availability;
-    private final List<Call> calls = new ArrayList<>();
-    private final List<OwedWrites.Write> writes = new ArrayList<>();
     private final List<MeasuredRequest> measured = new ArrayList<>();
 
-    /** The numbers of the calls that had to succeed. */
-    private final BitSet required = new BitSet();
 
-    private Optional<Duration> settled = Optional.empty();
     private int sent;
     private int openSteps;
     private boolean hasEndedStep;
@@ -90,9 +91,10 @@ public final class Statements {
      *
      * @param availability returns the judge of whether a request had to succeed
      */
-    public Statements(
+    Statements(
             Scenario scenario,
-            RunningRing ring,
+            RunHistory history,
+            Workloads workloads,
             RunLog log,
             InvariantChecks invariants,
             RingHealth ringHealth,
@@ -101,31 +103,36 @@ public final class Statements {
         this.availability = availability;
         this.scenario = scenario;
         this.clientTimeout = scenario.clientTimeout();
-        this.ring = ring;
+        this.history = history;
+        this.workloads = workloads;
+        this.ring = history.ring();
         this.log = log;
         this.invariants = invariants;
-        this.health = new Health(ring, log.faults());
-        ring.listen(health);
+        this.checks = new StatementChecks(history, invariants);
+    }
+
+    StatementChecks checks() {
+        return checks;
     }
 
     /** Returns the requests of the steps that have ended. */
-    public List<MeasuredRequest> measured() {
+    List<MeasuredRequest> measured() {
         return List.copyOf(measured);
     }
 
-    public boolean isIdle() {
+    boolean isIdle() {
         return openSteps == 0;
     }
 
     /** Returns whether a step has ended since the previous call. */
-    public boolean poll() {
+    boolean poll() {
         boolean ended = hasEndedStep;
         hasEndedStep = false;
         return ended;
     }
 
     /** Starts a step, and returns the time at which it has ended; empty until then. */
-    public Supplier<Optional<Duration>> start(Statement step, Optional<Duration> retry) {
+    Supplier<Optional<Duration>> start(Statement step, Optional<Duration> retry) {
         int requests = Math.max(1, step.rows());
         var ends = new ArrayList<Duration>();
         Runnable ended = () -> {
@@ -138,7 +145,7 @@ public final class Statements {
         openSteps++;
         invariants.statementsStarted();
         for (int row = 0; row < requests; row++) {
-            int key = step.kind().changesRows() ? step.first() + row : Call.ALL_KEYS;
+            int key = step.kind().changesRows() ? step.first() + row : StatementAttempt.ALL_KEYS;
             after(ROW_INTERVAL.multipliedBy(row), () -> attempt(step, key, retry, ring.now(), 0, ended));
         }
         return () -> ends.stream().skip(requests - 1).findFirst();
@@ -150,7 +157,7 @@ public final class Statements {
 
     private void attempt(
             Statement step, int key, Optional<Duration> retry, Duration arrival, int retries, Runnable ended) {
-        var table = new Call.Table(step.table(), Optional.of(replication()).filter(any -> step.ownsKeyspace()));
+        var table = new StatementAttempt.Table(step.table(), Optional.of(replication()).filter(any -> step.ownsKeyspace()));
         send(step.kind(), table, key, step.node(), ConsistencyLevel.QUORUM, call -> {
             boolean isDecided = call.isAcknowledged() || call.response().status() == CqlReply.Status.INVALID;
             if (!isDecided && retry.isPresent() && ring.now().compareTo(arrival.plus(RETRYING_MAX)) < 0) {
@@ -183,25 +190,26 @@ public final class Statements {
 
     private void send(
             Statement.Kind kind,
-            Call.Table table,
+            StatementAttempt.Table table,
             int key,
             NodeId via,
             ConsistencyLevel level,
-            Consumer<Call> callback) {
-        var call = new Call(++sent, kind, table, key, via, ring.now(), ring.now(), CqlReply.DONE);
+            Consumer<StatementAttempt> callback) {
         long timestamp = Math.max(
                 lastTimestamp + 1,
                 ChronoUnit.MICROS.between(
                         Instant.EPOCH, ring.simulation().clock().instant()));
         lastTimestamp = timestamp;
-        var replicas = kind.changesRows() ? OwedWrites.replicas(ring, via, table.id(), key) : List.<NodeId>of();
+        history.rings().watch();
+        var row = kind.changesRows() ? Optional.of(row(table.id(), key, via, timestamp)) : Optional.<StatementAttempt.Row>empty();
+        row.ifPresent(written -> history.losses().track(written.partition(), written.replication()));
+        var call = new StatementAttempt(++sent, kind, table, key, row, via, ring.now(), ring.now(), CqlReply.DONE);
         var isRequired = availability.get().requirement(via, request(call, level));
         Consumer<CqlReply> end = reply -> {
             var ended = call.ended(ring.now(), reply);
-            calls.add(ended);
-            required.set(ended.number(), isRequired.test(reply.outcome()));
-            if (kind.changesRows()) {
-                writes.add(new OwedWrites.Write(ended, timestamp, replicas));
+            history.add(ended);
+            if (isRequired.test(reply.outcome())) {
+                checks.require(ended);
             }
             log.statementEnded(new RunEvent.StatementEnded(
                     ended.end(),
@@ -227,13 +235,30 @@ public final class Statements {
                         () -> query(via, call.cql(), level, timestamp, end));
     }
 
+    /** Places a row by what its coordinator knows. A keyspace that a step creates is replicated like the first one. */
+    private StatementAttempt.Row row(TableId table, int id, NodeId via, long timestamp) {
+        var bytes = Bytes.wrap(ByteBuffer.allocate(Integer.BYTES).putInt(id).array());
+        var key = Key.of(ring.design().partitioner(), bytes);
+        var known = ring.find(via).flatMap(ring::peek).map(Node.State::knowledge);
+        var replication = known.map(RingKnowledge::keyspaces).orElse(ring.design().keyspaces()).stream()
+                .filter(keyspace -> keyspace.name().equals(table.keyspace()))
+                .map(Keyspace::replication)
+                .findFirst()
+                .orElse(ring.design().keyspaces().get(0).replication());
+        var sentTo = known.map(RingKnowledge::view)
+                .filter(view -> view.ring().size() > 0)
+                .map(view -> view.writeTargets(replication, key.token()))
+                .orElse(List.of());
+        return new StatementAttempt.Row(new PartitionId(table, key), replication, sentTo, timestamp);
+    }
+
     /** Describes a call for the judge of availability. TRUNCATE needs all nodes, whatever the client's level. */
-    private CqlRequest request(Call call, ConsistencyLevel level) {
+    private CqlRequest request(StatementAttempt call, ConsistencyLevel level) {
         return new CqlRequest(
                 call.cql(),
                 typeOf(call.kind()),
                 call.table().id(),
-                call.kind().changesRows() ? List.of(OwedWrites.keyOf(ring, call.key())) : List.of(),
+                call.row().stream().map(row -> row.partition().key()).toList(),
                 call.kind() == Statement.Kind.TRUNCATE ? ConsistencyLevel.ALL : level,
                 CqlRequest.Paging.NONE);
     }
@@ -251,7 +276,7 @@ public final class Statements {
         ring.find(via)
                 .filter(RingNode::isRunning)
                 .ifPresentOrElse(
-                        node -> node.cql()
+                        node -> workloads.cql(node)
                                 .send(
                                         cql,
                                         level,
@@ -285,8 +310,8 @@ public final class Statements {
      *
      * @param runFor runs the ring for a time, and returns false if the run has been interrupted
      */
-    public void finish(Predicate<Duration> runFor) {
-        if ((calls.isEmpty() && !scenario.ring().hosting().isFounding())
+    void finish(Predicate<Duration> runFor) {
+        if ((history.statements().isEmpty() && !scenario.ring().hosting().isFounding())
                 || scenario.keyspaces().isEmpty()) {
             return;
         }
@@ -299,22 +324,20 @@ public final class Statements {
                     "nodes still change their modes or marks " + Amounts.duration(HINTS_MAX) + " after the last fault");
             invariants.report(Check.REQUESTS_SUCCEED, CheckResult.of(1, List.of(violation)));
         }
-        settled = Optional.of(ring.now());
-        var histories = histories();
-        var owed = new OwedWrites(ring, health, writes, table -> requireNonNull(histories.get(table)));
-        if (!await(owed::areDelivered, HINTS_MAX, runFor)) {
+        checks.settled();
+        if (!await(() -> checks.delivery().violations().isEmpty(), HINTS_MAX, runFor)) {
             return;
         }
-        invariants.report(Check.WRITES_REACH_REPLICAS, owed.result());
+        invariants.report(Check.WRITES_REACH_REPLICAS, checks.delivery());
         var nodes = ring.nodes().stream()
                 .filter(node -> node.acceptsClients() && node.isPresent())
                 .map(RingNode::id)
                 .toList();
-        var probe = new Call.Table(new TableId(scenario.keyspaces().get(0).name(), PROBE), Optional.empty());
+        var probe = new StatementAttempt.Table(new TableId(scenario.keyspaces().get(0).name(), PROBE), Optional.empty());
         nodes.stream()
                 .limit(1)
                 .forEach(node ->
-                        send(Statement.Kind.CREATE, probe, Call.ALL_KEYS, node, ConsistencyLevel.QUORUM, call -> {}));
+                        send(Statement.Kind.CREATE, probe, StatementAttempt.ALL_KEYS, node, ConsistencyLevel.QUORUM, call -> {}));
         awaitResponses(runFor);
         if (!runFor.test(RequestRules.SCHEMA_SPREADING)) {
             return;
@@ -322,32 +345,25 @@ public final class Statements {
         nodes.forEach(node ->
                 send(Statement.Kind.WRITE, probe, nodes.indexOf(node), node, ConsistencyLevel.QUORUM, call -> {}));
         awaitResponses(runFor);
-        var tables = calls.stream().map(Call::table).distinct().toList();
+        var tables = history.statements().stream().map(StatementAttempt::table).distinct().toList();
         nodes.forEach(node -> tables.forEach(
-                table -> send(Statement.Kind.READ, table, Call.ALL_KEYS, node, ConsistencyLevel.QUORUM, call -> {})));
+                table -> send(Statement.Kind.READ, table, StatementAttempt.ALL_KEYS, node, ConsistencyLevel.QUORUM, call -> {})));
         awaitResponses(runFor);
         nodes.stream()
                 .limit(areAllRunning() ? 1 : 0)
                 .forEach(node -> tables.forEach(table ->
-                        send(Statement.Kind.READ, table, Call.ALL_KEYS, node, ConsistencyLevel.ALL, call -> {})));
+                        send(Statement.Kind.READ, table, StatementAttempt.ALL_KEYS, node, ConsistencyLevel.ALL, call -> {})));
         awaitResponses(runFor);
         // The last schema change may have completed an earlier one of unknown outcome.
         if (await(() -> MetadataChecks.schemas(ring).violations().isEmpty(), RingHealth.SETTLING, runFor)) {
 
-            histories().values().forEach(table -> invariants.report(Check.SCHEMA_CHANGES_SURVIVE, table.checkSchema()));
+            checks.checkSchemas();
         }
     }
 
-    /** Records that {@link #finish} cannot make its checks. */
-    public void skipFinish(String reason) {
-        if (!calls.isEmpty()) {
-            List.of(Check.WRITES_REACH_REPLICAS, Check.SCHEMA_CHANGES_SURVIVE)
-                    .forEach(check -> invariants.skip(check, reason));
-        }
-    }
 
     private void awaitResponses(Predicate<Duration> runFor) {
-        await(() -> calls.size() == sent, clientTimeout.multipliedBy(2), runFor);
+        await(() -> history.statements().size() == sent, clientTimeout.multipliedBy(2), runFor);
     }
 
     /** Runs until a condition holds or the timeout expires. Returns false if the run has been interrupted. */
@@ -361,40 +377,5 @@ public final class Statements {
         return true;
     }
 
-    private SortedMap<TableId, TableHistory> histories() {
-        var losses = DataLoss.of(ring, scenario.profile() == Profile.RINGSIM);
-        var histories = new TreeMap<TableId, TableHistory>();
-        calls.forEach(call -> histories.computeIfAbsent(
-                call.table().id(), table -> new TableHistory(table, calls, settled.orElse(ring.now()), losses)));
-        return histories;
-    }
 
-    /** Checks the responses, which needs all of them. Returns how many of each kind succeeded, and had to. */
-    public List<RequestCounts> check() {
-        var counts = new TreeMap<Statement.Kind, RequestCounts>();
-        if (calls.isEmpty()) {
-            return List.of();
-        }
-        calls.forEach(call -> counts.merge(
-                call.kind(),
-                new RequestCounts(call.kind().word() + " statement", 1, call.isAcknowledged() ? 1 : 0, 0, 0, 0),
-                RequestCounts::plus));
-        for (var table : histories().values()) {
-            var reads = table.checkReads();
-            invariants.report(Check.READS_ARE_CONSISTENT, reads.writes());
-            invariants.report(Check.READS_ARE_CONSISTENT, reads.deletes());
-            var availability = table.checkAvailability(call -> required.get(call.number()), calls);
-            invariants.report(Check.REQUESTS_SUCCEED, availability.result());
-            availability
-                    .required()
-                    .forEach(call -> counts.merge(
-                            call.kind(),
-                            new RequestCounts(call.kind().word() + " statement", 0, 0, 1, 0, 0),
-                            RequestCounts::plus));
-        }
-        if (required.cardinality() < calls.size()) {
-            invariants.skip(Check.REQUESTS_SUCCEED, "statements whose coordinator or replicas were not healthy");
-        }
-        return List.copyOf(counts.values());
-    }
 }

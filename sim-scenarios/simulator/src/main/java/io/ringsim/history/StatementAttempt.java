@@ -1,5 +1,8 @@
-package io.ringsim.check.statement;
+package io.ringsim.history;
 
+import java.util.List;
+import io.ringsim.coordinator.PartitionId;
+import io.ringsim.ring.ReplicationStrategy;
 import io.ringsim.data.Amounts;
 import io.ringsim.data.TableId;
 import io.ringsim.ring.NodeId;
@@ -19,54 +22,63 @@ import java.util.TreeMap;
  *
  * @param number the position in the order of sending, which is also the order of the write timestamps
  * @param key the row, or {@link #ALL_KEYS}
+ * @param row what a write or delete changes; empty for other statements
  * @param end the time of the response or of the client's timeout
  */
-record Call(int number, Kind kind, Table table, int key, NodeId via, Duration start, Duration end, CqlReply response) {
-    static final int ALL_KEYS = -1;
+public record StatementAttempt(int number, Kind kind, Table table, int key, Optional<Row> row, NodeId via, Duration start, Duration end, CqlReply response) {
+    public static final int ALL_KEYS = -1;
 
     /**
      * The table of a request.
      *
      * @param replication the replication of a keyspace that is created and dropped with the table, as a CQL map
      */
-    record Table(TableId id, Optional<String> replication) {}
+    public record Table(TableId id, Optional<String> replication) {}
+
+    /**
+     * The row of a write or delete.
+     *
+     * @param sentTo the current and pending replicas in the view of the coordinator, when the request was sent
+     * @param timestamp the write timestamp, in microseconds
+     */
+    public record Row(PartitionId partition, ReplicationStrategy replication, List<NodeId> sentTo, long timestamp) {}
 
     /** Returns the column {@code v} of the response's rows, by {@code id}. */
-    SortedMap<Integer, Integer> rows() {
+    public SortedMap<Integer, Integer> rows() {
         var values = new TreeMap<Integer, Integer>();
-        for (var row : response.rows()) {
-            var value = row.get(response.columns().indexOf("v"));
+        for (var cells : response.rows()) {
+            var value = cells.get(response.columns().indexOf("v"));
             values.put(
-                    row.get(response.columns().indexOf("id")).toBuffer().getInt(),
+                    cells.get(response.columns().indexOf("id")).toBuffer().getInt(),
                     value.isEmpty() ? 0 : value.toBuffer().getInt());
         }
         return values;
     }
 
-    Call ended(Duration now, CqlReply answer) {
-        return new Call(number, kind, table, key, via, start, now, answer);
+    public StatementAttempt ended(Duration now, CqlReply answer) {
+        return new StatementAttempt(number, kind, table, key, row, via, start, now, answer);
     }
 
-    RequestRef ref() {
+    public RequestRef ref() {
         return new RequestRef(via, start);
     }
 
-    boolean isAcknowledged() {
+    public boolean isAcknowledged() {
         return response.status() == CqlReply.Status.OK;
     }
 
     /** Returns whether the request took effect, or may have. */
-    boolean isPossible() {
+    public boolean isPossible() {
         return isAcknowledged() || response.status() == CqlReply.Status.UNKNOWN;
     }
 
     /** Returns the column that identifies this CREATE or ALTER. */
-    String column() {
+    public String column() {
         return (kind == Kind.CREATE ? "created_" : "added_") + number;
     }
 
     /** Returns the statement that must succeed first, if this request creates a table with its own keyspace. */
-    Optional<String> prerequisite() {
+    public Optional<String> prerequisite() {
         return table.replication()
                 .filter(any -> kind == Kind.CREATE)
                 .map(replication ->
@@ -77,7 +89,7 @@ record Call(int number, Kind kind, Table table, int key, NodeId via, Duration st
         return '"' + table.id().keyspace() + '"';
     }
 
-    String cql() {
+    public String cql() {
         var name = keyspace() + ".\"" + table.id().table() + '"';
         return switch (kind) {
             case CREATE -> "CREATE TABLE " + name + " (id int PRIMARY KEY, v int, " + column() + " int)";

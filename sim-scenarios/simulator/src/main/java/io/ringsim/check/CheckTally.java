@@ -1,5 +1,9 @@
-package io.ringsim.verdict;
+package io.ringsim.check;
 
+import io.ringsim.check.exemption.Exemption;
+import java.util.Optional;
+import io.ringsim.verdict.Violation;
+import io.ringsim.verdict.CheckResult;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -24,10 +28,15 @@ public final class CheckTally {
         return this;
     }
 
-    /** Records an anomaly that an exemption covers. */
-    public CheckTally tolerate(String anomaly, String reason) {
-        tolerated.add(new CheckResult.Tolerated(anomaly, reason));
+    /** Records an anomaly that a rule allows. */
+    public CheckTally tolerate(String anomaly, Exemption exemption) {
+        tolerated.add(new CheckResult.Tolerated(anomaly, exemption.toString()));
         return this;
+    }
+
+    /** Records a violation, unless it has an exemption. */
+    public CheckTally add(Violation violation, Optional<Exemption> exemption) {
+        return exemption.isPresent() ? tolerate(violation.message(), exemption.get()) : violation(violation);
     }
 
     /** Records that the check left something out. Each distinct reason is reported once. */

@@ -1,0 +1,63 @@
+package io.ringsim.check.client;
+
+import java.util.ArrayList;
+import io.ringsim.verdict.Check;
+import java.util.Collections;
+import io.ringsim.check.InvariantChecks;
+import java.util.List;
+import io.ringsim.verdict.Violation;
+/** The checks of all workloads of a run. Not thread-safe. */
+public final class ClientChecks {
+    /** The number of responses above which the disks are checked only at the end, because each check reads the whole history. */
+    private static final long EARLY_CHECKS_MAX = 5_000;
+
+    private final InvariantChecks invariants;
+    private final boolean expectsLosses;
+    private final List<WorkloadChecks> workloads = new ArrayList<>();
+
+    /** @param expectsLosses whether the scenario expects lost writes */
+    public ClientChecks(InvariantChecks invariants, boolean expectsLosses) {
+        this.invariants = invariants;
+        this.expectsLosses = expectsLosses;
+    }
+
+    public void add(WorkloadChecks started) {
+        workloads.add(started);
+        invariants.clientsStarted();
+    }
+
+    /** Returns an unmodifiable view of the checks of each workload, in the order of their starts. */
+    public List<WorkloadChecks> all() {
+        return Collections.unmodifiableList(workloads);
+    }
+
+    /** Reports the responses and anomalies since the previous report. */
+    public void reportResponses() {
+        workloads.forEach(workload -> workload.report(invariants, expectsLosses));
+    }
+
+    /** Like {@link #reportResponses}, for the workloads that have a new anomaly. */
+    public void reportAnomalies() {
+        for (var workload : workloads) {
+            if (workload.hasFindings()) {
+                workload.report(invariants, expectsLosses);
+            }
+        }
+    }
+
+    /** Checks the replicas' disks now, because later repairs, streams and deletions would hide a loss. */
+    public void checkDisks() {
+        for (var workload : workloads) {
+            if (workload.clients().successes() <= EARLY_CHECKS_MAX && !workload.clients().isDone()) {
+                var replicas = workload.replicaData();
+                invariants.reportEarly(Check.WRITES_ARE_DURABLE, replicas.dropped());
+                invariants.reportEarly(Check.REPAIR_UPDATES_REPLICAS, replicas.missedByRepairs());
+            }
+        }
+    }
+
+    /** Returns the {@linkplain WorkloadChecks#lostWrites lost writes} of all workloads. */
+    public List<Violation> lostWrites() {
+        return workloads.stream().flatMap(workload -> workload.lostWrites().stream()).toList();
+    }
+}

@@ -1,0 +1,52 @@
+package io.ringsim.check.exemption;
+
+import java.util.ArrayList;
+import java.time.Duration;
+import io.ringsim.history.FaultHistory;
+import io.ringsim.scenario.Impact;
+import java.util.List;
+import io.ringsim.ring.NodeId;
+import java.util.Optional;
+import io.ringsim.deployment.RunningRing;
+/** Decides whether a node may have a corrupt file, or data of ranges that it does not replicate. */
+public record DiskRules(RunningRing ring, FaultHistory faults) {
+    /** The time after a fault within which hints arrive and all nodes agree on the ring. */
+    private static final Duration AFTER_FAULT = Duration.ofMinutes(1);
+
+    /** The time after a range movement within which gossip has reported it to all nodes, if there is no fault. */
+    private static final Duration AFTER_MOVE = Duration.ofSeconds(10);
+
+    /** A fault has damaged files of the node or of one of its sources: an SSTable that is streamed whole stays damaged. */
+    public Optional<Exemption> corruptFile(NodeId node) {
+        var holders = new ArrayList<>(List.of(node));
+        for (var entry : ring.streams().entries()) {
+            if (entry.node().equals(node) && entry.result().bytesReceived() > 0) {
+                holders.add(entry.result().peer());
+            }
+        }
+        return holders.stream()
+                .filter(holder -> faults.any(fault -> fault.had(Impact.FILES, holder)))
+                .findFirst()
+                .map(holder -> Rule.CORRUPT_FILE.because("a fault corrupted files of " + holder));
+    }
+
+    /**
+     * Data of former ranges can arrive after a cleanup that began too soon. If the ring comes from the metadata log, only
+     * hints and the writes that were in flight can follow a range movement.
+     *
+     * @param lastMove the end of the last range movement
+     * @param faultFreeSince the time since which no fault has been active; zero if there was none
+     */
+    public Optional<Exemption> earlyCleanup(Duration cleanup, Duration lastMove, Optional<Duration> faultFreeSince) {
+        boolean isRingFromGossip = !ring.settings().operations().isTopologyLogged();
+        var afterMove = isRingFromGossip ? AFTER_MOVE : ring.settings().requests().writeRequestTimeout();
+        boolean areHintsDelivered = faultFreeSince.isPresent()
+                && (faultFreeSince.get().isZero() || faultFreeSince.get().plus(AFTER_FAULT).compareTo(cleanup) <= 0);
+        if (areHintsDelivered && lastMove.plus(afterMove).compareTo(cleanup) <= 0) {
+            return Optional.empty();
+        }
+        return Optional.of(Rule.EARLY_CLEANUP.because("a cleanup ran while hints or "
+                + (isRingFromGossip ? "outdated ring views" : "writes in flight")
+                + " could still bring data of former ranges"));
+    }
+}

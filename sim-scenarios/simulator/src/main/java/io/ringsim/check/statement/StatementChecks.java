@@ -1,0 +1,189 @@
+package io.ringsim.check.statement;
+
+import io.ringsim.check.exemption.AcknowledgedWrite;
+import io.ringsim.data.Amounts;
+import java.util.ArrayList;
+import java.util.BitSet;
+import io.ringsim.verdict.Check;
+import io.ringsim.verdict.CheckResult;
+import io.ringsim.check.CheckTally;
+import java.time.Duration;
+import io.ringsim.check.exemption.Exemption;
+import io.ringsim.check.InvariantChecks;
+import io.ringsim.ring.Keyspace;
+import java.util.List;
+import io.ringsim.ring.NodeId;
+import java.util.Optional;
+import io.ringsim.check.exemption.ReadRules;
+import io.ringsim.check.exemption.ReplicaRules;
+import io.ringsim.history.RequestCounts;
+import io.ringsim.deployment.RingNode;
+import io.ringsim.hardware.RowsNodeDisk;
+import io.ringsim.history.RunHistory;
+import io.ringsim.deployment.RunningRing;
+import java.util.SortedMap;
+import io.ringsim.scenario.Statement;
+import io.ringsim.history.StatementAttempt;
+import io.ringsim.data.TableId;
+import java.util.TreeMap;
+import io.ringsim.verdict.Violation;
+import io.ringsim.verdict.ViolationKind;
+import static java.util.Objects.requireNonNull;
+/** Checks the attempts of the timeline's CQL steps, and what their writes have left on the replicas. Not thread-safe. */
+public final class StatementChecks {
+    private final RunHistory history;
+    private final RunningRing ring;
+    private final InvariantChecks invariants;
+    private final ReadRules readRules;
+
+    /** The numbers of the attempts that had to succeed. */
+    private final BitSet required = new BitSet();
+
+    /** The acknowledged writes that each replica has not been seen to have. */
+    private final SortedMap<NodeId, List<StatementAttempt>> undelivered = new TreeMap<>();
+
+    private Optional<Duration> settled = Optional.empty();
+    private long owed;
+
+    public StatementChecks(RunHistory history, InvariantChecks invariants) {
+        this.history = history;
+        this.ring = history.ring();
+        this.invariants = invariants;
+        this.readRules = new ReadRules(history);
+    }
+
+    /** Records that an attempt had to succeed, because its coordinator and its replicas were healthy. */
+    public void require(StatementAttempt attempt) {
+        required.set(attempt.number());
+    }
+
+    /** Records that the ring has settled, so that no attempt of unknown outcome takes effect any more. */
+    public void settled() {
+        settled = Optional.of(ring.now());
+        var tables = tables();
+        var keyspaces = ring.keyspaces();
+        for (var write : history.statements()) {
+            if (write.kind().changesRows()
+                    && write.isAcknowledged()
+                    && !requireNonNull(tables.get(write.table().id())).mayBeCleared(write)) {
+                for (var replica : replicasOwed(write, keyspaces)) {
+                    undelivered.computeIfAbsent(replica, any -> new ArrayList<>()).add(write);
+                    owed++;
+                }
+            }
+        }
+    }
+
+    /** An {@code alter} streams nothing, so the replicas that it adds are owed no earlier write. */
+    private List<NodeId> replicasOwed(StatementAttempt write, List<Keyspace> keyspaces) {
+        var row = write.row().orElseThrow();
+        var rings = history.rings();
+        var replicas = new ArrayList<NodeId>();
+        for (var keyspace : keyspaces) {
+            if (keyspace.name().equals(row.partition().table().keyspace())) {
+                replicas.addAll(rings.replicas(rings.latest(), keyspace.replication(), row.partition().key()));
+                if (!keyspace.replication().equals(row.replication())) {
+                    replicas.retainAll(row.sentTo());
+                }
+            }
+        }
+        return replicas;
+    }
+
+    /** Checks that the replicas of a settled ring have every acknowledged write. Call this until hints are delivered. */
+    public CheckResult delivery() {
+        var rules = new ReplicaRules(history);
+        var tally = new CheckTally().examined(owed);
+        undelivered.forEach((replica, writes) -> {
+            var node = ring.node(replica);
+            if (!node.isRunning() || node.hasLostDisk()) {
+                tally.examined(-writes.size()).skip(replica + " is down");
+                return;
+            }
+            writes.removeIf(write -> isOn(node, TableHistory.asWrite(write)));
+            var missing = new ArrayList<StatementAttempt>();
+            for (var write : writes) {
+                rules.mayHaveMissed(TableHistory.asWrite(write), replica)
+                        .ifPresentOrElse(
+                                exemption -> tally.tolerate(replica + " lacks " + write, exemption),
+                                () -> missing.add(write));
+            }
+            if (!missing.isEmpty()) {
+                tally.violation(neverReceived(replica, missing));
+            }
+        });
+        return tally.result();
+    }
+
+    private static boolean isOn(RingNode node, AcknowledgedWrite write) {
+        return ((RowsNodeDisk) node.disk()).served(write.partition()).filter(write.isIn()).isPresent();
+    }
+
+    private static Violation neverReceived(NodeId replica, List<StatementAttempt> writes) {
+        var message = replica + " never receives writes that it missed (" + Amounts.count(writes.size(), "write")
+                + "; the first: " + writes.get(0) + ")";
+        return Violation.of(ViolationKind.WRITE_NOT_DELIVERED, message, replica)
+                .withRequests(List.of(writes.get(0).ref()))
+                .withKeys(writes.stream().map(write -> String.valueOf(write.key())).distinct().toList());
+    }
+
+    /** Checks the definitions of the tables, as the reads since {@link #settled} show them. */
+    public void checkSchemas() {
+        tables().values().forEach(table -> invariants.report(Check.SCHEMA_CHANGES_SURVIVE, table.checkSchema()));
+    }
+
+    /** Records that the checks of a settled ring cannot be made. */
+    public void skipSettled(String reason) {
+        if (!history.statements().isEmpty()) {
+            invariants.skip(Check.WRITES_REACH_REPLICAS, reason);
+            invariants.skip(Check.SCHEMA_CHANGES_SURVIVE, reason);
+        }
+    }
+
+    /** Checks the responses, which needs all of them. Returns how many of each kind succeeded, and had to. */
+    public List<RequestCounts> checkResponses() {
+        var attempts = history.statements();
+        var counts = new TreeMap<Statement.Kind, RequestCounts>();
+        for (var attempt : attempts) {
+            var sent = new RequestCounts(name(attempt), 1, attempt.isAcknowledged() ? 1 : 0, 0, 0, 0);
+            counts.merge(attempt.kind(), sent, RequestCounts::plus);
+        }
+        for (var table : tables().values()) {
+            var reads = table.checkReads();
+            invariants.report(Check.READS_ARE_CONSISTENT, reads.writes());
+            invariants.report(Check.READS_ARE_CONSISTENT, reads.deletes());
+            var availability = table.checkAvailability(attempt -> required.get(attempt.number()), attempts);
+            invariants.report(Check.REQUESTS_SUCCEED, availability.result());
+            for (var attempt : availability.required()) {
+                counts.merge(attempt.kind(), new RequestCounts(name(attempt), 0, 0, 1, 0, 0), RequestCounts::plus);
+            }
+        }
+        if (required.cardinality() < attempts.size()) {
+            invariants.skip(Check.REQUESTS_SUCCEED, "statements whose coordinator or replicas were not healthy");
+        }
+        return List.copyOf(counts.values());
+    }
+
+    private static String name(StatementAttempt attempt) {
+        return attempt.kind().word() + " statement";
+    }
+
+    private SortedMap<TableId, TableHistory> tables() {
+        var attempts = history.statements();
+        var tables = new TreeMap<TableId, TableHistory>();
+        for (var attempt : attempts) {
+            tables.computeIfAbsent(
+                    attempt.table().id(),
+                    table -> new TableHistory(table, attempts, settled.orElse(ring.now()), this::mayMiss));
+        }
+        return tables;
+    }
+
+    /** Steps read at QUORUM, and at last at ALL, for which the guarantee of a quorum suffices. */
+    private Optional<Exemption> mayMiss(StatementAttempt mutation, StatementAttempt read) {
+        var write = TableHistory.asWrite(mutation);
+        int replicas = write.replication().replicationFactor(history.rings().latest());
+        var overlap = new ReadRules.Overlap(2 * (replicas / 2 + 1) - replicas, replicas > 1);
+        return readRules.mayMiss(write, overlap, Duration.ZERO, read.start(), read.end());
+    }
+}

@@ -1,0 +1,17 @@
+package io.ringsim.hardware;
+
+import java.util.List;
+import java.util.Optional;
+import io.ringsim.data.Partition;
+import io.ringsim.coordinator.PartitionId;
+import java.util.SortedMap;
+import io.ringsim.coordinator.StoredHint;
+/**
+ * Some of the data of a node at one instant. Immutable.
+ *
+ * @param partitions the node's copies of the requested partitions; a value is empty if its table is unreadable
+ * @param hints the rows of the hints table; none if that table is unreadable
+ * @param paxos the partitions of the Paxos table
+ */
+public record NodeData(
+        SortedMap<PartitionId, Optional<Partition>> partitions, List<StoredHint> hints, List<Partition> paxos) {}
