@@ -12,7 +12,6 @@ import io.ringsim.spi.LocalStore;
 import io.ringsim.spi.Membership;
 import io.ringsim.spi.NodeRecord;
 import io.ringsim.spi.RangeStreamer;
-import java.util.function.Supplier;
 import org.apiguardian.api.API;
 
 /**

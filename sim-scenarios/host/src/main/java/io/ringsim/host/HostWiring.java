@@ -2,7 +2,6 @@ package io.ringsim.host;
 
 import static java.util.Objects.requireNonNull;
 
-import io.ringsim.node.ExposedState;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.javadsl.ActorContext;
@@ -13,6 +12,7 @@ import io.ringsim.metadata.MetadataStep;
 import io.ringsim.metadata.SavedMetadata;
 import io.ringsim.network.Network;
 import io.ringsim.network.remote.HostNetwork;
+import io.ringsim.node.ExposedState;
 import io.ringsim.node.Launch;
 import io.ringsim.node.Node;
 import io.ringsim.node.Subsystems;

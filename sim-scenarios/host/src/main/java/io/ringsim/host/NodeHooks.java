@@ -1,11 +1,11 @@
 package io.ringsim.host;
 
-import io.ringsim.node.ExposedState;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.ActorContext;
 import io.ringsim.metadata.MetadataStep;
 import io.ringsim.metadata.SavedMetadata;
+import io.ringsim.node.ExposedState;
 import io.ringsim.node.Node;
 import io.ringsim.node.NodeSettings;
 import io.ringsim.node.Subsystems;
@@ -17,7 +17,6 @@ import io.ringsim.spi.StartupLog;
 import io.ringsim.storage.Storage;
 import io.ringsim.streaming.Streamer;
 import java.util.Optional;
-import java.util.function.Supplier;
 import org.apiguardian.api.API;
 
 /** The points at which the simulator observes the nodes of a host, and puts them on simulated hardware. */

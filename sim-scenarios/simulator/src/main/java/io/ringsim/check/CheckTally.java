@@ -1,12 +1,12 @@
 package io.ringsim.check;
 
 import io.ringsim.check.exemption.Exemption;
-import java.util.Optional;
-import io.ringsim.verdict.Violation;
 import io.ringsim.verdict.CheckResult;
+import io.ringsim.verdict.Violation;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /** Accumulates the {@link CheckResult} of one check. Not thread-safe. */

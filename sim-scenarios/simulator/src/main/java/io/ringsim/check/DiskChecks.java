@@ -20,7 +20,6 @@ import java.util.Optional;
 /** Checks the disks of a ring, node by node: after cleanups, for corrupt files, and for incomplete indexes. */
 public record DiskChecks(RunningRing ring, RunLog log, InvariantChecks invariants) {
 
-
     /**
      * Checks the members that were cleaned up after the last range movement.
      *
@@ -35,7 +34,9 @@ public record DiskChecks(RunningRing ring, RunLog log, InvariantChecks invariant
         var tally = new CheckTally();
         for (var node : ring.nodes()) {
             var start = lastCleanup(node.id());
-            if (start.isEmpty() || node.mode() != Mode.NORMAL || lastMove.filter(end -> end.compareTo(start.get()) >= 0).isPresent()) {
+            if (start.isEmpty()
+                    || node.mode() != Mode.NORMAL
+                    || lastMove.filter(end -> end.compareTo(start.get()) >= 0).isPresent()) {
                 continue;
             }
             var exemption = lastMove.flatMap(end -> rules().earlyCleanup(start.get(), end, faultFreeSince));
@@ -43,7 +44,9 @@ public record DiskChecks(RunningRing ring, RunLog log, InvariantChecks invariant
                 settled.add(node.id());
             } else {
                 tally.skip(exemption.get().evidence());
-                RingInvariants.onlyReplicasHoldData(ring, node.id()::equals).violations().forEach(found -> tally.add(found, exemption));
+                RingInvariants.onlyReplicasHoldData(ring, node.id()::equals)
+                        .violations()
+                        .forEach(found -> tally.add(found, exemption));
             }
         }
         if (!settled.isEmpty()) {
@@ -63,8 +66,6 @@ public record DiskChecks(RunningRing ring, RunLog log, InvariantChecks invariant
                 .map(RingOperation::started)
                 .max(Duration::compareTo);
     }
-
-
 
     /** Checks that only the nodes whose files a fault damaged, and nodes that streamed from them, have corrupt files. */
     public void checkFiles() {
@@ -114,5 +115,4 @@ public record DiskChecks(RunningRing ring, RunLog log, InvariantChecks invariant
             }
         }
     }
-
 }

@@ -1,14 +1,13 @@
 package io.ringsim.check;
 
-import io.ringsim.history.FaultHistory;
 import io.ringsim.data.Amounts;
 import io.ringsim.deployment.RingNode;
 import io.ringsim.deployment.RingObserver;
 import io.ringsim.deployment.RunningRing;
 import io.ringsim.deployment.SimulatedHost;
 import io.ringsim.deployment.WrongDirectories;
+import io.ringsim.history.FaultHistory;
 import io.ringsim.history.RunLog;
-import io.ringsim.history.RunResult;
 import io.ringsim.metadata.MetadataStep;
 import io.ringsim.metadata.SavedMetadata;
 import io.ringsim.node.Mode;

@@ -145,7 +145,10 @@ public final class MetadataChecks implements RingObserver, NetworkObserver {
     private long durableEpoch(NodeId node) {
         var last = synced.get(node);
         return last == null
-                        || ring.node(node).lastDiskLoss().filter(at -> at.compareTo(last.at()) >= 0).isPresent()
+                        || ring.node(node)
+                                .lastDiskLoss()
+                                .filter(at -> at.compareTo(last.at()) >= 0)
+                                .isPresent()
                 ? -1
                 : last.epoch();
     }

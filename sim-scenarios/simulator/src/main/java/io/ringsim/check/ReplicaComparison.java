@@ -1,6 +1,5 @@
 package io.ringsim.check;
 
-import io.ringsim.verdict.DataLocation;
 import io.ringsim.data.Amounts;
 import io.ringsim.data.Bytes;
 import io.ringsim.data.Key;
@@ -14,6 +13,7 @@ import io.ringsim.ring.NodeId;
 import io.ringsim.ring.ReplicationStrategy;
 import io.ringsim.ring.TokenRing;
 import io.ringsim.verdict.CheckResult;
+import io.ringsim.verdict.DataLocation;
 import io.ringsim.verdict.Violation;
 import io.ringsim.verdict.ViolationKind;
 import java.util.ArrayList;

@@ -357,7 +357,11 @@ public final class RingInvariants {
                                 node.id())
                         .withCause("join"));
             }
-            if (leaves && !member && node.isRunning() && node.mode() == Mode.NORMAL && ring.deployment().obeysEviction()) {
+            if (leaves
+                    && !member
+                    && node.isRunning()
+                    && node.mode() == Mode.NORMAL
+                    && ring.deployment().obeysEviction()) {
                 violations.add(Violation.of(
                                 ViolationKind.WRONG_MEMBERSHIP,
                                 node + " was removed, but is NORMAL and serves clients",

@@ -1,8 +1,7 @@
 package io.ringsim.check;
 
-import io.ringsim.history.FaultHistory;
 import io.ringsim.data.Amounts;
-import io.ringsim.history.RunResult.FaultRun;
+import io.ringsim.history.FaultHistory;
 import io.ringsim.history.SessionLog.Silence;
 import io.ringsim.scenario.Impact;
 import io.ringsim.verdict.Violation;

@@ -1,22 +1,23 @@
 package io.ringsim.check;
 
-import io.ringsim.verdict.ViolationKind;
-import io.ringsim.verdict.Violation;
-import io.ringsim.deployment.RingNode;
 import io.ringsim.check.exemption.StreamRules;
-import io.ringsim.history.StreamHistory;
 import io.ringsim.data.Amounts;
+import io.ringsim.deployment.RingNode;
 import io.ringsim.deployment.RunningRing;
 import io.ringsim.history.RunLog;
 import io.ringsim.history.RunResult;
+import io.ringsim.history.StreamHistory;
 import io.ringsim.scenario.Scenario;
 import io.ringsim.verdict.Check;
 import io.ringsim.verdict.CheckResult;
+import io.ringsim.verdict.Violation;
+import io.ringsim.verdict.ViolationKind;
 import java.util.ArrayList;
 import java.util.List;
 
 /** Checks the streaming invariants at the end of a run. */
-public record StreamChecks(Scenario scenario, RunningRing ring, RunLog log, StreamHistory streams, InvariantChecks invariants) {
+public record StreamChecks(
+        Scenario scenario, RunningRing ring, RunLog log, StreamHistory streams, InvariantChecks invariants) {
     public void check(SendingRates rates) {
         var settings = scenario.model().streaming();
         var ended = log.endedSessions();
@@ -59,7 +60,8 @@ public record StreamChecks(Scenario scenario, RunningRing ring, RunLog log, Stre
                 tally.tolerate(failed + ": " + session.failure(), exemption.get());
             } else {
                 var message = failed + ", but no fault affected it: " + session.failure();
-                tally.violation(Violation.of(ViolationKind.STREAM_FAILED, message, session.node(), session.peer()).withCause(failure.causes().toString()));
+                tally.violation(Violation.of(ViolationKind.STREAM_FAILED, message, session.node(), session.peer())
+                        .withCause(failure.causes().toString()));
             }
         }
         return tally.result();
@@ -69,7 +71,8 @@ public record StreamChecks(Scenario scenario, RunningRing ring, RunLog log, Stre
         var begun = new ArrayList<StreamRules.Operation>();
         for (var operation : ring.operations()) {
             if (operation.isBegun()) {
-                var restarted = operation.isRestart() ? ring.node(operation.node()).sharingProcess() : List.<RingNode>of();
+                var restarted =
+                        operation.isRestart() ? ring.node(operation.node()).sharingProcess() : List.<RingNode>of();
                 begun.add(new StreamRules.Operation(
                         operation.started(),
                         operation.ended().orElseGet(ring::now),

@@ -4,7 +4,6 @@ import static java.util.Objects.requireNonNull;
 
 import io.ringsim.coordinator.HintSettings;
 import io.ringsim.coordinator.StorageMessage;
-import io.ringsim.data.Amounts;
 import io.ringsim.data.TableId;
 import io.ringsim.hardware.NodeDisks;
 import io.ringsim.network.simulated.CutLinks;
@@ -24,8 +23,6 @@ import io.ringsim.setup.TableTraffic;
 import io.ringsim.storage.Coverage;
 import io.ringsim.storage.disk.DiskQueue;
 import io.ringsim.storage.engine.SyncMode;
-import io.ringsim.verdict.Violation;
-import io.ringsim.verdict.ViolationKind;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -112,7 +109,7 @@ public final class BackgroundTraffic implements NetworkObserver {
     private final Map<TableId, TrafficShares> shares = new HashMap<>();
     private final Map<TableId, Map<NodeId, Replica>> replicas = new HashMap<>();
     private Optional<Topology> routed = Optional.empty();
-    private Optional<Violation> failure = Optional.empty();
+    private Optional<FilledDisk> failure = Optional.empty();
     private double commonRate;
     private double requestRate;
     private double pendingHints;
@@ -131,16 +128,11 @@ public final class BackgroundTraffic implements NetworkObserver {
         this.isStopped = tables.isEmpty();
     }
 
-    /** Returns the table for the rows that traffic adds. They are kept apart, so that checks of the initial data stay exact. */
-    public static TableId newRowsOf(TableId table) {
-        return new TableId(table.keyspace(), table.table() + "+new");
-    }
-
     boolean isActive() {
         return !isStopped;
     }
 
-    Optional<Violation> failure() {
+    Optional<FilledDisk> failure() {
         return failure;
     }
 
@@ -348,7 +340,7 @@ public final class BackgroundTraffic implements NetworkObserver {
             replica.backlog.addFlushed(
                     writes * rowBytes,
                     store.table(table.id()).bytes()
-                            + store.table(newRowsOf(table.id())).bytes());
+                            + store.table(NodeDisks.newRowsOf(table.id())).bytes());
             if (seconds % SECONDS_PER_FLUSH == 0) {
                 replica.backlog.addStreamed(flush(node, table.id(), share.ranges, replica));
             }
@@ -383,18 +375,14 @@ public final class BackgroundTraffic implements NetworkObserver {
         long bytes = Math.min(
                 (long) replica.unflushed, disk.free(node.settings().storage().capacityOf(node.id())));
         if (bytes > 0 && !ranges.isEmpty() && !disk.faults().isReadOnly()) {
-            disk.grow(newRowsOf(table), ranges, bytes);
+            disk.grow(NodeDisks.newRowsOf(table), ranges, bytes);
         }
         if (bytes < (long) replica.unflushed && !disk.faults().isFull() && failure.isEmpty()) {
-            failure = Optional.of(Violation.of(
-                    ViolationKind.DISK_FILLED,
-                    node + " had no space left for the writes to " + table + " at " + Amounts.timestamp(ring.now())
-                            + "; raise model.disk.capacity or lower writes",
-                    node.id()));
+            failure = Optional.of(new FilledDisk(node.id(), table, ring.now()));
         }
         replica.unflushed %= 1;
         long before = replica.rewritten;
-        replica.rewritten = disk.rewritten(table) + disk.rewritten(newRowsOf(table));
+        replica.rewritten = disk.rewritten(table) + disk.rewritten(NodeDisks.newRowsOf(table));
         return Math.max(0, replica.rewritten - before);
     }
 

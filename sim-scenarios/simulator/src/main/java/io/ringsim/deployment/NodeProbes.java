@@ -1,8 +1,8 @@
 package io.ringsim.deployment;
 
-import io.ringsim.node.ExposedState;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.javadsl.ActorContext;
+import io.ringsim.node.ExposedState;
 import io.ringsim.node.Node;
 import io.ringsim.probe.Probe;
 import io.ringsim.ring.NodeId;

@@ -1,6 +1,7 @@
 package io.ringsim.deployment;
 
 import io.ringsim.node.Mode;
+
 /** The requests that a node can take part in. */
 public enum NodeRole {
     /** The process is not running. */

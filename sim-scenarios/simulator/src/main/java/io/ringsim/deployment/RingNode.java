@@ -1,6 +1,5 @@
 package io.ringsim.deployment;
 
-import java.net.InetSocketAddress;
 import static java.util.Objects.requireNonNull;
 
 import akka.actor.typed.ActorRef;
@@ -36,6 +35,7 @@ import io.ringsim.spi.Membership;
 import io.ringsim.spi.StartupLog;
 import io.ringsim.storage.sized.SizedDisk;
 import io.ringsim.streaming.Streamer;
+import java.net.InetSocketAddress;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;

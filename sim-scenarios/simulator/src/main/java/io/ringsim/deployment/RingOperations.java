@@ -58,7 +58,8 @@ final class RingOperations {
 
     /** Returns whether an attempt is still running, or has made the node a member. */
     private boolean isCurrentJoin(RingNode node, RingOperation attempt) {
-        return !attempt.isDone() || (attempt.isCompleted() && (ring.deployment().joinsAutomatically() || node.hasBeenNormal()));
+        return !attempt.isDone()
+                || (attempt.isCompleted() && (ring.deployment().joinsAutomatically() || node.hasBeenNormal()));
     }
 
     RingOperation restart(RingNode node, Duration downtime) {
@@ -78,7 +79,8 @@ final class RingOperations {
 
     /** Repeats an unfinished join, as StorageService#joinTokenRing does at every start. A host has its own retries. */
     void onStarted(RingNode node) {
-        if (!ring.deployment().joinsAutomatically() && ring.settings().operations().rules().isCassandra()) {
+        if (!ring.deployment().joinsAutomatically()
+                && ring.settings().operations().rules().isCassandra()) {
             node.unfinishedJoin().ifPresent(request -> {
                 var operation = trackAutomatic(node, request);
                 send(node, request, outcome -> onStartupJoinEnded(node, operation, outcome));
@@ -106,7 +108,8 @@ final class RingOperations {
         var node = ring.node(progress.node());
         boolean isAccepted =
                 !(progress.event() instanceof Operation.Step || progress.event() instanceof Operation.Ended);
-        boolean isJoinOfHost = ring.deployment().joinsAutomatically() && progress.request().kind().has(Effect.JOINS);
+        boolean isJoinOfHost = ring.deployment().joinsAutomatically()
+                && progress.request().kind().has(Effect.JOINS);
         if (isJoinOfHost && isAccepted && !unfinished.containsValue(node)) {
             trackAutomatic(node, progress.request());
         }

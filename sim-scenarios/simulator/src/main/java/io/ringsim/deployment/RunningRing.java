@@ -1,13 +1,12 @@
 package io.ringsim.deployment;
 
-import io.ringsim.coordinator.PartitionId;
-import io.ringsim.verdict.Violation;
 import akka.actor.ActorPath;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.Props;
 import akka.actor.typed.javadsl.Behaviors;
+import io.ringsim.coordinator.PartitionId;
 import io.ringsim.data.Amounts;
 import io.ringsim.data.Key;
 import io.ringsim.data.TableId;
@@ -265,7 +264,6 @@ public final class RunningRing implements AutoCloseable {
         return system;
     }
 
-
     /**
      * Adds and starts a node with an empty disk. It is not a member until it {@linkplain RingNode#bootstrap
      * bootstraps}.
@@ -307,7 +305,6 @@ public final class RunningRing implements AutoCloseable {
         return Optional.ofNullable(processes.get(process.name()));
     }
 
-
     NodeDisk emptyDisk(NodeId id, Location location) {
         if (nodes.containsKey(id)) {
             listeners.forEach(listener -> listener.beforeDiskLoss(node(id)));
@@ -321,9 +318,6 @@ public final class RunningRing implements AutoCloseable {
         });
         return disk;
     }
-
-
-
 
     /** {@return whether a node's disk was emptied, and the node has not become a member again} */
     public boolean hasLostDisk(NodeId id) {
@@ -396,8 +390,8 @@ public final class RunningRing implements AutoCloseable {
         return traffic.requestRate();
     }
 
-    /** {@return a description of the first disk that background writes filled, or empty if all of them fitted} */
-    public Optional<Violation> backgroundFailure() {
+    /** {@return the first disk that background writes filled, or empty if all of them fitted} */
+    public Optional<FilledDisk> filledDisk() {
         return traffic.failure();
     }
 
@@ -483,7 +477,9 @@ public final class RunningRing implements AutoCloseable {
      * @param losesUnsynced whether the data that was not fsynced may be lost
      */
     void releaseDisk(RingNode node, Shutdown shutdown, boolean losesUnsynced) {
-        var afterStop = listeners.stream().map(listener -> listener.beforeStop(node, shutdown)).toList();
+        var afterStop = listeners.stream()
+                .map(listener -> listener.beforeStop(node, shutdown))
+                .toList();
         diskObserver.ifPresent(observer -> observer.crashed(node.id()));
         node.disk().release(losesUnsynced);
         afterStop.forEach(Runnable::run);
@@ -747,7 +743,9 @@ public final class RunningRing implements AutoCloseable {
 
     private List<Key> keysOf(Predicate<TableId> tables) {
         var keys = new LinkedHashSet<Key>();
-        clientPartitions.stream().filter(partition -> tables.test(partition.table())).forEach(partition -> keys.add(partition.key()));
+        clientPartitions.stream()
+                .filter(partition -> tables.test(partition.table()))
+                .forEach(partition -> keys.add(partition.key()));
         for (var table : design.rowTables()) {
             if (tables.test(table.id())) {
                 keys.addAll(TableRows.of(table, design.partitioner(), simulation.randomness())

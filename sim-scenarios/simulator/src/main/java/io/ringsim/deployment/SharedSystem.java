@@ -2,7 +2,6 @@ package io.ringsim.deployment;
 
 import static java.util.Objects.requireNonNull;
 
-import io.ringsim.node.ExposedState;
 import akka.actor.ActorPath;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
@@ -22,6 +21,7 @@ import io.ringsim.metadata.SavedMetadata;
 import io.ringsim.network.Network;
 import io.ringsim.network.WireMessage;
 import io.ringsim.network.simulated.SimulatedNetwork;
+import io.ringsim.node.ExposedState;
 import io.ringsim.node.Launch;
 import io.ringsim.node.MembershipObserver;
 import io.ringsim.node.Mode;

@@ -1,6 +1,5 @@
 package io.ringsim.deployment;
 
-import io.ringsim.node.ExposedState;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.Behavior;
@@ -24,6 +23,7 @@ import io.ringsim.host.cluster.LinesFile;
 import io.ringsim.host.config.HostConfig;
 import io.ringsim.metadata.MetadataStep;
 import io.ringsim.metadata.SavedMetadata;
+import io.ringsim.node.ExposedState;
 import io.ringsim.node.MembershipObserver;
 import io.ringsim.node.Mode;
 import io.ringsim.node.Node;
@@ -440,8 +440,7 @@ public final class SimulatedHost implements HostDisks {
                 return Behaviors.transformMessages(
                         Node.Command.class,
                         observed,
-                        commands ->
-                                commands.matchAny(command -> ring.tapped(node.id(), command)));
+                        commands -> commands.matchAny(command -> ring.tapped(node.id(), command)));
             });
         }
 

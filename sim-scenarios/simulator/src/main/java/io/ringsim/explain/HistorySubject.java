@@ -113,7 +113,8 @@ record HistorySubject(TableId table, Optional<Key> key, TokenRange range) {
         var having =
                 tables.stream().filter(table -> ring.keys(table).contains(key)).toList();
         if (having.isEmpty()) {
-            throw BadInput.in("--table", "key " + DataLocation.name(key) + " is not in " + tables.get(0), "omit --table");
+            throw BadInput.in(
+                    "--table", "key " + DataLocation.name(key) + " is not in " + tables.get(0), "omit --table");
         }
         return new HistorySubject(
                 only(having), Optional.of(key), ring.design().ring().primaryRange(key.token()));

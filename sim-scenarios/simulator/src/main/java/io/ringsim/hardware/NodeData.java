@@ -1,11 +1,12 @@
 package io.ringsim.hardware;
 
+import io.ringsim.coordinator.PartitionId;
+import io.ringsim.coordinator.StoredHint;
+import io.ringsim.data.Partition;
 import java.util.List;
 import java.util.Optional;
-import io.ringsim.data.Partition;
-import io.ringsim.coordinator.PartitionId;
 import java.util.SortedMap;
-import io.ringsim.coordinator.StoredHint;
+
 /**
  * Some of the data of a node at one instant. Immutable.
  *

@@ -1,7 +1,6 @@
 package io.ringsim.hardware;
 
 import io.ringsim.data.TableId;
-import io.ringsim.deployment.BackgroundTraffic;
 import io.ringsim.ring.Location;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.TokenRing;
@@ -63,9 +62,14 @@ public final class NodeDisks {
                         .withStreamEntireSSTables(ring.storage().model().entireSSTables()),
                 tables,
                 design.tables().stream()
-                        .flatMap(table -> Stream.of(table.id(), BackgroundTraffic.newRowsOf(table.id())))
+                        .flatMap(table -> Stream.of(table.id(), newRowsOf(table.id())))
                         .toList(),
                 bytes -> ring.costs().readNanos(bytes, ring.storage()));
+    }
+
+    /** Returns the table for the rows that background traffic adds, so that checks of the initial data stay exact. */
+    public static TableId newRowsOf(TableId table) {
+        return new TableId(table.keyspace(), table.table() + "+new");
     }
 
     public static long orUnlimited(long bytesPerSecond) {

@@ -1,11 +1,8 @@
 package io.ringsim.hardware;
 
-import java.util.Collection;
+import akka.actor.typed.Behavior;
 import io.ringsim.coordinator.PartitionId;
 import io.ringsim.coordinator.StoredHint;
-import java.util.TreeMap;
-import io.ringsim.network.wire.UnreadableException;
-import akka.actor.typed.Behavior;
 import io.ringsim.cql.system.DescribeExecution;
 import io.ringsim.data.Key;
 import io.ringsim.data.Partition;
@@ -15,6 +12,7 @@ import io.ringsim.data.TableId;
 import io.ringsim.data.TableMetadata;
 import io.ringsim.data.UnfilteredRows;
 import io.ringsim.hardware.DiskFaultHistory.Cause;
+import io.ringsim.network.wire.UnreadableException;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Partitioner;
 import io.ringsim.ring.TokenRange;
@@ -43,9 +41,11 @@ import io.ringsim.storage.table.TableStore;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.LongUnaryOperator;
 

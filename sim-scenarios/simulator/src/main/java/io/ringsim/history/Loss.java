@@ -1,21 +1,24 @@
 package io.ringsim.history;
 
+import io.ringsim.coordinator.PartitionId;
+import io.ringsim.coordinator.StoredHint;
 import io.ringsim.data.Amounts;
+import io.ringsim.data.Partition;
+import io.ringsim.ring.NodeId;
 import java.time.Duration;
 import java.util.List;
-import io.ringsim.ring.NodeId;
 import java.util.Optional;
-import io.ringsim.data.Partition;
-import io.ringsim.coordinator.PartitionId;
-import java.util.function.Predicate;
 import java.util.SortedMap;
-import io.ringsim.coordinator.StoredHint;
+import java.util.function.Predicate;
+
 /**
  * What the end of a process, or the loss of a disk, has destroyed on one node. The simulator reads the node's data
  * immediately before and after the event. A loss is a fact, and excuses nothing by itself. Immutable.
  *
- * @param volatileSince the time from which the node may not have made its work durable: at most 1.5 periods ago after
- *     {@link Kind#POWER_LOSS}, and earlier if a disk fault or a pause has held up the disk
+ * @param blockedSince the start of the disk faults and pauses that may have held up the node's work until the event; the
+ *     time of the event if there were none
+ * @param unsyncedSince the time from which stored writes need not have been fsynced at a {@link Kind#POWER_LOSS}: 1.5
+ *     periods before it, or before the faults that held up the fsync
  * @param copies the clients' partitions that a {@link Kind#POWER_LOSS} has changed
  * @param hasLostPaxosState whether a {@link Kind#POWER_LOSS} has changed the Paxos table
  * @param lostHints the hints that were in the hints table before the event, and not after it
@@ -25,7 +28,8 @@ public record Loss(
         NodeId node,
         Kind kind,
         Duration at,
-        Duration volatileSince,
+        Duration blockedSince,
+        Duration unsyncedSince,
         SortedMap<PartitionId, Copy> copies,
         boolean hasLostPaxosState,
         List<StoredHint> lostHints,
@@ -65,12 +69,11 @@ public record Loss(
     /** Describes the event: {@code n2 lost power at 1m5s}. */
     @Override
     public String toString() {
-        var event =
-                switch (kind) {
-                    case STOP -> " stopped";
-                    case POWER_LOSS -> " lost power";
-                    case DISK_LOSS -> " lost its disk";
-                };
+        var event = switch (kind) {
+            case STOP -> " stopped";
+            case POWER_LOSS -> " lost power";
+            case DISK_LOSS -> " lost its disk";
+        };
         return node + event + " at " + Amounts.timestamp(at);
     }
 }

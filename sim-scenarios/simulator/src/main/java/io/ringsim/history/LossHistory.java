@@ -1,25 +1,27 @@
 package io.ringsim.history;
 
-import java.util.ArrayList;
-import java.util.Collections;
-import java.time.Duration;
-import java.util.LinkedHashSet;
-import java.util.List;
-import io.ringsim.hardware.NodeData;
-import io.ringsim.ring.NodeId;
-import java.util.Optional;
-import io.ringsim.data.Partition;
+import static java.util.Objects.requireNonNull;
+
 import io.ringsim.coordinator.PartitionId;
-import io.ringsim.ring.ReplicationStrategy;
-import java.util.SortedMap;
 import io.ringsim.coordinator.StoredHint;
-import io.ringsim.storage.engine.SyncMode;
-import java.util.TreeMap;
+import io.ringsim.data.Partition;
 import io.ringsim.deployment.RingNode;
-import io.ringsim.hardware.RowsNodeDisk;
 import io.ringsim.deployment.RunningRing;
 import io.ringsim.deployment.Shutdown;
-import static java.util.Objects.requireNonNull;
+import io.ringsim.hardware.NodeData;
+import io.ringsim.hardware.RowsNodeDisk;
+import io.ringsim.ring.NodeId;
+import io.ringsim.ring.ReplicationStrategy;
+import io.ringsim.storage.engine.SyncMode;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
 /** Records what each stop of a process and each lost disk has destroyed, once clients have begun. Not thread-safe. */
 public final class LossHistory {
     private final RunningRing ring;
@@ -47,7 +49,9 @@ public final class LossHistory {
     /** Returns the losses of one kind that a node has had at or after a time, oldest first. */
     public List<Loss> of(NodeId node, Loss.Kind kind, Duration since) {
         return losses.stream()
-                .filter(loss -> loss.node().equals(node) && loss.kind() == kind && loss.at().compareTo(since) >= 0)
+                .filter(loss -> loss.node().equals(node)
+                        && loss.kind() == kind
+                        && loss.at().compareTo(since) >= 0)
                 .toList();
     }
 
@@ -63,18 +67,30 @@ public final class LossHistory {
         if (partitions.isEmpty() || !(node.disk() instanceof RowsNodeDisk disk)) {
             return () -> {};
         }
+        var blockedSince = blockedSince(disk);
         if (shutdown == Shutdown.POWER_LOSS && ring.settings().engine().sync() instanceof SyncMode.Periodic periodic) {
             var before = disk.contents(partitions.keySet());
             // A periodic fsync is late by at most half a period.
             var syncTime = periodic.period().plus(periodic.period().dividedBy(2));
             var unsyncedSince = ring.now().minus(disk.faultHistory().oldestUnsynced(syncTime));
-            var since = Collections.min(List.of(unsyncedSince, blockedSince(disk)));
-            return () -> record(node, Loss.Kind.POWER_LOSS, since, before, disk.contents(partitions.keySet()));
+            return () -> record(
+                    node,
+                    Loss.Kind.POWER_LOSS,
+                    blockedSince,
+                    unsyncedSince,
+                    before,
+                    disk.contents(partitions.keySet()));
         }
         var before = disk.contents(List.of());
-        var since = blockedSince(disk);
-        boolean mayLoseHints = shutdown == Shutdown.POWER_LOSS && !before.hints().isEmpty();
-        return () -> record(node, Loss.Kind.STOP, since, before, mayLoseHints ? disk.contents(List.of()) : before);
+        boolean mayLoseHints =
+                shutdown == Shutdown.POWER_LOSS && !before.hints().isEmpty();
+        return () -> record(
+                node,
+                Loss.Kind.STOP,
+                blockedSince,
+                ring.now(),
+                before,
+                mayLoseHints ? disk.contents(List.of()) : before);
     }
 
     /** Returns the start of the disk faults and pauses whose backlog a node may still have, or else the current time. */
@@ -87,11 +103,17 @@ public final class LossHistory {
     /** Records the loss of a node's disk, before that disk is replaced. */
     void beforeDiskLoss(RingNode node) {
         var hints = partitions.isEmpty() ? List.<StoredHint>of() : hintsOn(node.id());
-        losses.add(new Loss(
-                node.id(), Loss.Kind.DISK_LOSS, ring.now(), Duration.ZERO, new TreeMap<>(), true, hints, List.of()));
+        var now = ring.now();
+        losses.add(new Loss(node.id(), Loss.Kind.DISK_LOSS, now, now, now, new TreeMap<>(), true, hints, List.of()));
     }
 
-    private void record(RingNode node, Loss.Kind kind, Duration since, NodeData before, NodeData after) {
+    private void record(
+            RingNode node,
+            Loss.Kind kind,
+            Duration blockedSince,
+            Duration unsyncedSince,
+            NodeData before,
+            NodeData after) {
         var copies = new TreeMap<PartitionId, Loss.Copy>();
         before.partitions().forEach((partition, had) -> {
             var has = after.partitions().getOrDefault(partition, Optional.empty());
@@ -104,7 +126,15 @@ public final class LossHistory {
         after.hints().forEach(lostHints::remove);
         boolean hasLostPaxosState = !before.paxos().equals(after.paxos());
         losses.add(new Loss(
-                node.id(), kind, ring.now(), since, copies, hasLostPaxosState, List.copyOf(lostHints), after.hints()));
+                node.id(),
+                kind,
+                ring.now(),
+                blockedSince,
+                unsyncedSince,
+                copies,
+                hasLostPaxosState,
+                List.copyOf(lostHints),
+                after.hints()));
     }
 
     /** Returns whether the other replicas are a quorum in other processes, and each has everything that a node had. */

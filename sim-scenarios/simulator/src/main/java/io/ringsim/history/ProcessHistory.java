@@ -1,14 +1,15 @@
 package io.ringsim.history;
 
-import java.util.ArrayList;
-import java.time.Duration;
-import java.util.List;
+import io.ringsim.deployment.RingNode;
+import io.ringsim.hardware.DiskFaultHistory;
+import io.ringsim.hardware.RowsNodeDisk;
 import io.ringsim.ring.NodeId;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import io.ringsim.hardware.DiskFaultHistory;
-import io.ringsim.deployment.RingNode;
-import io.ringsim.hardware.RowsNodeDisk;
+
 /** The periods in which the process of each node was stopped or paused. Not thread-safe. */
 public final class ProcessHistory {
     private static final Duration ONGOING = Duration.ofNanos(Long.MAX_VALUE);

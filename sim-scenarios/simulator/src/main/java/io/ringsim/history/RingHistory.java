@@ -1,28 +1,29 @@
 package io.ringsim.history;
 
-import java.util.ArrayList;
-import java.util.Collections;
-import java.time.Duration;
-import java.util.IdentityHashMap;
-import java.util.List;
-import io.ringsim.ring.movement.MissingData;
-import io.ringsim.ring.NaiveReplicas;
-import io.ringsim.node.Node;
-import io.ringsim.ring.NodeId;
-import io.ringsim.operation.Operation;
-import java.util.Optional;
-import io.ringsim.spi.RangeStreamer;
-import io.ringsim.operation.Rebuild;
-import io.ringsim.ring.ReplicationStrategy;
-import io.ringsim.ring.RingView;
-import java.util.SortedMap;
-import io.ringsim.ring.TokenRing;
-import java.util.TreeMap;
 import io.ringsim.data.Key;
 import io.ringsim.deployment.NodeRole;
 import io.ringsim.deployment.RingNode;
-import io.ringsim.workload.RingViews;
 import io.ringsim.deployment.RunningRing;
+import io.ringsim.node.Node;
+import io.ringsim.operation.Operation;
+import io.ringsim.operation.Rebuild;
+import io.ringsim.ring.NaiveReplicas;
+import io.ringsim.ring.NodeId;
+import io.ringsim.ring.ReplicationStrategy;
+import io.ringsim.ring.RingView;
+import io.ringsim.ring.TokenRing;
+import io.ringsim.ring.movement.MissingData;
+import io.ringsim.spi.RangeStreamer;
+import io.ringsim.workload.RingViews;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
 /**
  * The sequence of token rings of a run, when each node learned of them, and what the operations between them did not
  * stream. The views of a large ring take much memory, so until the first client it has only modes and processes. Not thread-safe.
@@ -57,7 +58,6 @@ public final class RingHistory implements RingViews {
     private final SortedMap<NodeId, Seen> current = new TreeMap<>();
     private final SortedMap<NodeId, Duration> lastLearned = new TreeMap<>();
 
-
     private final IdentityHashMap<TokenRing, NaiveReplicas> placements = new IdentityHashMap<>();
     private boolean isWatching;
 
@@ -70,7 +70,8 @@ public final class RingHistory implements RingViews {
     public void watch() {
         if (!isWatching) {
             isWatching = true;
-            // The current states date from before this instant, so no older state counts for a request that is sent now.
+            // The current states date from before this instant, so no older state counts for a request that is sent
+            // now.
             var before = ring.now().minusNanos(1);
             ring.nodes().forEach(node -> ring.peek(node).ifPresent(state -> record(before, state)));
             ring.observeStates(state -> record(ring.now(), state));
@@ -87,7 +88,6 @@ public final class RingHistory implements RingViews {
     void onModeChanged(RingNode node) {
         ring.peek(node).ifPresent(state -> timelines.record(ring.now(), state));
     }
-
 
     void onProcessChanged(RingNode node) {
         if (ring.peek(node).isEmpty()) {
@@ -121,7 +121,8 @@ public final class RingHistory implements RingViews {
     void onProgress(Node.OperationProgressed progress) {
         if (progress.event() instanceof Operation.Step step) {
             for (var missing : step.missing()) {
-                reports.add(new Report(ring.now(), latest(), missing, progress.request().dead()));
+                reports.add(new Report(
+                        ring.now(), latest(), missing, progress.request().dead()));
             }
         } else if (progress.request() instanceof Rebuild
                 && progress.event() instanceof Operation.Streaming streaming
@@ -172,7 +173,9 @@ public final class RingHistory implements RingViews {
 
     /** Returns the replicas of a key in one of the rings of this history, by the reference implementation. */
     public List<NodeId> replicas(TokenRing members, ReplicationStrategy replication, Key key) {
-        return members.size() == 0 ? List.of() : placements.computeIfAbsent(members, NaiveReplicas::in).of(replication, key.token());
+        return members.size() == 0
+                ? List.of()
+                : placements.computeIfAbsent(members, NaiveReplicas::in).of(replication, key.token());
     }
 
     /** Returns the replicas of a key in each ring from a time until now, oldest first. */

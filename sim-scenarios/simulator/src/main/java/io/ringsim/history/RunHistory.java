@@ -1,17 +1,18 @@
 package io.ringsim.history;
 
-import java.util.ArrayList;
-import java.util.Collections;
-import java.time.Duration;
-import java.util.List;
-import io.ringsim.node.Node;
-import io.ringsim.scenario.Impact;
 import io.ringsim.deployment.RingNode;
 import io.ringsim.deployment.RingObserver;
 import io.ringsim.deployment.RingOperation;
 import io.ringsim.deployment.RunningRing;
-import io.ringsim.workload.RunningWorkload;
 import io.ringsim.deployment.Shutdown;
+import io.ringsim.node.Node;
+import io.ringsim.scenario.Impact;
+import io.ringsim.workload.RunningWorkload;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+
 /**
  * What has happened in a run so far: faults, processes, rings, operations, losses and the attempts of clients. Each is
  * recorded once, when it happens, and the checks and their exemptions read it here. Not thread-safe.
@@ -68,7 +69,8 @@ public final class RunHistory implements RingObserver {
     /** Adds a workload that has just started. */
     public void add(RunningWorkload workload) {
         workloads.add(workload);
-        workload.partitions().forEach(partition -> losses.track(partition, workload.table().replication()));
+        workload.partitions()
+                .forEach(partition -> losses.track(partition, workload.table().replication()));
     }
 
     /** Returns an unmodifiable view of the attempts of the timeline's CQL steps, in the order of their ends. */
@@ -92,7 +94,8 @@ public final class RunHistory implements RingObserver {
 
     private boolean hadFaultOfRunningNodes(Duration until) {
         return faults.all().stream()
-                .anyMatch(fault -> fault.impact() != Impact.STOPPED && fault.started().compareTo(until) <= 0);
+                .anyMatch(fault ->
+                        fault.impact() != Impact.STOPPED && fault.started().compareTo(until) <= 0);
     }
 
     @Override

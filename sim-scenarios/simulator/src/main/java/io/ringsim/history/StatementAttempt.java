@@ -1,15 +1,15 @@
 package io.ringsim.history;
 
-import java.util.List;
 import io.ringsim.coordinator.PartitionId;
-import io.ringsim.ring.ReplicationStrategy;
 import io.ringsim.data.Amounts;
 import io.ringsim.data.TableId;
 import io.ringsim.ring.NodeId;
+import io.ringsim.ring.ReplicationStrategy;
 import io.ringsim.scenario.Statement.Kind;
 import io.ringsim.verdict.RequestRef;
 import io.ringsim.workload.CqlReply;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -25,7 +25,16 @@ import java.util.TreeMap;
  * @param row what a write or delete changes; empty for other statements
  * @param end the time of the response or of the client's timeout
  */
-public record StatementAttempt(int number, Kind kind, Table table, int key, Optional<Row> row, NodeId via, Duration start, Duration end, CqlReply response) {
+public record StatementAttempt(
+        int number,
+        Kind kind,
+        Table table,
+        int key,
+        Optional<Row> row,
+        NodeId via,
+        Duration start,
+        Duration end,
+        CqlReply response) {
     public static final int ALL_KEYS = -1;
 
     /**

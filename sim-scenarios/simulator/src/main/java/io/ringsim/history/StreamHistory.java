@@ -1,10 +1,5 @@
 package io.ringsim.history;
 
-import io.ringsim.schema.Schema;
-import io.ringsim.node.Mode;
-import io.ringsim.ring.RingView;
-import java.util.NavigableSet;
-import java.util.Collections;
 import io.ringsim.data.TableId;
 import io.ringsim.deployment.RingNode;
 import io.ringsim.deployment.RingObserver;
@@ -12,8 +7,11 @@ import io.ringsim.deployment.RunningRing;
 import io.ringsim.network.Channel;
 import io.ringsim.network.WireMessage;
 import io.ringsim.network.simulated.NetworkObserver;
+import io.ringsim.node.Mode;
 import io.ringsim.node.Node;
 import io.ringsim.ring.NodeId;
+import io.ringsim.ring.RingView;
+import io.ringsim.schema.Schema;
 import io.ringsim.spi.RangeStreamer;
 import io.ringsim.spi.RangeStreamer.FailureCause;
 import io.ringsim.streaming.SessionId;
@@ -21,11 +19,13 @@ import io.ringsim.streaming.SessionStep;
 import io.ringsim.streaming.StreamMessage;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
@@ -40,6 +40,9 @@ public final class StreamHistory implements RingObserver, NetworkObserver {
     /** A time before the run. */
     private static final Duration NEVER = Duration.ofDays(-1);
 
+    /** A message that has been under way for this long is not merely in transit. */
+    private static final Duration STALL_MIN = Duration.ofSeconds(1);
+
     /**
      * The facts about a failed session.
      *
@@ -47,7 +50,7 @@ public final class StreamHistory implements RingObserver, NetworkObserver {
      * @param failed when the first of the two ends failed
      * @param causes the causes that the two ends reported
      * @param stoppedEnd an end whose process ended during the session, or had not started up when it opened
-     * @param lostConnection present if the network reported the connection as lost
+     * @param lostConnection present if the connection was lost or stalled
      * @param changedTable a table of the session that an end had dropped or truncated, or had not yet created
      * @param hadDifferentRings whether the ends had different views of the ring when the session opened
      */
@@ -63,7 +66,7 @@ public final class StreamHistory implements RingObserver, NetworkObserver {
             boolean hadDifferentRings) {}
 
     /**
-     * A connection that the network reported as lost.
+     * A connection that the network reported as lost, or on which nothing that one end sent in the session arrived.
      *
      * @param lastWorked the earlier of the last arrivals in the two directions; negative if one had none
      * @param hasEndStoppedSince whether the process of an end has stopped since that time
@@ -80,6 +83,7 @@ public final class StreamHistory implements RingObserver, NetworkObserver {
         /** The views of the ends when the session opened. Comparing large rings is slow, so it waits for a failure. */
         private final List<RingView> views = new ArrayList<>();
 
+        private final Map<Direction, Duration> firstSent = new LinkedHashMap<>();
         private int openEnds;
         private @Nullable Duration failed;
         private @Nullable NodeId absentEnd;
@@ -130,6 +134,9 @@ public final class StreamHistory implements RingObserver, NetworkObserver {
             open.remove(key);
         } else if (step.type() == SessionStep.Type.FAILED) {
             session.failed = ring.now();
+            if (isStalled(session)) {
+                recordLostConnection(session);
+            }
             compareSchemas(session);
             open.remove(key);
         }
@@ -180,8 +187,9 @@ public final class StreamHistory implements RingObserver, NetworkObserver {
         if (event instanceof Node.Streamed streamed && streamed.event() instanceof RangeStreamer.SessionEnded ended) {
             var peer = ended.result().peer();
             var asInitiator = sessions.get(new SessionKey(ended.plan(), streamed.node(), peer));
-            var session =
-                    asInitiator != null ? asInitiator : sessions.get(new SessionKey(ended.plan(), peer, streamed.node()));
+            var session = asInitiator != null
+                    ? asInitiator
+                    : sessions.get(new SessionKey(ended.plan(), peer, streamed.node()));
             if (session != null) {
                 session.causes.add(ended.result().cause());
             }
@@ -209,9 +217,13 @@ public final class StreamHistory implements RingObserver, NetworkObserver {
     @Override
     public void sent(NodeId from, NodeId to, Channel<?> channel, WireMessage message) {
         if (message instanceof StreamMessage streamMessage && !(message instanceof StreamMessage.Chunk)) {
+            var session = open.get(key(streamMessage.session(), from, to));
+            if (session == null) {
+                return;
+            }
+            session.firstSent.putIfAbsent(new Direction(from, to), ring.now());
             var summaries = SessionLog.summaries(streamMessage);
-            var session = summaries.isEmpty() ? null : open.get(key(streamMessage.session(), from, to));
-            if (session != null) {
+            if (!summaries.isEmpty()) {
                 summaries.forEach(summary -> session.tables.add(summary.table()));
                 compareSchemas(session);
             }
@@ -231,13 +243,33 @@ public final class StreamHistory implements RingObserver, NetworkObserver {
             return;
         }
         for (var session : open.values()) {
-            if (session.ends.contains(node) && session.ends.contains(peer) && session.lostConnection == null) {
-                var lastWorked = Collections.min(List.of(
-                        lastArrivals.getOrDefault(new Direction(node, peer), NEVER),
-                        lastArrivals.getOrDefault(new Direction(peer, node), NEVER)));
-                boolean hasEndStopped = stoppedEnd(session, lastWorked, ring.now()).isPresent();
-                session.lostConnection = new LostConnection(lastWorked, hasEndStopped);
+            if (session.ends.contains(node) && session.ends.contains(peer)) {
+                recordLostConnection(session);
             }
+        }
+    }
+
+    /** Returns whether nothing has arrived from an end since its first message, as while TCP backs off. */
+    private boolean isStalled(Session session) {
+        for (var first : session.firstSent.entrySet()) {
+            boolean hasArrived =
+                    lastArrivals.getOrDefault(first.getKey(), NEVER).compareTo(first.getValue()) >= 0;
+            if (!hasArrived && ring.now().minus(first.getValue()).compareTo(STALL_MIN) >= 0) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private void recordLostConnection(Session session) {
+        if (session.lostConnection == null) {
+            var one = session.ends.get(0);
+            var other = session.ends.get(1);
+            var lastWorked = Collections.min(List.of(
+                    lastArrivals.getOrDefault(new Direction(one, other), NEVER),
+                    lastArrivals.getOrDefault(new Direction(other, one), NEVER)));
+            boolean hasEndStopped = stoppedEnd(session, lastWorked, ring.now()).isPresent();
+            session.lostConnection = new LostConnection(lastWorked, hasEndStopped);
         }
     }
 

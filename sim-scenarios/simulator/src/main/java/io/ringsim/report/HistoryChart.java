@@ -2,6 +2,7 @@ package io.ringsim.report;
 
 import static io.ringsim.report.Markup.element;
 
+import io.ringsim.check.client.StoredValues;
 import io.ringsim.data.Amounts;
 import io.ringsim.explain.KeyHistory;
 import io.ringsim.explain.KeyHistory.Entry;
@@ -9,7 +10,6 @@ import io.ringsim.explain.KeyHistory.Kind;
 import io.ringsim.explain.KeyHistory.Mark;
 import io.ringsim.report.Markup.Element;
 import io.ringsim.ring.NodeId;
-import io.ringsim.check.client.StoredValues;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;

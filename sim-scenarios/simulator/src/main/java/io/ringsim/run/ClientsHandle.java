@@ -1,7 +1,7 @@
 package io.ringsim.run;
 
-import io.ringsim.data.Amounts;
 import io.ringsim.check.client.WorkloadChecks;
+import io.ringsim.data.Amounts;
 import io.ringsim.sim.RingClients;
 import io.ringsim.verdict.Violation;
 import io.ringsim.workload.History;

@@ -1,11 +1,11 @@
 package io.ringsim.run;
 
-import io.ringsim.check.client.ClientChecks;
-import io.ringsim.verdict.Violation;
-import io.ringsim.check.client.WorkloadChecks;
 import io.ringsim.check.InvariantChecks;
 import io.ringsim.check.RingInvariants;
+import io.ringsim.check.client.ClientChecks;
+import io.ringsim.check.client.WorkloadChecks;
 import io.ringsim.check.expectation.Expectations;
+import io.ringsim.check.operation.HangDetector;
 import io.ringsim.deployment.RingOperation;
 import io.ringsim.deployment.RunningRing;
 import io.ringsim.history.RunLog;
@@ -21,6 +21,7 @@ import io.ringsim.scenario.Observations;
 import io.ringsim.scenario.OperatorAction;
 import io.ringsim.scenario.Scenario;
 import io.ringsim.verdict.CheckResult;
+import io.ringsim.verdict.Violation;
 import io.ringsim.workload.MeasuredRequest;
 import io.ringsim.workload.RunningWorkload;
 import java.time.Duration;

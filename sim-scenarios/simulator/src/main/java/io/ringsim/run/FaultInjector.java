@@ -1,16 +1,16 @@
 package io.ringsim.run;
 
-import io.ringsim.history.FaultHistory;
 import io.ringsim.data.Amounts;
 import io.ringsim.deployment.RingNode;
 import io.ringsim.deployment.RunningRing;
+import io.ringsim.history.FaultHistory;
 import io.ringsim.history.RunEvent.FaultStarted;
 import io.ringsim.history.RunLog;
 import io.ringsim.ring.NodeId;
 import io.ringsim.runtime.Randomness;
 import io.ringsim.scenario.Fault;
-import io.ringsim.scenario.FaultContext;
 import io.ringsim.scenario.Impact;
+import io.ringsim.scenario.InjectionContext;
 import io.ringsim.scenario.Model;
 import io.ringsim.scenario.fault.Faults;
 import io.ringsim.sim.FaultPlugin;
@@ -24,7 +24,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Tracks the active faults of a run, records them in the {@link FaultHistory}, and clears each one when its duration ends. */
-final class FaultInjector implements FaultContext {
+final class FaultInjector implements InjectionContext {
     /** An active fault and the action that clears it. */
     static final class ActiveFault {
         private final Fault fault;

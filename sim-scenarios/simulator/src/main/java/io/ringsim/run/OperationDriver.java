@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.ringsim.check.InvariantChecks;
 import io.ringsim.check.expectation.OperationEnds;
+import io.ringsim.check.operation.OperationOutcomes;
 import io.ringsim.deployment.RingNode;
 import io.ringsim.deployment.RingObserver;
 import io.ringsim.deployment.RingOperation;
@@ -23,9 +24,6 @@ import io.ringsim.scenario.fault.Crash;
 import io.ringsim.scenario.fault.Start;
 import io.ringsim.spi.NodeRecord;
 import io.ringsim.verdict.Check;
-import io.ringsim.verdict.CheckResult;
-import io.ringsim.verdict.Violation;
-import io.ringsim.verdict.ViolationKind;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
@@ -78,7 +76,6 @@ final class OperationDriver implements RingObserver {
 
     /** The joins that a node began at its start, and whose outcome is that of a later step. */
     private final IdentityHashMap<RingOperation, RunLog.RequestedOperation> awaited = new IdentityHashMap<>();
-
 
     OperationDriver(
             RunningRing ring,
@@ -162,7 +159,8 @@ final class OperationDriver implements RingObserver {
     }
 
     private void check(RunLog.RequestedOperation requested, Outcome outcome, Duration at) {
-        invariants.report(Check.OPERATIONS_COMPLETE, CheckResult.of(1, unexpected(requested, outcome)), at);
+        boolean isExpected = isExpected(requested, Expectation.Outcome.of(outcome));
+        invariants.report(Check.OPERATIONS_COMPLETE, OperationOutcomes.check(requested, outcome, isExpected), at);
     }
 
     /** Retries an operation, unless its goal has been reached in the meantime. */
@@ -296,7 +294,6 @@ final class OperationDriver implements RingObserver {
                         .isPresent();
     }
 
-
     /** Checks the outcome of each operation that has ended since the previous call, or schedules its retry. */
     void checkEnded() {
         for (var requested : log.openOperations()) {
@@ -337,21 +334,5 @@ final class OperationDriver implements RingObserver {
                 || (requested.operation().isAutomatic() && !awaited.containsKey(requested.operation()))
                 || handled.contains(requested)
                 || checker.isExpected(awaited.getOrDefault(requested.operation(), requested), outcome);
-    }
-
-    private List<Violation> unexpected(RunLog.RequestedOperation requested, Outcome outcome) {
-        var ending = Expectation.Outcome.of(outcome);
-        if (isExpected(requested, ending)) {
-            return List.of();
-        }
-        var node = requested.operation().node();
-        var message = requested.word() + " " + node + " " + ending.word() + ": " + outcome.reason();
-        var causes = new TreeSet<>(List.of(outcome.cause().name()));
-        outcome.sessions().stream()
-                .filter(session -> !session.completed())
-                .forEach(session -> causes.add(session.cause().name()));
-        return List.of(Violation.of(ViolationKind.OPERATION_OUTCOME, message, node)
-                .withSubject(requested.word() + " " + ending.word())
-                .withCause(causes.toString()));
     }
 }

@@ -132,7 +132,7 @@ final class RingRun implements AutoCloseable {
 
     /** Starts a workload that a test has requested. */
     WorkloadChecks startClients(Workload workload, List<Token> joining) {
-        var started = workloads.start(workload, joining);
+        var started = parts.startClients(workload, joining);
         timeline.include(workload);
         return started;
     }

@@ -1,11 +1,11 @@
 package io.ringsim.run;
 
-import io.ringsim.workload.RunningWorkload;
 import io.ringsim.data.Amounts;
 import io.ringsim.deployment.RunningRing;
 import io.ringsim.history.EarlyEnd;
 import io.ringsim.input.Units;
 import io.ringsim.workload.Clients;
+import io.ringsim.workload.RunningWorkload;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.Optional;

@@ -1,19 +1,18 @@
 package io.ringsim.run;
 
-import io.ringsim.check.client.ClientChecks;
-import io.ringsim.scenario.Expectation;
-import io.ringsim.history.RunHistory;
-import io.ringsim.check.client.WorkloadChecks;
-import io.ringsim.workload.Workloads;
-import io.ringsim.history.StreamHistory;
 import io.ringsim.check.InvariantChecks;
 import io.ringsim.check.availability.AvailabilityChecker;
 import io.ringsim.check.availability.RingHealth;
+import io.ringsim.check.client.ClientChecks;
+import io.ringsim.check.client.WorkloadChecks;
+import io.ringsim.check.operation.HangDetector;
 import io.ringsim.deployment.RingNode;
 import io.ringsim.deployment.RunningRing;
+import io.ringsim.history.RunHistory;
 import io.ringsim.history.RunListener;
 import io.ringsim.history.RunLog;
 import io.ringsim.history.RunResult;
+import io.ringsim.history.StreamHistory;
 import io.ringsim.node.Launch;
 import io.ringsim.node.Subsystems;
 import io.ringsim.plugin.PluginException;
@@ -22,6 +21,7 @@ import io.ringsim.ring.Token;
 import io.ringsim.ring.TokenAllocator;
 import io.ringsim.runtime.SimulationSettings;
 import io.ringsim.scenario.ClientStep;
+import io.ringsim.scenario.Expectation;
 import io.ringsim.scenario.Fault;
 import io.ringsim.scenario.OperatorAction;
 import io.ringsim.scenario.Scenario;
@@ -33,6 +33,7 @@ import io.ringsim.scenario.generate.ScenarioRing;
 import io.ringsim.setup.TokenAllocation;
 import io.ringsim.sim.FaultPlugin;
 import io.ringsim.workload.Workload;
+import io.ringsim.workload.Workloads;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
@@ -101,7 +102,7 @@ final class RunParts {
         this.probes = new ProbeLog(ring);
         this.settling = new SettlingTracker(ring, faults);
         this.invariants = new InvariantChecks(ring, log, scenario);
-        this.hangs = new HangDetector(scenario, ring, log, settling, invariants);
+        this.hangs = new HangDetector(scenario, ring, log, settling::undisturbedSince, invariants);
         this.clients = new ClientChecks(invariants, scenario.expect().stream().anyMatch(Expectation::allowsLostWrites));
         this.statements = new Statements(scenario, history, workloads, log, invariants, health, this::judge);
         this.watchers = RingWatchers.of(scenario, ring, log, invariants);
@@ -176,8 +177,7 @@ final class RunParts {
     /** Returns the judge of requests. The first call creates it, so that a run without requests does not pay for it. */
     private AvailabilityChecker judge() {
         if (availability.isEmpty()) {
-            availability =
-                    Optional.of(AvailabilityChecker.watch(ring, start.settings(), health, invariants));
+            availability = Optional.of(AvailabilityChecker.watch(ring, start.settings(), health, invariants));
         }
         return availability.orElseThrow();
     }
@@ -185,7 +185,6 @@ final class RunParts {
     private List<RunResult.StepRun> steps() {
         return timeline.steps();
     }
-
 
     WorkloadChecks startClients(Workload workload, List<Token> joining) {
         var started = new WorkloadChecks(history, workloads, workload, joining, log::signal);
@@ -198,7 +197,6 @@ final class RunParts {
         started.clients().observe(judge());
         return started;
     }
-
 
     /** Hands a step to the object that executes its kind of action. */
     StepProgress act(Step step) {

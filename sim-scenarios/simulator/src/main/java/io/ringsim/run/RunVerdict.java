@@ -1,5 +1,6 @@
 package io.ringsim.run;
 
+import io.ringsim.check.ErrorChecks;
 import io.ringsim.check.InvariantChecks;
 import io.ringsim.check.StreamChecks;
 import io.ringsim.deployment.RunningRing;
@@ -12,7 +13,6 @@ import io.ringsim.ring.NodeId;
 import io.ringsim.ring.TokenRing;
 import io.ringsim.runtime.ActorFailed;
 import io.ringsim.scenario.Expectation;
-import io.ringsim.storage.StoreNotOpened;
 import io.ringsim.verdict.Check;
 import io.ringsim.verdict.CheckResult;
 import io.ringsim.verdict.Violation;
@@ -21,7 +21,6 @@ import io.ringsim.workload.History;
 import io.ringsim.workload.RunningWorkload;
 import java.time.Duration;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -69,7 +68,8 @@ final class RunVerdict {
         parts.faults.close();
         parts.log.sessions().close(ring.now());
         parts.watchers.sources().finish();
-        new StreamChecks(parts.scenario(), ring, parts.log, parts.streams, invariants).check(parts.watchers.sendingRates());
+        new StreamChecks(parts.scenario(), ring, parts.log, parts.streams, invariants)
+                .check(parts.watchers.sendingRates());
         parts.clients.reportResponses();
         var counts = Stream.concat(
                         parts.availability().stream().flatMap(judged -> judged.counts().stream()),
@@ -97,8 +97,7 @@ final class RunVerdict {
             List<RequestCounts> counts) {
         var findings = parts.checker.findings();
         var nodes = nodes();
-        invariants.report(
-                Check.NO_ACTOR_THROWS, CheckResult.of(ring.simulation().trace().events(), exceptions()));
+        invariants.report(Check.NO_ACTOR_THROWS, ErrorChecks.noActorThrows(ring));
         invariants.report(Check.FILES_ARE_READABLE, CheckResult.of(ring.storesRows() ? nodes.size() : 0, List.of()));
         var earlyEnd = limit.or(() -> invariants.hasFatalViolation()
                 ? Optional.of(new EarlyEnd(EarlyEnd.Kind.CHECK_FAILED, "a check failed"))
@@ -121,7 +120,8 @@ final class RunVerdict {
                 invariants.results(earlyEnd.map(EarlyEnd::reason)),
                 expectations,
                 nodes,
-                parts.history.workloads().isEmpty() && parts.statements.measured().isEmpty()
+                parts.history.workloads().isEmpty()
+                                && parts.statements.measured().isEmpty()
                         ? Optional.empty()
                         : Optional.of(RunResult.ClientsRun.of(
                                 Stream.concat(
@@ -135,12 +135,10 @@ final class RunVerdict {
     /** Returns a failed result if the exception is one that ends the simulation. */
     Optional<RunResult> abortIfFatal(Throwable failure) {
         if (failure instanceof ActorFailed || failure instanceof PluginException) {
-            return Optional.of(abort(Check.NO_ACTOR_THROWS, rootCause(failure)));
+            return Optional.of(abort(Check.NO_ACTOR_THROWS, ErrorChecks.thrown(failure)));
         }
-        return failure instanceof UnreadableDisk
-                ? Optional.of(abort(
-                        Check.FILES_ARE_READABLE,
-                        Violation.of(ViolationKind.FILE_UNREADABLE, String.valueOf(failure.getMessage()))))
+        return failure instanceof UnreadableDisk disk
+                ? Optional.of(abort(Check.FILES_ARE_READABLE, ErrorChecks.unreadable(disk)))
                 : Optional.empty();
     }
 
@@ -199,31 +197,8 @@ final class RunVerdict {
                 failure);
     }
 
-    /**
-     * Describes the exceptions of actors that no parent watches, such as those of client requests. A store that cannot
-     * be opened is a modelled fault.
-     */
-    private List<Violation> exceptions() {
-        return ring.simulation().failures().stream()
-                .filter(failure -> !ring.deployment().isRestartedByAkka(failure.actor()))
-                .filter(failure -> Stream.iterate(failure.cause(), Objects::nonNull, Throwable::getCause)
-                        .noneMatch(StoreNotOpened.class::isInstance))
-                .map(failure -> rootCause(failure.cause()))
-                .distinct()
-                .toList();
-    }
-
-    /** The message of a plug-in's exception also names the plug-in. */
-    private static Violation rootCause(Throwable failure) {
-        var thrown = Violation.thrown(failure);
-        return PluginException.in(failure)
-                .map(Throwable::getMessage)
-                .map(thrown::withMessage)
-                .orElse(thrown);
-    }
-
     private Optional<Failure> firstFailure(List<RunResult.ExpectationRun> expectations) {
-        var background = ring.backgroundFailure().map(full -> new Failure(full, full.message()));
+        var background = ErrorChecks.filledDisk(ring).map(full -> new Failure(full, full.message()));
         var violated = invariants
                 .firstViolation()
                 .map(first -> Failure.of(invariants.failedFirst().orElseThrow(), first));

@@ -1,41 +1,36 @@
 package io.ringsim.run;
 
-import java.nio.ByteBuffer;
-import io.ringsim.data.Bytes;
-import io.ringsim.ring.Keyspace;
-import io.ringsim.node.Node;
-import io.ringsim.coordinator.PartitionId;
-import io.ringsim.operation.RingKnowledge;
-import io.ringsim.history.RunHistory;
-import io.ringsim.check.statement.StatementChecks;
-import io.ringsim.workload.Workloads;
-import static java.util.Objects.requireNonNull;
-
-import io.ringsim.history.StatementAttempt;
-import io.ringsim.check.availability.RingHealth;
-import io.ringsim.check.exemption.RequestRules;
 import io.ringsim.check.InvariantChecks;
 import io.ringsim.check.MetadataChecks;
 import io.ringsim.check.availability.AvailabilityChecker;
+import io.ringsim.check.availability.RingHealth;
+import io.ringsim.check.exemption.RequestRules;
+import io.ringsim.check.statement.StatementChecks;
 import io.ringsim.client.ConsistencyLevel;
+import io.ringsim.coordinator.PartitionId;
 import io.ringsim.data.Amounts;
+import io.ringsim.data.Bytes;
 import io.ringsim.data.Key;
 import io.ringsim.data.TableId;
 import io.ringsim.deployment.RingNode;
 import io.ringsim.deployment.RunningRing;
 import io.ringsim.history.RunEvent;
+import io.ringsim.history.RunHistory;
 import io.ringsim.history.RunLog;
+import io.ringsim.history.StatementAttempt;
+import io.ringsim.node.Node;
+import io.ringsim.operation.RingKnowledge;
+import io.ringsim.ring.Keyspace;
 import io.ringsim.ring.NodeId;
 import io.ringsim.scenario.Scenario;
 import io.ringsim.scenario.Statement;
 import io.ringsim.verdict.Check;
-import io.ringsim.verdict.CheckResult;
-import io.ringsim.verdict.Violation;
-import io.ringsim.verdict.ViolationKind;
 import io.ringsim.workload.CqlReply;
 import io.ringsim.workload.CqlRequest;
 import io.ringsim.workload.MeasuredRequest;
 import io.ringsim.workload.RequestType;
+import io.ringsim.workload.Workloads;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -79,7 +74,6 @@ final class Statements {
     private final RingHealth ringHealth;
     private final Supplier<AvailabilityChecker> availability;
     private final List<MeasuredRequest> measured = new ArrayList<>();
-
 
     private int sent;
     private int openSteps;
@@ -157,7 +151,8 @@ final class Statements {
 
     private void attempt(
             Statement step, int key, Optional<Duration> retry, Duration arrival, int retries, Runnable ended) {
-        var table = new StatementAttempt.Table(step.table(), Optional.of(replication()).filter(any -> step.ownsKeyspace()));
+        var table = new StatementAttempt.Table(
+                step.table(), Optional.of(replication()).filter(any -> step.ownsKeyspace()));
         send(step.kind(), table, key, step.node(), ConsistencyLevel.QUORUM, call -> {
             boolean isDecided = call.isAcknowledged() || call.response().status() == CqlReply.Status.INVALID;
             if (!isDecided && retry.isPresent() && ring.now().compareTo(arrival.plus(RETRYING_MAX)) < 0) {
@@ -201,7 +196,9 @@ final class Statements {
                         Instant.EPOCH, ring.simulation().clock().instant()));
         lastTimestamp = timestamp;
         history.rings().watch();
-        var row = kind.changesRows() ? Optional.of(row(table.id(), key, via, timestamp)) : Optional.<StatementAttempt.Row>empty();
+        var row = kind.changesRows()
+                ? Optional.of(row(table.id(), key, via, timestamp))
+                : Optional.<StatementAttempt.Row>empty();
         row.ifPresent(written -> history.losses().track(written.partition(), written.replication()));
         var call = new StatementAttempt(++sent, kind, table, key, row, via, ring.now(), ring.now(), CqlReply.DONE);
         var isRequired = availability.get().requirement(via, request(call, level));
@@ -240,7 +237,10 @@ final class Statements {
         var bytes = Bytes.wrap(ByteBuffer.allocate(Integer.BYTES).putInt(id).array());
         var key = Key.of(ring.design().partitioner(), bytes);
         var known = ring.find(via).flatMap(ring::peek).map(Node.State::knowledge);
-        var replication = known.map(RingKnowledge::keyspaces).orElse(ring.design().keyspaces()).stream()
+        var replication = known
+                .map(RingKnowledge::keyspaces)
+                .orElse(ring.design().keyspaces())
+                .stream()
                 .filter(keyspace -> keyspace.name().equals(table.keyspace()))
                 .map(Keyspace::replication)
                 .findFirst()
@@ -276,7 +276,8 @@ final class Statements {
         ring.find(via)
                 .filter(RingNode::isRunning)
                 .ifPresentOrElse(
-                        node -> workloads.cql(node)
+                        node -> workloads
+                                .cql(node)
                                 .send(
                                         cql,
                                         level,
@@ -318,13 +319,7 @@ final class Statements {
         if (!await(() -> ringHealth.isSettledSince(ring.now()), HINTS_MAX, runFor)) {
             return;
         }
-        if (!ringHealth.isSettledSince(ring.now())) {
-            var violation = Violation.of(
-                    ViolationKind.RING_UNSTEADY,
-                    "nodes still change their modes or marks " + Amounts.duration(HINTS_MAX) + " after the last fault");
-            invariants.report(Check.REQUESTS_SUCCEED, CheckResult.of(1, List.of(violation)));
-        }
-        checks.settled();
+        checks.settled(ringHealth.isSettledSince(ring.now()));
         if (!await(() -> checks.delivery().violations().isEmpty(), HINTS_MAX, runFor)) {
             return;
         }
@@ -333,11 +328,17 @@ final class Statements {
                 .filter(node -> node.acceptsClients() && node.isPresent())
                 .map(RingNode::id)
                 .toList();
-        var probe = new StatementAttempt.Table(new TableId(scenario.keyspaces().get(0).name(), PROBE), Optional.empty());
+        var probe = new StatementAttempt.Table(
+                new TableId(scenario.keyspaces().get(0).name(), PROBE), Optional.empty());
         nodes.stream()
                 .limit(1)
-                .forEach(node ->
-                        send(Statement.Kind.CREATE, probe, StatementAttempt.ALL_KEYS, node, ConsistencyLevel.QUORUM, call -> {}));
+                .forEach(node -> send(
+                        Statement.Kind.CREATE,
+                        probe,
+                        StatementAttempt.ALL_KEYS,
+                        node,
+                        ConsistencyLevel.QUORUM,
+                        call -> {}));
         awaitResponses(runFor);
         if (!runFor.test(RequestRules.SCHEMA_SPREADING)) {
             return;
@@ -345,14 +346,22 @@ final class Statements {
         nodes.forEach(node ->
                 send(Statement.Kind.WRITE, probe, nodes.indexOf(node), node, ConsistencyLevel.QUORUM, call -> {}));
         awaitResponses(runFor);
-        var tables = history.statements().stream().map(StatementAttempt::table).distinct().toList();
-        nodes.forEach(node -> tables.forEach(
-                table -> send(Statement.Kind.READ, table, StatementAttempt.ALL_KEYS, node, ConsistencyLevel.QUORUM, call -> {})));
+        var tables = history.statements().stream()
+                .map(StatementAttempt::table)
+                .distinct()
+                .toList();
+        nodes.forEach(node -> tables.forEach(table -> send(
+                Statement.Kind.READ, table, StatementAttempt.ALL_KEYS, node, ConsistencyLevel.QUORUM, call -> {})));
         awaitResponses(runFor);
         nodes.stream()
                 .limit(areAllRunning() ? 1 : 0)
-                .forEach(node -> tables.forEach(table ->
-                        send(Statement.Kind.READ, table, StatementAttempt.ALL_KEYS, node, ConsistencyLevel.ALL, call -> {})));
+                .forEach(node -> tables.forEach(table -> send(
+                        Statement.Kind.READ,
+                        table,
+                        StatementAttempt.ALL_KEYS,
+                        node,
+                        ConsistencyLevel.ALL,
+                        call -> {})));
         awaitResponses(runFor);
         // The last schema change may have completed an earlier one of unknown outcome.
         if (await(() -> MetadataChecks.schemas(ring).violations().isEmpty(), RingHealth.SETTLING, runFor)) {
@@ -360,7 +369,6 @@ final class Statements {
             checks.checkSchemas();
         }
     }
-
 
     private void awaitResponses(Predicate<Duration> runFor) {
         await(() -> history.statements().size() == sent, clientTimeout.multipliedBy(2), runFor);
@@ -376,6 +384,4 @@ final class Statements {
         }
         return true;
     }
-
-
 }

@@ -4,6 +4,7 @@ import io.ringsim.check.DiskChecks;
 import io.ringsim.check.InvariantChecks;
 import io.ringsim.check.RingInvariants;
 import io.ringsim.check.availability.RingHealth;
+import io.ringsim.check.operation.HangDetector;
 import io.ringsim.deployment.RunningRing;
 import io.ringsim.history.EarlyEnd;
 import io.ringsim.ring.NodeId;

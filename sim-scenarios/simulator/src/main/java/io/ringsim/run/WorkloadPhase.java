@@ -1,15 +1,13 @@
 package io.ringsim.run;
 
-import io.ringsim.check.client.WorkloadChecks;
 import io.ringsim.check.InvariantChecks;
 import io.ringsim.check.RingInvariants;
+import io.ringsim.check.client.WorkloadChecks;
 import io.ringsim.coordinator.HintSettings;
 import io.ringsim.deployment.RingNode;
 import io.ringsim.deployment.RunningRing;
 import io.ringsim.history.EarlyEnd;
-import io.ringsim.ring.Token;
 import io.ringsim.verdict.Check;
-import io.ringsim.workload.Workload;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -27,7 +25,9 @@ final class WorkloadPhase {
     private final RunParts parts;
     private final RunningRing ring;
     private final InvariantChecks invariants;
-    private boolean isFinished;
+
+    /** The number of workloads that have had their final checks. A test may have ended their clients itself. */
+    private int finished;
 
     WorkloadPhase(RunParts parts) {
         this.parts = parts;
@@ -35,15 +35,13 @@ final class WorkloadPhase {
         this.invariants = parts.invariants;
     }
 
-    WorkloadChecks start(Workload workload, List<Token> joining) {
-        var started = parts.startClients(workload, joining);
-        isFinished = false;
-        return started;
+    private boolean isFinished() {
+        return finished == parts.clients.all().size();
     }
 
     /** Records that a test has let the clients run until the given time, so that the recorded scenario does the same. */
     void ranUntil(Duration end) {
-        if (!isFinished) {
+        if (!isFinished()) {
             var workloads = parts.scenario().workloads().stream()
                     .map(workload -> workload.duration().compareTo(end) < 0 ? workload.lasting(end) : workload)
                     .toList();
@@ -53,15 +51,18 @@ final class WorkloadPhase {
 
     /** Stops the workload, reads all keys a final time, and checks the client invariants. */
     Optional<EarlyEnd> finish() {
-        if (parts.clients.all().isEmpty() || isFinished) {
+        if (isFinished()) {
             return Optional.empty();
         }
-        isFinished = true;
-        var running =
-                parts.clients.all().stream().filter(some -> !some.clients().isDone()).toList();
+        var running = List.copyOf(
+                parts.clients.all().subList(finished, parts.clients.all().size()));
+        finished += running.size();
         running.forEach(some -> some.clients().stop());
         ring.runUntil(
-                () -> running.stream().allMatch(some -> some.clients().isStopped()) || parts.progress.isInterrupted(),
+                () -> running.stream()
+                                .allMatch(some -> some.clients().isStopped()
+                                        || some.clients().isDone())
+                        || parts.progress.isInterrupted(),
                 FINISHING_MAX);
         Optional<EarlyEnd> limit = Optional.empty();
         for (var some : running) {
@@ -82,7 +83,6 @@ final class WorkloadPhase {
         if (!hasCoordinator()) {
             ring.runUntil(() -> hasCoordinator() || parts.progress.isInterrupted(), TimelinePhase.MIN_GOSSIP_LAG);
         }
-        var finishing = ring.now();
         workloadClients.finish();
         ring.runUntil(() -> workloadClients.isDone() || parts.progress.isInterrupted(), FINISHING_MAX);
         if (parts.progress.isStopped()) {
@@ -91,11 +91,12 @@ final class WorkloadPhase {
         parts.clients.reportResponses();
         invariants.report(Check.REQUESTS_ARE_ANSWERED, stopped.responses());
         if (workloadClients.isDone()) {
-            parts.availability().orElseThrow().checkFinalReads(workloadClients.history(), finishing);
+            parts.availability().orElseThrow().checkFinalReads(workloadClients.history(), workloadClients.finishedAt());
         } else {
             invariants.skip(Check.FINAL_READS_SUCCEED, "the final reads did not finish");
         }
-        invariants.report(Check.READ_REPAIR_UPDATES_REPLICAS, stopped.replicaData().unrepaired());
+        invariants.report(
+                Check.READ_REPAIR_UPDATES_REPLICAS, stopped.replicaData().unrepaired());
         return Optional.empty();
     }
 

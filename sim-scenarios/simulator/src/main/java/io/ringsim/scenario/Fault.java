@@ -26,7 +26,7 @@ public non-sealed interface Fault extends Step.Action {
     }
 
     /** Injects the fault when its step is due. Must not advance virtual time. */
-    void inject(FaultContext context);
+    void inject(InjectionContext context);
 
     /** Returns the nodes or links into which the fault is injected. */
     FaultTarget target();

@@ -1,6 +1,5 @@
 package io.ringsim.scenario;
 
-import io.ringsim.verdict.Violation;
 import io.ringsim.deployment.RingNode;
 import io.ringsim.deployment.RingOperation;
 import io.ringsim.deployment.RunningRing;
@@ -9,6 +8,7 @@ import io.ringsim.probe.Probe;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.TokenRing;
 import io.ringsim.verdict.CheckResult;
+import io.ringsim.verdict.Violation;
 import io.ringsim.workload.MeasuredRequest;
 import io.ringsim.workload.RunningWorkload;
 import java.time.Duration;

@@ -35,7 +35,8 @@ public interface RingClients {
      * file. A loss is known only after a read, so this blocks while it runs the simulation until the operations and timed
      * faults have ended, and the clients have read every key a final time.
      *
-     * @return the number of lost writes, including losses that the invariants tolerate
+     * @return the number of writes that a read missed and no replica had, including losses that the invariants tolerate;
+     *     a stale read of a write that some replica still has is not counted
      * @throws AssertionError if the number is unknown, because a key could not be read
      */
     long acknowledgedWritesLost();

@@ -1,6 +1,5 @@
 package io.ringsim.trace;
 
-import io.ringsim.verdict.DataLocation;
 import io.ringsim.data.Bytes;
 import io.ringsim.data.Candidates;
 import io.ringsim.data.Cell;
@@ -18,6 +17,7 @@ import io.ringsim.data.TableId;
 import io.ringsim.deployment.RunningRing;
 import io.ringsim.input.Units;
 import io.ringsim.runtime.VirtualClock;
+import io.ringsim.verdict.DataLocation;
 import io.ringsim.workload.TableRequests;
 import java.time.Duration;
 import java.time.Instant;
@@ -123,7 +123,9 @@ final class DataText {
                 .sorted(Comparator.comparing(partition -> !first.equals(Optional.of(partition.key()))))
                 .toList();
         String data = abbreviations.list(
-                partitions, " | ", partition -> "key " + DataLocation.name(partition.key()) + ": " + partition(partition));
+                partitions,
+                " | ",
+                partition -> "key " + DataLocation.name(partition.key()) + ": " + partition(partition));
         return (partitions.isEmpty() ? "no data" : data)
                 + page.end().map(end -> " | page ends at " + position(end)).orElse("");
     }

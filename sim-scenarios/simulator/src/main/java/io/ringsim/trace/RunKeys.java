@@ -1,10 +1,10 @@
 package io.ringsim.trace;
 
-import io.ringsim.verdict.DataLocation;
 import io.ringsim.data.Key;
 import io.ringsim.deployment.RunningRing;
 import io.ringsim.input.BadInput;
 import io.ringsim.input.Suggestion;
+import io.ringsim.verdict.DataLocation;
 import io.ringsim.workload.Clients;
 import java.util.Collection;
 import java.util.List;

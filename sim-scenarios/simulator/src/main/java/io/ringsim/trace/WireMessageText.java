@@ -1,6 +1,5 @@
 package io.ringsim.trace;
 
-import io.ringsim.verdict.DataLocation;
 import io.ringsim.client.WriteOutcome;
 import io.ringsim.coordinator.StorageMessage;
 import io.ringsim.data.Amounts;
@@ -26,6 +25,7 @@ import io.ringsim.ring.Token;
 import io.ringsim.ring.TokenRange;
 import io.ringsim.ring.movement.Transfer;
 import io.ringsim.streaming.StreamMessage;
+import io.ringsim.verdict.DataLocation;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;

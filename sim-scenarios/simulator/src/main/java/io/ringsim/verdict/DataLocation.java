@@ -143,6 +143,8 @@ public record DataLocation(
     /** Returns the name of a key in messages: its text if that is printable ASCII, else {@code 0x} and its bytes. */
     public static String name(Key key) {
         var text = key.bytes().toUtf8();
-        return text.chars().allMatch(c -> c > ' ' && c < 127) ? text : "0x" + key.bytes().toHex();
+        return text.chars().allMatch(c -> c > ' ' && c < 127)
+                ? text
+                : "0x" + key.bytes().toHex();
     }
 }

@@ -63,7 +63,8 @@ final class ClientSession {
         otherNodes.shuffle(shuffled.subList(1, shuffled.size()));
         var ring = connected.values().iterator().next().view().ring();
         return key -> {
-            var replicas = key.map(Key::token).map(token -> setup.table().replication().replicas(ring, token));
+            var replicas =
+                    key.map(Key::token).map(token -> setup.table().replication().replicas(ring, token));
             return route(QueryPlan.of(policy, shuffled, replicas.orElse(List.of()), inFlight), connected);
         };
     }

@@ -66,10 +66,8 @@ public final class Clients extends AbstractBehavior<Clients.Command> {
         INSTANCE
     }
 
-
     /** The connections to a node have closed, so the open requests to that node will get no response. */
     public record Disconnected(NodeId node) implements Command {}
-
 
     record Began(Attempt attempt) implements Command {}
 
@@ -89,7 +87,6 @@ public final class Clients extends AbstractBehavior<Clients.Command> {
 
     /** An event for the subscriber. */
     public sealed interface Event {}
-
 
     /** The requests that ended in an interval, without the final reads. */
     public record Counted(Duration interval, List<MeasuredRequest> requests) implements Event {}
@@ -141,9 +138,6 @@ public final class Clients extends AbstractBehavior<Clients.Command> {
     public static Behavior<Command> create(Setup setup) {
         return Behaviors.setup(context -> Behaviors.withTimers(timers -> new Clients(context, timers, setup)));
     }
-
-
-
 
     private Duration now() {
         return Clock.of(getContext().getSystem()).now().minus(setup.begin());
@@ -208,7 +202,6 @@ public final class Clients extends AbstractBehavior<Clients.Command> {
         return this;
     }
 
-
     private Behavior<Command> onDisconnected(Disconnected closed) {
         running.forEach(client -> client.tell(new WorkloadClient.Disconnected(closed.node())));
         sideClients.forEach(client -> client.tell(new SideClients.Disconnected(closed.node())));
@@ -256,8 +249,7 @@ public final class Clients extends AbstractBehavior<Clients.Command> {
 
     private void startSideClients(SideWorkload work) {
         var started = getContext()
-                .spawnAnonymous(
-                        SideClients.create(setup, work, getContext().getSelf()));
+                .spawnAnonymous(SideClients.create(setup, work, getContext().getSelf()));
         getContext().watch(started);
         sideClients.add(started);
         left++;

@@ -32,7 +32,6 @@ public record CompareAndSet(TableId table, Key key, Bytes clustering, long expec
                 .orElse(EMPTY);
     }
 
-
     @Override
     public Optional<Mutation> evaluate(Partition current, long timestamp) {
         return value(current, clustering) == expected

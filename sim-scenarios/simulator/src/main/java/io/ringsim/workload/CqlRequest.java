@@ -41,5 +41,4 @@ public record CqlRequest(
             return RequestListener.Result.OK;
         }
     }
-
 }

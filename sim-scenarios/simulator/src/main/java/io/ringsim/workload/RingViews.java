@@ -3,6 +3,7 @@ package io.ringsim.workload;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.RingView;
 import io.ringsim.ring.TokenRing;
+
 /** The views of the ring that the nodes have reported, from which clients learn the topology. */
 public interface RingViews {
     /** Returns the newest token ring that any node has seen. */

@@ -1,20 +1,23 @@
 package io.ringsim.workload;
 
+import static java.util.Objects.requireNonNull;
+
 import akka.actor.typed.ActorRef;
-import java.util.ArrayList;
-import java.util.function.Consumer;
-import java.time.Duration;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
-import java.util.TreeMap;
-import io.ringsim.ring.NodeId;
 import io.ringsim.client.RequestListener;
-import java.util.Map;
 import io.ringsim.coordinator.PartitionId;
+import io.ringsim.deployment.RunningRing;
+import io.ringsim.ring.NodeId;
 import io.ringsim.runtime.Randomness;
 import io.ringsim.verdict.DataLocation;
-import io.ringsim.deployment.RunningRing;
-import static java.util.Objects.requireNonNull;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
 /**
  * The clients of one workload, and the record of their attempts. They write and read while the ring runs, until the
  * workload ends or they are stopped. Not thread-safe.
@@ -33,6 +36,7 @@ public final class RunningWorkload {
     private RequestObserver observer = RequestObserver.NONE;
     private Consumer<Clients.Event> listener = event -> {};
     private @Nullable ActorRef<Clients.Command> actor;
+    private Optional<Duration> finishedAt = Optional.empty();
     private long successes;
     private boolean isAtLimit;
     private boolean isStopped;
@@ -98,7 +102,13 @@ public final class RunningWorkload {
 
     /** Stops the clients, then reads every key a final time. Returns immediately; run the ring until {@link #isDone}. */
     public void finish() {
+        finishedAt = finishedAt.or(() -> Optional.of(ring.now()));
         tell(Clients.Finish.INSTANCE);
+    }
+
+    /** Returns the time of the first call of {@link #finish}. */
+    public Duration finishedAt() {
+        return finishedAt.orElseThrow();
     }
 
     /** Returns whether the final reads have finished. */
@@ -148,7 +158,12 @@ public final class RunningWorkload {
         var pending = observer.onStatement(coordinator, statement);
         workloads
                 .cql(ring.node(coordinator))
-                .send(statement.cql(), statement.level(), 0, statement.paging(), reply -> replyTo.tell(reply.outcome()));
+                .send(
+                        statement.cql(),
+                        statement.level(),
+                        0,
+                        statement.paging(),
+                        reply -> replyTo.tell(reply.outcome()));
         return pending;
     }
 

@@ -36,7 +36,6 @@ final class SideClients extends AbstractBehavior<SideClients.Command> {
         INSTANCE
     }
 
-
     private record Arrived(int client) implements Command {}
 
     private record TimedOut(int client) implements Command {}
@@ -98,10 +97,9 @@ final class SideClients extends AbstractBehavior<SideClients.Command> {
         }
     }
 
-    static Behavior<Command> create(
-            Clients.Setup setup, SideWorkload work, ActorRef<Clients.Command> counter) {
-        return Behaviors.setup(context ->
-                Behaviors.withTimers(timers -> new SideClients(context, timers, setup, work, counter)));
+    static Behavior<Command> create(Clients.Setup setup, SideWorkload work, ActorRef<Clients.Command> counter) {
+        return Behaviors.setup(
+                context -> Behaviors.withTimers(timers -> new SideClients(context, timers, setup, work, counter)));
     }
 
     @Override
@@ -147,8 +145,6 @@ final class SideClients extends AbstractBehavior<SideClients.Command> {
         var node = route.coordinator().node();
         return ask(active, key, route, work.next(active.type(), key, active.client(), node, now()));
     }
-
-
 
     private Behavior<Command> ask(Active active, Key key, Route route, SideWorkload.Ask ask) {
         var contact = route.coordinator();

@@ -1,15 +1,15 @@
 package io.ringsim.workload;
 
-import java.util.List;
-import io.ringsim.coordinator.PartitionId;
-import io.ringsim.runtime.Randomness;
 import akka.actor.typed.ActorRef;
 import io.ringsim.client.ConsistencyLevel;
 import io.ringsim.client.RequestListener;
+import io.ringsim.coordinator.PartitionId;
 import io.ringsim.data.Key;
 import io.ringsim.node.Node;
 import io.ringsim.ring.NodeId;
+import io.ringsim.runtime.Randomness;
 import java.time.Duration;
+import java.util.List;
 import java.util.function.Function;
 
 /**
@@ -47,7 +47,6 @@ public interface SideWorkload {
      * @param now the virtual time since the start of the history
      */
     Ask next(RequestType type, Key partition, int client, NodeId coordinator, Duration now);
-
 
     /** Returns the sender of a CQL statement. */
     static Sender cql(CqlRequest statement) {
@@ -98,7 +97,6 @@ public interface SideWorkload {
             this(request, then, failure -> Done.INSTANCE);
         }
     }
-
 
     /** The request has no further page. */
     enum Done implements Step {

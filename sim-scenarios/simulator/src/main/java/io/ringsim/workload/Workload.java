@@ -68,8 +68,15 @@ public record Workload(
     /** The types of the requests of {@link Mix#statements} to rows. A type is repeated to make it more frequent. */
     @API(status = API.Status.INTERNAL)
     public static final List<RequestType> STATEMENT_TYPES = List.of(
-            RequestType.WRITE, RequestType.WRITE, RequestType.WRITE, RequestType.BATCH, RequestType.COUNTER,
-            RequestType.READ, RequestType.READ, RequestType.SCAN, RequestType.SCAN);
+            RequestType.WRITE,
+            RequestType.WRITE,
+            RequestType.WRITE,
+            RequestType.BATCH,
+            RequestType.COUNTER,
+            RequestType.READ,
+            RequestType.READ,
+            RequestType.SCAN,
+            RequestType.SCAN);
 
     private static final Pattern NAME = Pattern.compile("[A-Za-z][A-Za-z0-9_-]{0,39}");
 

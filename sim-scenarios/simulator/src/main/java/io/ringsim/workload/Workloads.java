@@ -1,9 +1,7 @@
 package io.ringsim.workload;
 
-import java.util.HashMap;
-import java.util.Map;
-import io.ringsim.deployment.RingObserver;
 import io.ringsim.deployment.RingNode;
+import io.ringsim.deployment.RingObserver;
 import io.ringsim.deployment.RingOperation;
 import io.ringsim.deployment.RunningRing;
 import io.ringsim.node.Node;
@@ -13,7 +11,9 @@ import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Token;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -33,22 +33,6 @@ public final class Workloads implements RingObserver {
     private final Map<NodeId, CqlClient> connections = new HashMap<>();
 
     private final SortedMap<NodeId, Duration> lastPaused = new TreeMap<>();
-
-
-
-
-
-
-
-
-
-
-
-
-
-
-
-
 
     public Workloads(RunningRing ring, RingViews views) {
         this.ring = ring;
@@ -73,7 +57,9 @@ public final class Workloads implements RingObserver {
             throw new IllegalArgumentException("only whole hosts have CQL servers; use membership akka-cluster");
         }
         workload.datacenter().ifPresent(home -> {
-            if (ring.nodes().stream().noneMatch(node -> node.location().datacenter().equals(home)) && joining.isEmpty()) {
+            if (ring.nodes().stream()
+                            .noneMatch(node -> node.location().datacenter().equals(home))
+                    && joining.isEmpty()) {
                 throw new IllegalArgumentException("the workload's datacenter " + home + " has no node");
             }
         });
@@ -128,9 +114,7 @@ public final class Workloads implements RingObserver {
 
     /** Returns the running members that clients can use as coordinators. */
     List<Contact> contacts(Workload.Transport transport) {
-        var serving = ring.nodes().stream()
-                .filter(RingNode::isServing)
-                .toList();
+        var serving = ring.nodes().stream().filter(RingNode::isServing).toList();
         var members = new TreeSet<>(views.latest().nodes());
         serving.forEach(node -> members.add(node.id()));
         ring.operations().stream().filter(Workloads::willBeResumed).forEach(join -> members.add(join.node()));
@@ -163,8 +147,6 @@ public final class Workloads implements RingObserver {
                 !missesHeartbeats(node));
     }
 
-
-
     private boolean missesHeartbeats(RingNode node) {
         return node.isPaused()
                 && ring.now()
@@ -176,10 +158,4 @@ public final class Workloads implements RingObserver {
     private void disconnect(NodeId node) {
         running.forEach(clients -> clients.tell(new Clients.Disconnected(node)));
     }
-
-
-
-
-
-
 }

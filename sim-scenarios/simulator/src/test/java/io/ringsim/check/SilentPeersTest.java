@@ -2,9 +2,8 @@ package io.ringsim.check;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ringsim.history.RunEvent;
 import io.ringsim.history.FaultHistory;
-import io.ringsim.history.RunResult.FaultRun;
+import io.ringsim.history.RunEvent;
 import io.ringsim.history.SessionLog.Silence;
 import io.ringsim.ring.NodeId;
 import io.ringsim.scenario.Fault;
@@ -32,7 +31,9 @@ class SilentPeersTest {
     }
 
     private List<String> tooLong(Silence silence) {
-        return SilentPeers.tooLong(List.of(silence), faults, TIMEOUT).stream().map(Violation::message).toList();
+        return SilentPeers.tooLong(List.of(silence), faults, TIMEOUT).stream()
+                .map(Violation::message)
+                .toList();
     }
 
     @Test

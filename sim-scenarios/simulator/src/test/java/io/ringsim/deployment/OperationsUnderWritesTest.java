@@ -3,6 +3,7 @@ package io.ringsim.deployment;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringsim.check.RingInvariants;
+import io.ringsim.check.client.CheckedClients;
 import io.ringsim.network.simulated.LinkSet;
 import io.ringsim.node.Mode;
 import io.ringsim.operation.Assassinate;
@@ -21,7 +22,6 @@ import io.ringsim.setup.RingSettings;
 import io.ringsim.setup.TokenAllocation;
 import io.ringsim.storage.engine.SyncMode;
 import io.ringsim.streaming.StreamingSettings;
-import io.ringsim.workload.RunningWorkload;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -106,14 +106,14 @@ class OperationsUnderWritesTest {
         private final RunningRing ring;
         private final String operation;
         private final Randomness random;
-        private final RunningWorkload clients;
+        private final CheckedClients clients;
         private final String description;
 
         Trial(RunningRing ring, String operation, long seed) {
             this.ring = ring;
             this.operation = operation;
             this.random = Randomness.of(seed).fork("trial");
-            this.clients = ring.run(QuorumTest.CLIENTS, List.of());
+            this.clients = CheckedClients.start(ring, QuorumTest.CLIENTS);
             this.description = operation + " with seed " + seed;
         }
 
@@ -164,7 +164,7 @@ class OperationsUnderWritesTest {
             clients.finish();
             ring.runUntil(clients::isDone, Duration.ofMinutes(1));
             assertThat(clients.history().writes().succeeded()).as(description).isGreaterThan(30);
-            Rings.expectConsistentReads(clients);
+            assertThat(clients.violations()).isEmpty();
             Rings.expect(
                     RingInvariants.viewsAgree(ring),
                     RingInvariants.sessionsAgree(ring),

@@ -3,10 +3,10 @@ package io.ringsim.deployment;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringsim.check.RingInvariants;
+import io.ringsim.check.client.CheckedClients;
 import io.ringsim.data.TableId;
 import io.ringsim.workload.Workload;
 import java.time.Duration;
-import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Tests the invariants that are checked during topology changes. */
@@ -46,7 +46,7 @@ class PlacementTest {
     @Test
     void aPausedNodeNeedNotRespond() {
         try (var ring = Rings.of(3).rows(20, 100).start()) {
-            var clients = ring.run(Workload.on(new TableId("ks", "t")), List.of());
+            var clients = CheckedClients.start(ring, Workload.on(new TableId("ks", "t")));
             ring.runFor(Duration.ofSeconds(2));
             ring.node("n2").pause();
             ring.runFor(Duration.ofSeconds(30));
@@ -57,7 +57,7 @@ class PlacementTest {
             assertThat(clients.history().attempts())
                     .anyMatch(attempt -> !attempt.result().isSuccess());
             assertThat(clients.unanswered()).isEmpty();
-            Rings.expectConsistentReads(clients);
+            assertThat(clients.violations()).isEmpty();
         }
     }
 }

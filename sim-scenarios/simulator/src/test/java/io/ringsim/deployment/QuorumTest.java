@@ -2,6 +2,7 @@ package io.ringsim.deployment;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ringsim.check.client.CheckedClients;
 import io.ringsim.data.TableId;
 import io.ringsim.network.simulated.LinkSet;
 import io.ringsim.operation.Operation;
@@ -71,7 +72,7 @@ class QuorumTest {
         var settings = RingSettings.defaults().with(SyncMode.batch());
         try (var ring = Rings.of(5).rows(20, 100).seed(seed).settings(settings).start()) {
             var random = Randomness.of(seed).fork("faults");
-            var clients = ring.run(CLIENTS, List.of());
+            var clients = CheckedClients.start(ring, CLIENTS);
             boolean grown = false;
             for (int i = 0; i < FAULTS; i++) {
                 ring.runFor(Duration.ofSeconds(2));

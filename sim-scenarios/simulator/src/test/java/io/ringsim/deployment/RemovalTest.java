@@ -2,6 +2,7 @@ package io.ringsim.deployment;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ringsim.check.client.CheckedClients;
 import io.ringsim.node.Mode;
 import io.ringsim.node.Node;
 import io.ringsim.operation.Operation;
@@ -40,7 +41,7 @@ class RemovalTest {
                 RingSettings.defaults().with(SyncMode.batch()).with(membership).with(OPERATIONS);
         try (var ring = Rings.of(5).rows(60, 100).seed(seed).settings(settings).start()) {
             var random = Randomness.of(seed).fork("clients");
-            var clients = ring.run(QuorumTest.CLIENTS, List.of());
+            var clients = CheckedClients.start(ring, QuorumTest.CLIENTS);
             ring.runFor(Duration.ofSeconds(2));
             var dead = random.pick(List.copyOf(ring.nodes()));
             dead.crash();

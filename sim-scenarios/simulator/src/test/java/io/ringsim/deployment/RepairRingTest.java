@@ -3,6 +3,7 @@ package io.ringsim.deployment;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringsim.check.RingInvariants;
+import io.ringsim.check.client.CheckedClients;
 import io.ringsim.client.ConsistencyLevel;
 import io.ringsim.coordinator.CoordinatorSettings;
 import io.ringsim.coordinator.HintSettings;
@@ -147,7 +148,7 @@ class RepairRingTest {
             var settings = RingSettings.defaults().with(SyncMode.batch()).with(OPERATIONS);
             try (var ring =
                     Rings.of(4).rows(60, 100).seed(seed).settings(settings).start()) {
-                var clients = ring.run(QuorumTest.CLIENTS, List.of());
+                var clients = CheckedClients.start(ring, QuorumTest.CLIENTS);
                 for (var node : List.of(ring.node("n1"), ring.node("n3"))) {
                     node.crash();
                     ring.runFor(Duration.ofSeconds(30));
@@ -164,7 +165,7 @@ class RepairRingTest {
                     ring.runUntil(check::isDone, HOURS);
                     assertThat(check.step()).isEqualTo("Repair preview completed: 0 ranges differ");
                 }
-                Rings.expectConsistentReads(clients);
+                assertThat(clients.violations()).isEmpty();
             }
         }
     }

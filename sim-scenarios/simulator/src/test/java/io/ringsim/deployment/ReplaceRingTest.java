@@ -3,6 +3,7 @@ package io.ringsim.deployment;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringsim.check.RingInvariants;
+import io.ringsim.check.client.CheckedClients;
 import io.ringsim.node.Mode;
 import io.ringsim.node.Node;
 import io.ringsim.operation.Operation;
@@ -147,7 +148,7 @@ class ReplaceRingTest {
             var settings = RingSettings.defaults().with(SyncMode.batch());
             try (var ring =
                     Rings.of(5).rows(20, 100).seed(seed).settings(settings).start()) {
-                var clients = ring.run(QuorumTest.CLIENTS, List.of());
+                var clients = CheckedClients.start(ring, QuorumTest.CLIENTS);
                 ring.runFor(Duration.ofSeconds(5));
                 ring.node("n4").crash();
                 ring.runFor(Duration.ofSeconds(20));

@@ -18,8 +18,6 @@ import io.ringsim.setup.RingDesign;
 import io.ringsim.setup.RingSettings;
 import io.ringsim.setup.TokenAllocation;
 import io.ringsim.verdict.CheckResult;
-import io.ringsim.check.client.Anomaly;
-import io.ringsim.workload.RunningWorkload;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -174,10 +172,5 @@ public final class Rings {
         for (var result : results) {
             assertThat(RingInvariants.problems(result)).isEmpty();
         }
-    }
-
-    /** Asserts that the clients found no anomaly other than the tolerated ones. */
-    static void expectConsistentReads(RunningWorkload clients) {
-        assertThat(clients.anomalies()).allMatch(Anomaly::isTolerated);
     }
 }

@@ -59,7 +59,8 @@ class AvailabilityTest {
         var buggy = run(Bug.NEEDS_ALL_REPLICAS, rest);
 
         assertThat(well.outcome()).as(well.reason()).isEqualTo(Verdict.PASSED);
-        assertThat(result(well, Check.REQUESTS_SUCCEED).reason()).contains("too few replicas were healthy");
+        assertThat(result(well, Check.REQUESTS_SUCCEED).reason())
+                .contains("too few replicas were healthy [unreadable-key]");
         assertThat(buggy.reason())
                 .startsWith("requests succeed on healthy replicas: a write at QUORUM through n")
                 .contains("(sent at ", " for key ", "; needs 2; healthy: n1, n2; down: n3)")
@@ -196,7 +197,7 @@ class AvailabilityTest {
         assertThat(result(buggy, Check.FINAL_READS_SUCCEED).violations()).hasSize(2);
         assertThat(result(dead, Check.FINAL_READS_SUCCEED)).satisfies(reads -> {
             assertThat(reads.status()).isEqualTo(Status.SKIPPED);
-            assertThat(reads.reason()).isEqualTo("too few replicas were healthy");
+            assertThat(reads.reason()).isEqualTo("too few replicas were healthy [unreadable-key]");
         });
     }
 }

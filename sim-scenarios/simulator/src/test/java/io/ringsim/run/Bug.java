@@ -1,6 +1,5 @@
 package io.ringsim.run;
 
-import io.ringsim.verdict.DataLocation;
 import static io.ringsim.spi.NodeRecord.Stage.COMPLETED;
 
 import io.ringsim.coordinator.StorageMessage;
@@ -21,6 +20,7 @@ import io.ringsim.spi.Maintenance;
 import io.ringsim.spi.Membership;
 import io.ringsim.spi.RangeStreamer;
 import io.ringsim.storage.StreamStore;
+import io.ringsim.verdict.DataLocation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -97,7 +97,8 @@ enum Bug {
         void store(BuggySubsystems.BugState node, LocalStore.Command command, Consumer<LocalStore.Command> next) {
             next.accept(withUpdates(
                     command,
-                    update -> DataLocation.name(update.key()).equals("total") ? Partition.empty(update.key()) : update));
+                    update ->
+                            DataLocation.name(update.key()).equals("total") ? Partition.empty(update.key()) : update));
         }
     },
     /** A write counts as acknowledged by a replica as soon as it is sent. */
@@ -259,6 +260,17 @@ enum Bug {
 
     /** Requests and responses carry no epoch, so a replica does not correct a coordinator that has an older ring. */
     SENDS_NO_EPOCH,
+
+    /** The hints of a leaving node are acknowledged, but never stored. */
+    DROPS_TRANSFERRED_HINTS {
+        @Override
+        boolean isLost(BuggySubsystems.BugState sender, WireMessage message, Consumer<WireMessage> answer) {
+            if (message instanceof StorageMessage.Hint hint) {
+                answer.accept(new StorageMessage.HintStored(hint.id(), hint.replica()));
+            }
+            return message instanceof StorageMessage.Hint;
+        }
+    },
 
     /** A node keeps its old copy of a range that it gains again. */
     DISCARDS_NOTHING {

@@ -1,6 +1,5 @@
 package io.ringsim.run;
 
-import io.ringsim.node.ExposedState;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.ActorContext;
@@ -13,7 +12,7 @@ import io.ringsim.network.Channel;
 import io.ringsim.network.Inbox;
 import io.ringsim.network.Network;
 import io.ringsim.network.WireMessage;
-import io.ringsim.node.Node;
+import io.ringsim.node.ExposedState;
 import io.ringsim.node.Subsystems;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Status;
@@ -26,7 +25,6 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 
 /** Node subsystems that are wrapped to introduce one {@link Bug}. */
 final class BuggySubsystems implements Subsystems {

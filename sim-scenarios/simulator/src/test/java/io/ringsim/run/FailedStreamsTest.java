@@ -120,7 +120,9 @@ class FailedStreamsTest {
 
     private static void assertExcused(RunResult run, Rule rule) {
         assertThat(run.reason()).isEmpty();
-        assertThat(check(run).tolerated()).isNotEmpty().allMatch(failure -> failure.reason().endsWith("[" + rule + "]"));
+        assertThat(check(run).tolerated())
+                .isNotEmpty()
+                .allMatch(failure -> failure.reason().endsWith("[" + rule + "]"));
     }
 
     private static void assertNotExcused(RunResult run) {

@@ -2,9 +2,9 @@ package io.ringsim.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ringsim.history.RequestCounts;
 import io.ringsim.file.ScenarioLock;
 import io.ringsim.file.ScenarioReader;
+import io.ringsim.history.RequestCounts;
 import io.ringsim.history.RunListener;
 import io.ringsim.history.RunResult;
 import io.ringsim.input.Problems;
@@ -125,7 +125,8 @@ class StatementStepsTest {
         var run = new RingRunner().run(scenario, 1, RunListener.SILENT);
 
         assertThat(run.reason()).isEmpty();
-        assertThat(counts(run, "write").required()).isEqualTo(counts(run, "write").sent());
+        assertThat(counts(run, "write").required())
+                .isEqualTo(counts(run, "write").sent());
     }
 
     @Test

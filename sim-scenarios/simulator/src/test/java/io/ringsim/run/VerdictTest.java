@@ -2,7 +2,6 @@ package io.ringsim.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ringsim.node.ExposedState;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
@@ -14,7 +13,7 @@ import io.ringsim.history.RunResult.Verdict;
 import io.ringsim.input.Problems;
 import io.ringsim.input.Source;
 import io.ringsim.network.Network;
-import io.ringsim.node.Node;
+import io.ringsim.node.ExposedState;
 import io.ringsim.node.Subsystems;
 import io.ringsim.ring.NodeId;
 import io.ringsim.scenario.Expectation;
@@ -23,7 +22,6 @@ import io.ringsim.spi.Membership;
 import io.ringsim.spi.RangeStreamer;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 
 /** Tests when a run passes, fails or is undecided. The ring has five nodes and replication factor 2. */

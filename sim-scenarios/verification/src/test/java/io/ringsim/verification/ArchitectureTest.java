@@ -14,8 +14,11 @@ import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.lang.ArchCondition;
 import com.tngtech.archunit.lang.ConditionEvents;
 import com.tngtech.archunit.lang.SimpleConditionEvent;
+import io.ringsim.check.exemption.Exemption;
+import io.ringsim.check.exemption.Rule;
 import io.ringsim.network.WireMessage;
 import io.ringsim.probe.Probe;
+import io.ringsim.verdict.Violation;
 import java.lang.reflect.Method;
 import java.util.List;
 import java.util.Set;
@@ -120,6 +123,78 @@ class ArchitectureTest {
     @Test
     void topLevelPackagesWithTheirSubpackagesAreFreeOfCycles() {
         slices().matching("io.ringsim.(*)..").should().beFreeOfCycles().check(OURS);
+    }
+
+    /** The packages of the simulator, in the direction of a run. Those on one line may depend on each other. */
+    private static final List<String> SIMULATOR = List.of(
+            "verdict",
+            "setup",
+            "hardware",
+            "deployment",
+            "workload",
+            "sim",
+            "scenario",
+            "history",
+            "check",
+            "file",
+            "run",
+            "metric",
+            "explain trace report sweep experiment forecast testkit");
+
+    private static String[] packages(List<String> lines) {
+        return lines.stream()
+                .flatMap(line -> Stream.of(line.split(" ", -1)))
+                .map(name -> "io.ringsim." + name + "..")
+                .toArray(String[]::new);
+    }
+
+    /** In particular, nothing that acts depends on the checks, the metrics or the reports, except the run. */
+    @Test
+    void noPackageOfTheSimulatorDependsOnALaterOne() {
+        for (int i = 1; i < SIMULATOR.size(); i++) {
+            noClasses()
+                    .that()
+                    .resideInAnyPackage(packages(SIMULATOR.subList(i - 1, i)))
+                    .should()
+                    .dependOnClassesThat()
+                    .resideInAnyPackage(packages(SIMULATOR.subList(i, SIMULATOR.size())))
+                    .check(OURS);
+        }
+    }
+
+    /** The verdict and the result name what no check finds: a failed test, a step that never began, an unmet expectation. */
+    @Test
+    void onlyChecksFindViolations() {
+        var finders = new TreeSet<String>();
+        for (var call : OURS.get(Violation.class).getMethodCallsToSelf()) {
+            var caller = call.getOriginOwner();
+            if (call.getTarget().getName().matches("of|thrown")
+                    && !caller.getPackageName().matches("io\\.ringsim\\.(check|verdict).*")) {
+                finders.add(caller.getName().replaceFirst("\\$.*", ""));
+            }
+        }
+        assertThat(finders).containsOnly("io.ringsim.run.RunVerdict", "io.ringsim.history.RunResult");
+    }
+
+    @Test
+    void onlyTheRulesGrantExemptions() {
+        noClasses()
+                .that()
+                .resideOutsideOfPackage(Rule.class.getPackageName())
+                .should()
+                .callMethod(Rule.class, "because", String.class)
+                .orShould()
+                .callConstructor(Exemption.class, Rule.class, String.class)
+                .check(OURS);
+    }
+
+    @Test
+    void everyRuleIsApplied() {
+        var unused = new TreeSet<>(Stream.of(Rule.values()).map(Rule::name).toList());
+        OURS.get(Rule.class).getFieldAccessesToSelf().stream()
+                .filter(access -> !access.getOriginOwner().isEquivalentTo(Rule.class))
+                .forEach(access -> unused.remove(access.getName()));
+        assertThat(unused).isEmpty();
     }
 
     @Test

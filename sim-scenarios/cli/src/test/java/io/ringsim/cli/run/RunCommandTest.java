@@ -3,6 +3,8 @@ package io.ringsim.cli.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.ringsim.check.CheckTally;
+import io.ringsim.check.exemption.Rule;
 import io.ringsim.cli.CommandResult;
 import io.ringsim.fixtures.Golden;
 import io.ringsim.history.RunListener;
@@ -11,7 +13,6 @@ import io.ringsim.run.ScenarioRunner;
 import io.ringsim.scenario.Scenario;
 import io.ringsim.verdict.Check;
 import io.ringsim.verdict.CheckResult;
-import io.ringsim.check.CheckTally;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -54,7 +55,7 @@ class RunCommandTest {
                                     Check.VIEWS_AGREE,
                                     new CheckTally()
                                             .examined(3)
-                                            .tolerate("n1 lags", "it was paused")
+                                            .tolerate("n1 lags", Rule.LOST_HINT.because("it was paused"))
                                             .result()),
                             check(
                                     Check.RANGES_ARE_HELD,
@@ -99,7 +100,7 @@ class RunCommandTest {
                 .containsPattern("same ring view +passed +3 views")
                 .containsPattern("its ranges +skipped +even seed")
                 .containsPattern("atomic +not applicable +no logged batch was written")
-                .contains("n1 lags (tolerated: it was paused)");
+                .contains("n1 lags (tolerated: it was paused [lost-hint])");
     }
 
     @Test
@@ -119,7 +120,7 @@ class RunCommandTest {
                         "time=\"0.005\"",
                         "not applicable: no logged batch",
                         "skipped: even seed",
-                        "n1 lags (tolerated: it was paused)");
+                        "n1 lags (tolerated: it was paused [lost-hint])");
     }
 
     @Test

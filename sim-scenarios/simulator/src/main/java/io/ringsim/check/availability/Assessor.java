@@ -1,20 +1,20 @@
 package io.ringsim.check.availability;
 
-import io.ringsim.deployment.NodeRole;
-import java.util.ArrayList;
 import io.ringsim.check.exemption.Assessment;
 import io.ringsim.check.exemption.Assessment.Standing;
 import io.ringsim.data.TableId;
+import io.ringsim.deployment.NodeRole;
 import io.ringsim.deployment.RunningRing;
+import io.ringsim.history.NodeTimelines;
 import io.ringsim.metadata.RingTopology;
 import io.ringsim.node.Node;
 import io.ringsim.ring.NaiveReplicas;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.RingView;
 import io.ringsim.ring.TokenRing;
-import io.ringsim.history.NodeTimelines;
 import io.ringsim.workload.RequestType;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -154,7 +154,8 @@ final class Assessor {
             if (call.kind() == RequestType.SCHEMA) {
                 needs.add(Need.ofSchemaChange(call, state.knowledge().view()));
             } else if (state.schema().keyspace(call.keyspace()).isPresent()) {
-                boolean speculates = speculations.delay(call, coordinator, began).isPresent();
+                boolean speculates =
+                        speculations.delay(call, coordinator, began).isPresent();
                 needs.addAll(Need.of(call, placement(call, state), coordinator, datacenter, speculates));
             }
         }

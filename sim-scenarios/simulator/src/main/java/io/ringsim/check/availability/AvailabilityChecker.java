@@ -1,18 +1,18 @@
 package io.ringsim.check.availability;
 
-import io.ringsim.verdict.DataLocation;
-import io.ringsim.deployment.RingNode;
+import io.ringsim.check.CheckTally;
+import io.ringsim.check.InvariantChecks;
+import io.ringsim.check.exemption.Assessment;
+import io.ringsim.check.exemption.Assessment.Standing;
+import io.ringsim.check.exemption.Exemption;
 import io.ringsim.check.exemption.RequestRules;
 import io.ringsim.check.exemption.Rule;
-import io.ringsim.check.exemption.Exemption;
-import io.ringsim.check.exemption.Assessment;
-import io.ringsim.check.InvariantChecks;
-import io.ringsim.check.exemption.Assessment.Standing;
 import io.ringsim.client.RequestListener.Outcome;
 import io.ringsim.client.RequestListener.Result;
 import io.ringsim.coordinator.CoordinatorSettings;
 import io.ringsim.data.Amounts;
 import io.ringsim.data.Key;
+import io.ringsim.deployment.RingNode;
 import io.ringsim.deployment.RingObserver;
 import io.ringsim.deployment.RunningRing;
 import io.ringsim.history.RequestCounts;
@@ -22,7 +22,7 @@ import io.ringsim.setup.RingSettings;
 import io.ringsim.storage.engine.SyncMode;
 import io.ringsim.verdict.Check;
 import io.ringsim.verdict.CheckResult;
-import io.ringsim.check.CheckTally;
+import io.ringsim.verdict.DataLocation;
 import io.ringsim.verdict.RequestRef;
 import io.ringsim.verdict.Violation;
 import io.ringsim.verdict.ViolationKind;
@@ -113,10 +113,7 @@ public final class AvailabilityChecker implements RequestObserver, RingObserver 
     private final Map<RequestType, RequestCounts> counts = new EnumMap<>(RequestType.class);
 
     private AvailabilityChecker(
-            RunningRing ring,
-            RingSettings settings,
-            RingHealth health,
-            InvariantChecks invariants) {
+            RunningRing ring, RingSettings settings, RingHealth health, InvariantChecks invariants) {
         this.ring = ring;
         this.invariants = invariants;
         this.health = health;
@@ -130,10 +127,7 @@ public final class AvailabilityChecker implements RequestObserver, RingObserver 
 
     /** Creates the observer for the requests of all workloads and steps. */
     public static AvailabilityChecker watch(
-            RunningRing ring,
-            RingSettings settings,
-            RingHealth health,
-            InvariantChecks invariants) {
+            RunningRing ring, RingSettings settings, RingHealth health, InvariantChecks invariants) {
         var availability = new AvailabilityChecker(ring, settings, health, invariants);
         ring.network().observe(availability.delays);
         ring.listen(availability);
@@ -173,8 +167,10 @@ public final class AvailabilityChecker implements RequestObserver, RingObserver 
             if (!ring.node(coordinator).isRunning()) {
                 return false;
             }
-            boolean usesLog = statement.type() == RequestType.SCHEMA || !assessor.isKnown(statement.table(), sent.began());
-            return isRequiredOfStep(usesLog ? sent.needing(votesAtStart).needing(assessor.votes(coordinator)) : sent, outcome);
+            boolean usesLog =
+                    statement.type() == RequestType.SCHEMA || !assessor.isKnown(statement.table(), sent.began());
+            return isRequiredOfStep(
+                    usesLog ? sent.needing(votesAtStart).needing(assessor.votes(coordinator)) : sent, outcome);
         };
     }
 
@@ -310,15 +306,16 @@ public final class AvailabilityChecker implements RequestObserver, RingObserver 
 
     private CheckResult resultOf(Judgement judgement, Violation failure) {
         if (judgement.shortage().isPresent()) {
-            return CheckResult.skipped("requests failed while " + judgement.shortage().get());
+            return CheckResult.skipped(
+                    "requests failed while " + judgement.shortage().get());
         }
         if (judgement.exemption().isEmpty()) {
             return CheckResult.of(1, List.of(failure));
         }
         var exemption = judgement.exemption().get();
         if (tolerated.merge(exemption.rule(), 1, Integer::sum) > LISTED_MAX) {
-            return CheckResult.skipped(
-                    "only the first " + Amounts.count(LISTED_MAX) + " failures are listed for the reason: " + exemption);
+            return CheckResult.skipped("only the first " + Amounts.count(LISTED_MAX)
+                    + " failures are listed for the reason: " + exemption);
         }
         return new CheckTally().tolerate(failure.message(), exemption).result();
     }
@@ -371,8 +368,8 @@ public final class AvailabilityChecker implements RequestObserver, RingObserver 
         var measured = assessor.assess(
                 sent.call(), sent.coordinator(), sent.began(), (from, to) -> isSlow(sent, from, to, available));
         boolean isCoordinatorSlow = isSlow(sent, sent.coordinator(), sent.coordinator(), available);
-        var exemption =
-                RequestRules.undetectedFault(measured, true).or(() -> RequestRules.overload(measured, isCoordinatorSlow));
+        var exemption = RequestRules.undetectedFault(measured, true)
+                .or(() -> RequestRules.overload(measured, isCoordinatorSlow));
         return Judgement.of(exemption, measured);
     }
 
@@ -420,7 +417,8 @@ public final class AvailabilityChecker implements RequestObserver, RingObserver 
                 tally.tolerate("key " + key + " was not read", exemption.orElseThrow());
                 continue;
             }
-            var exemption = RequestRules.unreadableKey(last.judgement().shortage()).or(last.judgement()::exemption);
+            var exemption =
+                    RequestRules.unreadableKey(last.judgement().shortage()).or(last.judgement()::exemption);
             if (exemption.isPresent()) {
                 tally.tolerate(last.violation().message(), exemption.get());
             } else {

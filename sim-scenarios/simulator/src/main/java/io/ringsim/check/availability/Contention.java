@@ -1,8 +1,8 @@
 package io.ringsim.check.availability;
 
+import io.ringsim.check.CheckTally;
 import io.ringsim.data.Amounts;
 import io.ringsim.verdict.CheckResult;
-import io.ringsim.check.CheckTally;
 import io.ringsim.verdict.Violation;
 import io.ringsim.verdict.ViolationKind;
 import java.time.Duration;

@@ -1,6 +1,5 @@
 package io.ringsim.check.availability;
 
-import io.ringsim.verdict.DataLocation;
 import io.ringsim.client.ConsistencyLevel;
 import io.ringsim.data.Key;
 import io.ringsim.data.Mutation;
@@ -12,6 +11,7 @@ import io.ringsim.ring.Partitioner;
 import io.ringsim.ring.Token;
 import io.ringsim.ring.TokenRange;
 import io.ringsim.ring.TokenRing;
+import io.ringsim.verdict.DataLocation;
 import io.ringsim.workload.CqlRequest;
 import io.ringsim.workload.RequestType;
 import java.util.ArrayList;
@@ -28,7 +28,12 @@ import java.util.stream.Stream;
  * @param votes the majorities of the metadata log that the request needs; empty unless it depends on the log
  */
 record ObservedRequest(
-        RequestType kind, TableId table, List<ConsistencyLevel> levels, List<Key> keys, List<TokenRange> ranges, List<Need> votes) {
+        RequestType kind,
+        TableId table,
+        List<ConsistencyLevel> levels,
+        List<Key> keys,
+        List<TokenRange> ranges,
+        List<Need> votes) {
     ObservedRequest(
             RequestType kind, TableId table, List<ConsistencyLevel> levels, List<Key> keys, List<TokenRange> ranges) {
         this(kind, table, levels, keys, ranges, List.of());

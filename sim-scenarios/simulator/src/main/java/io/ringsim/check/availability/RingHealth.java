@@ -1,20 +1,20 @@
 package io.ringsim.check.availability;
 
-import io.ringsim.history.RingHistory;
-import io.ringsim.history.RunHistory;
-import io.ringsim.history.NodeTimelines;
 import io.ringsim.deployment.RingNode;
 import io.ringsim.deployment.RingObserver;
 import io.ringsim.deployment.RunningRing;
 import io.ringsim.history.FaultHistory;
 import io.ringsim.history.FaultHistory.Period;
+import io.ringsim.history.NodeTimelines;
+import io.ringsim.history.RingHistory;
+import io.ringsim.history.RunHistory;
+import io.ringsim.node.Mode;
 import io.ringsim.node.Node;
 import io.ringsim.ring.NodeId;
 import io.ringsim.scenario.Impact;
 import io.ringsim.scenario.Model;
 import io.ringsim.scenario.ModelPlugins;
 import io.ringsim.spi.Membership;
-import io.ringsim.node.Mode;
 import java.time.Duration;
 import java.util.EnumSet;
 import java.util.Set;
@@ -148,7 +148,9 @@ public final class RingHealth implements RingObserver {
     /** Returns whether no message has passed between two nodes from the given time until now. */
     boolean areSeparated(NodeId one, NodeId other, Duration since) {
         return faults.any(fault -> isCompleteSince(fault, since)
-                && (fault.impact() == Impact.PAUSED ? fault.isOn(other) : fault.links().contains(one, other)));
+                && (fault.impact() == Impact.PAUSED
+                        ? fault.isOn(other)
+                        : fault.links().contains(one, other)));
     }
 
     /**

@@ -1,9 +1,10 @@
 package io.ringsim.check.client;
 
-import java.util.Optional;
 import io.ringsim.check.exemption.Exemption;
 import io.ringsim.verdict.Violation;
 import io.ringsim.verdict.ViolationKind;
+import java.util.Optional;
+
 /**
  * A response that contradicts earlier responses, or its consistency level.
  *

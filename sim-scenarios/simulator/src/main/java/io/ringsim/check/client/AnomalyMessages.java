@@ -1,12 +1,12 @@
 package io.ringsim.check.client;
 
-import io.ringsim.workload.Attempt;
-import io.ringsim.data.Amounts;
-import io.ringsim.ring.NodeId;
-import io.ringsim.workload.Attempt.Found;
-import io.ringsim.workload.Attempt.Refused;
 import io.ringsim.check.client.Register.Contradiction;
 import io.ringsim.check.client.Register.Guaranteed;
+import io.ringsim.data.Amounts;
+import io.ringsim.ring.NodeId;
+import io.ringsim.workload.Attempt;
+import io.ringsim.workload.Attempt.Found;
+import io.ringsim.workload.Attempt.Refused;
 import io.ringsim.workload.WorkloadRequest.Write;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

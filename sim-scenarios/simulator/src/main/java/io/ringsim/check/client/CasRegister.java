@@ -1,9 +1,9 @@
 package io.ringsim.check.client;
 
-import io.ringsim.workload.CompareAndSet;
 import io.ringsim.verdict.RequestRef;
 import io.ringsim.verdict.Violation;
 import io.ringsim.verdict.ViolationKind;
+import io.ringsim.workload.CompareAndSet;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

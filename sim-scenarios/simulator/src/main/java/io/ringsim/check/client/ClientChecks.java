@@ -1,11 +1,12 @@
 package io.ringsim.check.client;
 
-import java.util.ArrayList;
-import io.ringsim.verdict.Check;
-import java.util.Collections;
 import io.ringsim.check.InvariantChecks;
-import java.util.List;
+import io.ringsim.verdict.Check;
 import io.ringsim.verdict.Violation;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+
 /** The checks of all workloads of a run. Not thread-safe. */
 public final class ClientChecks {
     /** The number of responses above which the disks are checked only at the end, because each check reads the whole history. */
@@ -48,7 +49,8 @@ public final class ClientChecks {
     /** Checks the replicas' disks now, because later repairs, streams and deletions would hide a loss. */
     public void checkDisks() {
         for (var workload : workloads) {
-            if (workload.clients().successes() <= EARLY_CHECKS_MAX && !workload.clients().isDone()) {
+            if (workload.clients().successes() <= EARLY_CHECKS_MAX
+                    && !workload.clients().isDone()) {
                 var replicas = workload.replicaData();
                 invariants.reportEarly(Check.WRITES_ARE_DURABLE, replicas.dropped());
                 invariants.reportEarly(Check.REPAIR_UPDATES_REPLICAS, replicas.missedByRepairs());
@@ -58,6 +60,8 @@ public final class ClientChecks {
 
     /** Returns the {@linkplain WorkloadChecks#lostWrites lost writes} of all workloads. */
     public List<Violation> lostWrites() {
-        return workloads.stream().flatMap(workload -> workload.lostWrites().stream()).toList();
+        return workloads.stream()
+                .flatMap(workload -> workload.lostWrites().stream())
+                .toList();
     }
 }

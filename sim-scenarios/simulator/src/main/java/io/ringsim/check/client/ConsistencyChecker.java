@@ -1,22 +1,24 @@
 package io.ringsim.check.client;
 
+import static java.util.Objects.requireNonNull;
+
+import io.ringsim.ring.NodeId;
+import io.ringsim.verdict.RequestRef;
+import io.ringsim.verdict.Violation;
+import io.ringsim.verdict.ViolationKind;
+import io.ringsim.workload.Attempt;
+import io.ringsim.workload.Attempt.Found;
+import io.ringsim.workload.WorkloadRequest.Read;
+import io.ringsim.workload.WorkloadRequest.Write;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
-import java.util.TreeMap;
-import io.ringsim.workload.WorkloadRequest.Write;
-import java.util.function.Function;
-import io.ringsim.ring.NodeId;
 import java.util.OptionalLong;
-import io.ringsim.workload.Attempt;
-import io.ringsim.verdict.RequestRef;
-import io.ringsim.verdict.Violation;
-import io.ringsim.verdict.ViolationKind;
-import static java.util.Objects.requireNonNull;
-import io.ringsim.workload.Attempt.Found;
-import io.ringsim.workload.WorkloadRequest.Read;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
 /** Finds the reads of a workload's main keys that contradict earlier acknowledged writes or reads. */
 final class ConsistencyChecker {
     /** An anomaly, and the acknowledged write that its read should have seen, if there is one. */
@@ -59,7 +61,8 @@ final class ConsistencyChecker {
         return register(attempt).read(attempt, found, floor).map(contradiction -> {
             var proof = Optional.ofNullable(contradiction.missing()).map(Register.Guaranteed::proof);
             var message = (isFinalRead ? "in the final read after the workload, " : "")
-                    + AnomalyMessages.of(attempt, found, keys.get(attempt.request().key()), contradiction);
+                    + AnomalyMessages.of(
+                            attempt, found, keys.get(attempt.request().key()), contradiction);
             var violation = Violation.of(contradiction.kind(), message, found.replicas())
                     .withRequests(requests(attempt, proof.or(() -> Optional.ofNullable(contradiction.source()))));
             return new Finding(

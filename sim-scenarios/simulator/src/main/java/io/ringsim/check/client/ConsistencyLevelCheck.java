@@ -1,7 +1,5 @@
 package io.ringsim.check.client;
 
-import io.ringsim.verdict.DataLocation;
-import io.ringsim.workload.Attempt;
 import io.ringsim.client.ConsistencyLevel;
 import io.ringsim.data.Key;
 import io.ringsim.ring.NaiveReplicas;
@@ -10,8 +8,10 @@ import io.ringsim.ring.NodeId;
 import io.ringsim.ring.ReplicationStrategy;
 import io.ringsim.ring.RingView;
 import io.ringsim.ring.TokenRing;
+import io.ringsim.verdict.DataLocation;
 import io.ringsim.verdict.Violation;
 import io.ringsim.verdict.ViolationKind;
+import io.ringsim.workload.Attempt;
 import io.ringsim.workload.Attempt.Acknowledged;
 import io.ringsim.workload.Attempt.Found;
 import java.util.HashMap;

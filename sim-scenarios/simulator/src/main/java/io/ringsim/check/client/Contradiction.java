@@ -1,13 +1,14 @@
 package io.ringsim.check.client;
 
-import java.util.ArrayList;
-import java.time.Duration;
-import java.util.List;
-import java.util.Optional;
 import io.ringsim.data.Partition;
-import java.util.function.Predicate;
 import io.ringsim.verdict.RequestRef;
 import io.ringsim.verdict.Violation;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+
 /**
  * A response that the model of a side workload excludes.
  *

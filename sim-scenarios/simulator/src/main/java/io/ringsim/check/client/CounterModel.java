@@ -1,14 +1,14 @@
 package io.ringsim.check.client;
 
-import java.util.ArrayList;
-import java.time.Duration;
 import io.ringsim.data.Partition;
-import java.util.function.ToLongFunction;
 import io.ringsim.data.Row;
 import io.ringsim.verdict.Violation;
 import io.ringsim.verdict.ViolationKind;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.ToLongFunction;
 
 /**
  * The clients' model of a counter that is only ever incremented by one. Its value must lie between the number of

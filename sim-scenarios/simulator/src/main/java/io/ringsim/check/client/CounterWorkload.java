@@ -1,13 +1,9 @@
 package io.ringsim.check.client;
 
 import akka.Done;
-import io.ringsim.coordinator.PartitionId;
-import io.ringsim.workload.Workload;
-import io.ringsim.workload.SideWorkload;
-import io.ringsim.workload.RequestType;
-import io.ringsim.workload.Contact;
 import io.ringsim.client.ConsistencyLevel;
 import io.ringsim.client.ReadOutcome;
+import io.ringsim.coordinator.PartitionId;
 import io.ringsim.data.Amounts;
 import io.ringsim.data.Bytes;
 import io.ringsim.data.Cell;
@@ -21,6 +17,10 @@ import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Partitioner;
 import io.ringsim.runtime.Randomness;
 import io.ringsim.verdict.RequestRef;
+import io.ringsim.workload.Contact;
+import io.ringsim.workload.RequestType;
+import io.ringsim.workload.SideWorkload;
+import io.ringsim.workload.Workload;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -46,7 +46,12 @@ public final class CounterWorkload implements SideWorkload {
     /** The number of times that the model was restarted. The response to an earlier request no longer counts. */
     private int resumes;
 
-    public CounterWorkload(Workload workload, Partitioner partitioner, Randomness random, Supplier<List<Contact>> contacts, SideChecks checks) {
+    public CounterWorkload(
+            Workload workload,
+            Partitioner partitioner,
+            Randomness random,
+            Supplier<List<Contact>> contacts,
+            SideChecks checks) {
         this.workload = workload;
         this.key = Key.of(partitioner, Bytes.utf8(workload.keyPrefix() + "number"));
         this.partitions = List.of(new PartitionId(workload.table(), key));
@@ -54,8 +59,6 @@ public final class CounterWorkload implements SideWorkload {
         this.random = random;
         this.register = new SerialWorkload(partitions.get(0), random, contacts, checks);
     }
-
-
 
     @Override
     public int clients() {
@@ -134,10 +137,11 @@ public final class CounterWorkload implements SideWorkload {
         resumes++;
         var name = checks.inspectionOf(partition);
         long due = counter.counted();
-        register.resume(held).ifPresent(lost -> checks.reportRegister(partition, lost.prefixed(name), Optional.empty()));
+        register.resume(held)
+                .ifPresent(lost -> checks.reportRegister(partition, lost.prefixed(name), Optional.empty()));
         counter.resume(sum(held))
-                .ifPresent(lost ->
-                        checks.reportCounter(partition, lost.prefixed(name), counter, sum(held), due, Optional.empty()));
+                .ifPresent(lost -> checks.reportCounter(
+                        partition, lost.prefixed(name), counter, sum(held), due, Optional.empty()));
     }
 
     /** Returns the sum of the counter's shards. */

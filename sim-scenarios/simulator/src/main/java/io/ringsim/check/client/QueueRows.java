@@ -1,9 +1,9 @@
 package io.ringsim.check.client;
 
-import java.time.Duration;
 import io.ringsim.verdict.RequestRef;
 import io.ringsim.verdict.Violation;
 import io.ringsim.verdict.ViolationKind;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;

@@ -1,13 +1,9 @@
 package io.ringsim.check.client;
 
 import akka.Done;
-import io.ringsim.coordinator.PartitionId;
-import io.ringsim.verdict.DataLocation;
-import io.ringsim.workload.Workload;
-import io.ringsim.workload.SideWorkload;
-import io.ringsim.workload.RequestType;
 import io.ringsim.client.ConsistencyLevel;
 import io.ringsim.client.ReadOutcome;
+import io.ringsim.coordinator.PartitionId;
 import io.ringsim.data.Amounts;
 import io.ringsim.data.Bytes;
 import io.ringsim.data.Cell;
@@ -26,7 +22,11 @@ import io.ringsim.ring.Partitioner;
 import io.ringsim.ring.TokenRange;
 import io.ringsim.runtime.Clock;
 import io.ringsim.runtime.Randomness;
+import io.ringsim.verdict.DataLocation;
 import io.ringsim.verdict.RequestRef;
+import io.ringsim.workload.RequestType;
+import io.ringsim.workload.SideWorkload;
+import io.ringsim.workload.Workload;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -72,7 +72,8 @@ public final class QueueWorkload implements SideWorkload {
     private final SideChecks checks;
     private long timestamp;
 
-    public QueueWorkload(Workload workload, Partitioner partitioner, Randomness random, Clock clock, SideChecks checks) {
+    public QueueWorkload(
+            Workload workload, Partitioner partitioner, Randomness random, Clock clock, SideChecks checks) {
         this.workload = workload;
         this.partitioner = partitioner;
         this.random = random;
@@ -82,9 +83,10 @@ public final class QueueWorkload implements SideWorkload {
                 .mapToObj(number -> Key.of(partitioner, Bytes.utf8(workload.keyPrefix() + "queue" + number)))
                 .map(key -> new Queue(key, new QueueRows()))
                 .toList();
-        this.partitions = queues.stream().map(queue -> new PartitionId(workload.table(), queue.key())).toList();
+        this.partitions = queues.stream()
+                .map(queue -> new PartitionId(workload.table(), queue.key()))
+                .toList();
     }
-
 
     @Override
     public int clients() {
@@ -130,7 +132,10 @@ public final class QueueWorkload implements SideWorkload {
     }
 
     private Queue queueOf(Key key) {
-        return queues.stream().filter(queue -> queue.key().equals(key)).findFirst().orElseThrow();
+        return queues.stream()
+                .filter(queue -> queue.key().equals(key))
+                .findFirst()
+                .orElseThrow();
     }
 
     private Ask write(Queue queue, RequestRef request) {
@@ -198,8 +203,9 @@ public final class QueueWorkload implements SideWorkload {
         var key = reading.queue().key();
         reading.queue().rows().read(reading.rows()).ifPresent(found -> {
             var read = Optional.of(new RequestRef(reading.through(), reading.began()));
-            var context = "a client read " + DataLocation.name(key) + " " + reading.description() + ", at QUORUM through "
-                    + reading.through() + " at " + Amounts.timestamp(reading.began()) + ", and ";
+            var context =
+                    "a client read " + DataLocation.name(key) + " " + reading.description() + ", at QUORUM through "
+                            + reading.through() + " at " + Amounts.timestamp(reading.began()) + ", and ";
             checks.report(new PartitionId(workload.table(), key), found.in(context, read), read);
         });
         return Done.INSTANCE;

@@ -1,26 +1,27 @@
 package io.ringsim.check.client;
 
-import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.HashSet;
-import java.util.Set;
+import static java.util.Objects.requireNonNull;
+
+import io.ringsim.check.client.ReplicaOverlap.Reach;
 import io.ringsim.check.exemption.Exemption;
 import io.ringsim.check.exemption.ReadRules;
-import static java.util.Objects.requireNonNull;
-import io.ringsim.workload.Attempt;
-import io.ringsim.workload.Version;
 import io.ringsim.verdict.ViolationKind;
+import io.ringsim.workload.Attempt;
 import io.ringsim.workload.Attempt.Acknowledged;
 import io.ringsim.workload.Attempt.ClientTimeout;
 import io.ringsim.workload.Attempt.Found;
 import io.ringsim.workload.Attempt.Indeterminate;
 import io.ringsim.workload.Attempt.Refused;
-import io.ringsim.check.client.ReplicaOverlap.Reach;
+import io.ringsim.workload.Version;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
@@ -51,8 +52,6 @@ public final class Register {
         /** Returns whether any replica has the version, or a greater one, now. */
         boolean isOnAnyReplica(Guaranteed known);
     }
-
-
 
     /**
      * A read result that contradicts the model.
@@ -149,9 +148,6 @@ public final class Register {
         return floor;
     }
 
-
-
-
     /** Checks that a finished read returned no version below its floor. */
     Optional<Contradiction> read(Attempt read, Found found, List<Guaranteed> floor) {
         var source = written.get(found.value());
@@ -209,7 +205,6 @@ public final class Register {
         var stored = written.get(held);
         return wanted != null && isOlder(stored == null ? null : stored.version, wanted.version);
     }
-
 
     /**
      * Returns whether the seen version is older than the given one. An absent value is not older if a deletion at least

@@ -1,16 +1,17 @@
 package io.ringsim.check.client;
 
-import java.util.List;
-import io.ringsim.ring.NodeId;
-import java.util.Optional;
-import io.ringsim.data.Partition;
-import io.ringsim.coordinator.PartitionId;
-import java.util.function.Predicate;
-import io.ringsim.workload.WorkloadRequest.Write;
 import io.ringsim.check.exemption.AcknowledgedWrite;
+import io.ringsim.coordinator.PartitionId;
+import io.ringsim.data.Partition;
+import io.ringsim.ring.NodeId;
 import io.ringsim.workload.Attempt;
 import io.ringsim.workload.TableRequests;
 import io.ringsim.workload.Version;
+import io.ringsim.workload.WorkloadRequest.Write;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+
 /** Describes the writes of a workload's main keys for the rules, which look for them in copies and hints. */
 record RegisterWrites(TableRequests table, int clients) {
     PartitionId partition(int key) {

@@ -1,28 +1,26 @@
 package io.ringsim.check.client;
 
-import io.ringsim.check.exemption.Exemption;
-import java.util.function.Function;
-import io.ringsim.check.exemption.ReplicaRules;
-import io.ringsim.check.RingInvariants;
-import io.ringsim.ring.RingView;
-import io.ringsim.history.RunHistory;
-import java.util.function.Supplier;
+import io.ringsim.check.CheckTally;
 import io.ringsim.check.DataLocator;
+import io.ringsim.check.RingInvariants;
+import io.ringsim.check.exemption.Exemption;
+import io.ringsim.check.exemption.ReplicaRules;
 import io.ringsim.client.ConsistencyLevel;
 import io.ringsim.data.Amounts;
 import io.ringsim.data.Partition;
 import io.ringsim.deployment.RingOperation;
 import io.ringsim.deployment.RunningRing;
 import io.ringsim.hardware.RowsNodeDisk;
+import io.ringsim.history.RunHistory;
 import io.ringsim.operation.ClearSnapshot;
 import io.ringsim.operation.Replace;
 import io.ringsim.operation.TakeSnapshot;
 import io.ringsim.ring.NaiveReplicas;
 import io.ringsim.ring.NodeId;
+import io.ringsim.ring.RingView;
 import io.ringsim.ring.TokenRing;
 import io.ringsim.storage.Coverage;
 import io.ringsim.verdict.CheckResult;
-import io.ringsim.check.CheckTally;
 import io.ringsim.verdict.DataLocation;
 import io.ringsim.verdict.Violation;
 import io.ringsim.verdict.ViolationKind;
@@ -45,6 +43,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -145,7 +145,8 @@ public final class ReplicaData {
 
     /** Finds replicas that lack a write that was acknowledged before a repair of one of the key's replicas. */
     public CheckResult missedByRepairs() {
-        var repairs = ring.operations().stream().filter(RingOperation::hasRepaired).toList();
+        var repairs =
+                ring.operations().stream().filter(RingOperation::hasRepaired).toList();
         if (repairs.isEmpty()) {
             return new CheckTally().result();
         }
@@ -167,7 +168,8 @@ public final class ReplicaData {
                 .findFirst()
                 .orElse(repairs.get(repairs.size() - 1));
         return new Requirement(
-                () -> decisive.get().node() + " was repaired at " + Amounts.timestamp(decisive.get().started()),
+                () -> decisive.get().node() + " was repaired at "
+                        + Amounts.timestamp(decisive.get().started()),
                 () -> exemption.apply(decisive.get()));
     }
 
@@ -218,12 +220,14 @@ public final class ReplicaData {
                 var held = stored(
                         disk.read(snapshot.get(), table.table(), table.keys().get(write.key())));
                 if (lacks(held, write)) {
- tally.add(Violation.of(
-                                    ViolationKind.SNAPSHOT_INCOMPLETE,
-                                    "in its snapshot " + name + ", " + lack(node.id(), held, attempt),
-                                    node.id())
-                            .withRequests(List.of(attempt.ref()))
-                            .withKeys(List.of(history.keys().get(write.key()))), rules.mayHaveLost(forRules.stored(attempt), node.id()));
+                    tally.add(
+                            Violation.of(
+                                            ViolationKind.SNAPSHOT_INCOMPLETE,
+                                            "in its snapshot " + name + ", " + lack(node.id(), held, attempt),
+                                            node.id())
+                                    .withRequests(List.of(attempt.ref()))
+                                    .withKeys(List.of(history.keys().get(write.key()))),
+                            rules.mayHaveLost(forRules.stored(attempt), node.id()));
                 }
             }
         }
@@ -255,7 +259,9 @@ public final class ReplicaData {
                         Violation.of(ViolationKind.BATCH_TORN, message, attempt.coordinator())
                                 .withRequests(List.of(attempt.ref()))
                                 .at(locateMissing(attempt, parts)),
-                        rules.mayBeTorn(parts.stream().map(part -> forRules.stored(attempt, part)).toList()));
+                        rules.mayBeTorn(parts.stream()
+                                .map(part -> forRules.stored(attempt, part))
+                                .toList()));
             }
         }
         return tally.result();
@@ -284,12 +290,14 @@ public final class ReplicaData {
             }
             for (var replica : replicas(write.key())) {
                 var requirement = requirements.apply(attempt, replica);
-                var held = requirement.isPresent() ? inspect(replica, write.key(), tally) : Optional.<StoredData>empty();
+                var held =
+                        requirement.isPresent() ? inspect(replica, write.key(), tally) : Optional.<StoredData>empty();
                 tally.examined(held.isPresent() ? 1 : 0);
                 if (held.isPresent() && lacks(held.get(), write)) {
                     var exemption = requirement.get().exemption().get();
                     last.put(replica + " " + write.key() + " " + exemption.isPresent(), () -> {
-                        var message = lack(replica, held.get(), attempt) + "; " + requirement.get().reason().get();
+                        var message = lack(replica, held.get(), attempt) + "; "
+                                + requirement.get().reason().get();
                         var violation = Violation.of(kind, message, replica).withRequests(List.of(attempt.ref()));
                         tally.add(violation.at(locate(attempt, replica)), exemption);
                     });
@@ -346,16 +354,13 @@ public final class ReplicaData {
     }
 
     private DataLocation locate(int key) {
-        return DataLocation.of(
-                clients.table().table(), clients.table().keys().get(key), ringToCheck(), replicas(key));
+        return DataLocation.of(clients.table().table(), clients.table().keys().get(key), ringToCheck(), replicas(key));
     }
 
     /** Locates the first write of a batch that no replica has. */
     private DataLocation locateMissing(Attempt batch, List<Write> parts) {
-        var missing = parts.stream()
-                .filter(part -> !isOnAnyNode(part))
-                .findFirst()
-                .orElseThrow();
+        var missing =
+                parts.stream().filter(part -> !isOnAnyNode(part)).findFirst().orElseThrow();
         var location = locate(missing.key());
         for (var replica : location.replicas()) {
             location = location.sentBy(List.of(batch.coordinator()), replica);
@@ -369,7 +374,9 @@ public final class ReplicaData {
                         clients.table().table(),
                         key,
                         ringToCheck(),
-                        ringToCheck().nodes().stream().filter(read::wasKnownReplica).toList())
+                        ringToCheck().nodes().stream()
+                                .filter(read::wasKnownReplica)
+                                .toList())
                 .sentBy(List.of(read.coordinator()), replica);
     }
 
@@ -387,7 +394,9 @@ public final class ReplicaData {
     public CheckResult unrepaired() {
         var tally = new CheckTally();
         for (var read : history.attempts()) {
-            if (clients.isFinalRead(read) && read.request().level() == ConsistencyLevel.ALL && read.result() instanceof Found found) {
+            if (clients.isFinalRead(read)
+                    && read.request().level() == ConsistencyLevel.ALL
+                    && read.result() instanceof Found found) {
                 int key = read.request().key();
                 // a range read also contacts the replicas of other keys
                 var replicas =
@@ -411,7 +420,6 @@ public final class ReplicaData {
         }
         return tally.result();
     }
-
 
     private boolean isBehind(int key, long held, long found) {
         if (found == Found.NOTHING) {
@@ -451,7 +459,6 @@ public final class ReplicaData {
                 .map(this::stored);
     }
 
-
     private StoredData stored(Partition partition) {
         long now = ring.simulation().clock().instant().getEpochSecond();
         var marks = TableRequests.marks(partition, now);
@@ -478,7 +485,8 @@ public final class ReplicaData {
                 .findFirst()
                 .orElseThrow()
                 .replication();
-        return NaiveReplicas.of(replication, ringToCheck(), table.keys().get(key).token());
+        return NaiveReplicas.of(
+                replication, ringToCheck(), table.keys().get(key).token());
     }
 
     private static Version version(Attempt write) {

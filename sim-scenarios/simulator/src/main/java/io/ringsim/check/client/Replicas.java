@@ -1,18 +1,19 @@
 package io.ringsim.check.client;
 
+import io.ringsim.check.ReplicaComparison;
+import io.ringsim.coordinator.PartitionId;
+import io.ringsim.data.Key;
+import io.ringsim.data.Partition;
+import io.ringsim.deployment.RunningRing;
+import io.ringsim.hardware.RowsNodeDisk;
+import io.ringsim.history.RingHistory;
+import io.ringsim.ring.NodeId;
+import io.ringsim.ring.ReplicationStrategy;
 import java.util.ArrayList;
 import java.util.List;
-import io.ringsim.ring.NodeId;
 import java.util.Optional;
-import io.ringsim.data.Partition;
-import io.ringsim.coordinator.PartitionId;
 import java.util.function.Predicate;
-import io.ringsim.ring.ReplicationStrategy;
-import io.ringsim.data.Key;
-import io.ringsim.check.ReplicaComparison;
-import io.ringsim.history.RingHistory;
-import io.ringsim.hardware.RowsNodeDisk;
-import io.ringsim.deployment.RunningRing;
+
 /** Reads the copies of a partition from the disks of its current replicas, without changing the run. */
 record Replicas(RunningRing ring, RingHistory rings, ReplicationStrategy replication) {
     List<NodeId> of(Key key) {

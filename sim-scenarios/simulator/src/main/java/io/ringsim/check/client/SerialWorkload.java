@@ -1,14 +1,11 @@
 package io.ringsim.check.client;
 
-import io.ringsim.coordinator.PartitionId;
-import io.ringsim.workload.TransportFailure;
-import io.ringsim.workload.CompareAndSet;
-import io.ringsim.workload.Contact;
 import io.ringsim.client.ConditionalOutcome.Decided;
 import io.ringsim.client.ConsistencyLevel;
 import io.ringsim.client.ReadOutcome;
 import io.ringsim.client.RequestListener;
 import io.ringsim.client.WriteOutcome;
+import io.ringsim.coordinator.PartitionId;
 import io.ringsim.data.Bytes;
 import io.ringsim.data.Key;
 import io.ringsim.data.Partition;
@@ -18,9 +15,12 @@ import io.ringsim.node.ClientCommand;
 import io.ringsim.runtime.Randomness;
 import io.ringsim.verdict.RequestRef;
 import io.ringsim.verdict.Violation;
+import io.ringsim.workload.CompareAndSet;
+import io.ringsim.workload.Contact;
 import io.ringsim.workload.SideWorkload.Ask;
 import io.ringsim.workload.SideWorkload.Done;
 import io.ringsim.workload.SideWorkload.Step;
+import io.ringsim.workload.TransportFailure;
 import java.util.IntSummaryStatistics;
 import java.util.List;
 import java.util.Optional;
@@ -60,7 +60,9 @@ public final class SerialWorkload {
         return new Ask(
                 replyTo -> new ClientCommand.Read(query, ConsistencyLevel.SERIAL, replyTo),
                 outcome -> check(
-                        ownRow, name, request,
+                        ownRow,
+                        name,
+                        request,
                         () -> register.found(
                                 read,
                                 value(((ReadOutcome.Found) outcome).partition()),
@@ -106,7 +108,8 @@ public final class SerialWorkload {
         var contradiction = ownRow == row ? check.get() : Optional.<Violation>empty();
         if (contradiction.isPresent()) {
             startNewRow();
-            checks.reportRegister(new PartitionId(table, key), contradiction.get().prefixed(name + ", "), Optional.of(request));
+            checks.reportRegister(
+                    new PartitionId(table, key), contradiction.get().prefixed(name + ", "), Optional.of(request));
         }
         return Done.INSTANCE;
     }
@@ -139,5 +142,4 @@ public final class SerialWorkload {
     private long value(Partition partition) {
         return CompareAndSet.value(partition, clustering());
     }
-
 }

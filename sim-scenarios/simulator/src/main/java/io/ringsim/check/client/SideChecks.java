@@ -1,25 +1,27 @@
 package io.ringsim.check.client;
 
+import static java.util.Objects.requireNonNull;
+
+import io.ringsim.check.exemption.AcknowledgedWrite;
+import io.ringsim.check.exemption.Exemption;
+import io.ringsim.check.exemption.ReadRules;
+import io.ringsim.coordinator.PartitionId;
 import io.ringsim.data.Amounts;
-import java.util.function.BiConsumer;
+import io.ringsim.data.Partition;
+import io.ringsim.ring.ReplicationStrategy;
+import io.ringsim.verdict.DataLocation;
+import io.ringsim.verdict.RequestRef;
+import io.ringsim.verdict.Violation;
+import io.ringsim.verdict.ViolationKind;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Optional;
-import io.ringsim.data.Partition;
-import io.ringsim.coordinator.PartitionId;
-import io.ringsim.ring.ReplicationStrategy;
 import java.util.TreeSet;
-import io.ringsim.check.exemption.AcknowledgedWrite;
-import io.ringsim.verdict.DataLocation;
-import io.ringsim.check.exemption.Exemption;
-import io.ringsim.check.exemption.ReadRules;
-import io.ringsim.verdict.RequestRef;
-import io.ringsim.verdict.Violation;
-import io.ringsim.verdict.ViolationKind;
-import static java.util.Objects.requireNonNull;
+import java.util.function.BiConsumer;
+
 /**
  * Passes the contradictions that the models of the side workloads find to {@link ReadRules}, and reports them as
  * anomalies. After a partition may have lost data, its model continues from the data on which a quorum agrees, and from
@@ -64,7 +66,8 @@ final class SideChecks {
 
     /** Returns the start of a message about the data that {@link #resume} has passed to a model. */
     String inspectionOf(PartitionId partition) {
-        return "an inspection of the replicas of " + DataLocation.name(partition.key()) + " at " + Amounts.timestamp(now()) + " ";
+        return "an inspection of the replicas of " + DataLocation.name(partition.key()) + " at "
+                + Amounts.timestamp(now()) + " ";
     }
 
     private NavigableSet<Duration> resumesOf(PartitionId partition) {

@@ -1,10 +1,7 @@
 package io.ringsim.check.client;
 
-import java.util.Collections;
-import akka.Done;
-import io.ringsim.coordinator.PartitionId;
-import static io.ringsim.client.ConsistencyLevel.QUORUM;
 import static io.ringsim.check.client.RandomStatements.literal;
+import static io.ringsim.client.ConsistencyLevel.QUORUM;
 import static io.ringsim.workload.RequestType.BATCH;
 import static io.ringsim.workload.RequestType.COUNTER;
 import static io.ringsim.workload.RequestType.READ;
@@ -12,11 +9,10 @@ import static io.ringsim.workload.RequestType.SCAN;
 import static io.ringsim.workload.RequestType.WRITE;
 import static io.ringsim.workload.TableRequests.quoted;
 
-import io.ringsim.workload.TransportFailure;
-import io.ringsim.workload.Workload;
-import io.ringsim.workload.SideWorkload;
-import io.ringsim.workload.CqlRequest;
-import io.ringsim.workload.RequestType;
+import akka.Done;
+import io.ringsim.check.client.TableModel.ResultRow;
+import io.ringsim.check.client.TableModel.Write;
+import io.ringsim.coordinator.PartitionId;
 import io.ringsim.data.Amounts;
 import io.ringsim.data.Bytes;
 import io.ringsim.data.Key;
@@ -27,11 +23,15 @@ import io.ringsim.ring.Partitioner;
 import io.ringsim.runtime.Randomness;
 import io.ringsim.scenario.Step;
 import io.ringsim.verdict.RequestRef;
-import io.ringsim.check.client.TableModel.ResultRow;
-import io.ringsim.check.client.TableModel.Write;
+import io.ringsim.workload.CqlRequest;
+import io.ringsim.workload.RequestType;
+import io.ringsim.workload.SideWorkload;
+import io.ringsim.workload.TransportFailure;
+import io.ringsim.workload.Workload;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
@@ -44,7 +44,6 @@ import java.util.stream.IntStream;
  * {@code indexed}, whose indexes are occasionally dropped and created again. The table {@code counted} has one counter.
  */
 public final class StatementWorkload implements SideWorkload {
-
 
     private static final int PARTITIONS = 3;
     private static final int INDEXES = 2;
@@ -74,7 +73,8 @@ public final class StatementWorkload implements SideWorkload {
     private final Deque<String> indexChanges = new ArrayDeque<>();
     private final List<String> indexed = new ArrayList<>(RandomStatements.INDEX_TARGETS);
 
-    public StatementWorkload(Workload workload, Partitioner partitioner, Randomness random, TableModel model, SideChecks checks) {
+    public StatementWorkload(
+            Workload workload, Partitioner partitioner, Randomness random, TableModel model, SideChecks checks) {
         this.workload = workload;
         this.partitioner = partitioner;
         this.random = random;
@@ -94,7 +94,6 @@ public final class StatementWorkload implements SideWorkload {
         IntStream.range(0, INDEXES).forEach(this::createIndex);
     }
 
-
     private static TableId table(Workload workload, String name) {
         return new TableId(workload.table().keyspace(), workload.keyPrefix().replace('-', '_') + name);
     }
@@ -105,7 +104,6 @@ public final class StatementWorkload implements SideWorkload {
                 .sorted()
                 .toList();
     }
-
 
     @Override
     public int clients() {
@@ -165,7 +163,12 @@ public final class StatementWorkload implements SideWorkload {
         long found = counter.valueIn(held);
         counter.resume(found)
                 .ifPresent(lost -> checks.reportCounter(
-                        partition, lost.prefixed(checks.inspectionOf(partition)), counter, found, due, Optional.empty()));
+                        partition,
+                        lost.prefixed(checks.inspectionOf(partition)),
+                        counter,
+                        found,
+                        due,
+                        Optional.empty()));
     }
 
     private Ask changeSchema() {
@@ -223,8 +226,11 @@ public final class StatementWorkload implements SideWorkload {
             long found = page.rows().isEmpty() ? 0 : page.rows().get(0).get(0).longAt(0);
             long due = counter.counted();
             counter.foundCount(found, due).ifPresent(violation -> {
-                var named = violation.prefixed("a counter read" + describe(origin) + ", ").withRequests(List.of(origin));
-                checks.reportCounter(new PartitionId(counters, counterKey), named, counter, found, due, Optional.of(origin));
+                var named = violation
+                        .prefixed("a counter read" + describe(origin) + ", ")
+                        .withRequests(List.of(origin));
+                checks.reportCounter(
+                        new PartitionId(counters, counterKey), named, counter, found, due, Optional.of(origin));
             });
             return Done.INSTANCE;
         });
@@ -260,7 +266,10 @@ public final class StatementWorkload implements SideWorkload {
                 var context = "a query" + describe(origin) + " returned a wrong result (" + select.cql() + paging
                         + ": rows " + found + "): ";
                 var read = Optional.of(origin);
-                checks.report(new PartitionId(rows, problem.key()), problem.contradiction().in(context, read), read);
+                checks.report(
+                        new PartitionId(rows, problem.key()),
+                        problem.contradiction().in(context, read),
+                        read);
             });
             return Done.INSTANCE;
         }
@@ -272,8 +281,7 @@ public final class StatementWorkload implements SideWorkload {
                 .map(value ->
                         value.isEmpty() ? TableModel.NULL : value.toBuffer().getInt())
                 .toList();
-        return new ResultRow(
-                Key.of(partitioner, row.get(0)), numbers.get(0), numbers.subList(1, numbers.size()));
+        return new ResultRow(Key.of(partitioner, row.get(0)), numbers.get(0), numbers.subList(1, numbers.size()));
     }
 
     private static CqlRequest request(String cql, RequestType type, TableId table, List<Key> partitions) {
@@ -281,10 +289,7 @@ public final class StatementWorkload implements SideWorkload {
     }
 
     private static Ask query(CqlRequest request, Function<CqlRequest.Page, Step> then) {
-        return new Ask(
-                SideWorkload.cql(request),
-                page -> then.apply((CqlRequest.Page) page),
-                failure -> Done.INSTANCE);
+        return new Ask(SideWorkload.cql(request), page -> then.apply((CqlRequest.Page) page), failure -> Done.INSTANCE);
     }
 
     private static Ask ask(CqlRequest request, Runnable onSuccess) {

@@ -1,11 +1,11 @@
 package io.ringsim.check.client;
 
-import io.ringsim.workload.TableRequests;
 import io.ringsim.data.Amounts;
 import io.ringsim.data.Bytes;
 import io.ringsim.data.Cell;
 import io.ringsim.data.Partition;
 import io.ringsim.data.Row;
+import io.ringsim.workload.TableRequests;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashSet;

@@ -1,16 +1,15 @@
 package io.ringsim.check.client;
 
-import java.util.ArrayList;
-import java.util.Collections;
-import java.util.stream.Stream;
-import io.ringsim.verdict.DataLocation;
 import io.ringsim.data.Amounts;
 import io.ringsim.data.Key;
 import io.ringsim.data.Partition;
+import io.ringsim.verdict.DataLocation;
 import io.ringsim.verdict.Violation;
 import io.ringsim.verdict.ViolationKind;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -22,6 +21,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The model of a CQL table with one client, which checks the result of a query cell by cell.
@@ -208,7 +208,10 @@ final class TableModel {
                     .findFirst();
             var proof = live.flatMap(any -> query.filter().isEmpty() ? live : matching(key, id));
             return proof.flatMap(cell -> violation(
-                    ViolationKind.STALE_READ, "row " + new ResultRow(key, id, List.of()) + " is missing", cell, withStatic(key, id)));
+                    ViolationKind.STALE_READ,
+                    "row " + new ResultRow(key, id, List.of()) + " is missing",
+                    cell,
+                    withStatic(key, id)));
         }
 
         /** Returns the filtered cell of a row if it is certain to match. */
@@ -255,9 +258,11 @@ final class TableModel {
                     .findFirst()
                     .map(write -> write.cql() + ", sent at " + Amounts.timestamp(write.sent()) + ", was acknowledged")
                     .orElse("no write to it was acknowledged");
-            var violation = Violation.of(
-                    kind, actual + ", but " + cell.column() + " must be " + expected + " (" + cause + ")");
-            var missed = suspects.stream().flatMap(each -> lastAcknowledged(each).stream()).toList();
+            var violation =
+                    Violation.of(kind, actual + ", but " + cell.column() + " must be " + expected + " (" + cause + ")");
+            var missed = suspects.stream()
+                    .flatMap(each -> lastAcknowledged(each).stream())
+                    .toList();
             return Optional.of(new Problem(cell.key(), new Contradiction(violation, missed)));
         }
 
@@ -280,7 +285,8 @@ final class TableModel {
 
         /** Returns the cells on which it depends whether a query returns a row. */
         private List<Cell> withStatic(Key key, int id) {
-            return Stream.concat(cells(key, id).stream(), cells(key, STATIC_ROW).stream()).toList();
+            return Stream.concat(cells(key, id).stream(), cells(key, STATIC_ROW).stream())
+                    .toList();
         }
     }
 

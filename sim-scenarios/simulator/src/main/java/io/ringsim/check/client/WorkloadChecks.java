@@ -1,39 +1,41 @@
 package io.ringsim.check.client;
 
-import io.ringsim.data.Amounts;
-import java.util.ArrayList;
-import io.ringsim.operation.Cleanup;
-import java.util.Comparator;
-import java.time.Duration;
-import java.util.List;
-import io.ringsim.ring.NodeId;
-import java.util.Optional;
-import java.util.OptionalLong;
+import io.ringsim.check.CheckTally;
+import io.ringsim.check.DataLocator;
+import io.ringsim.check.InvariantChecks;
+import io.ringsim.check.exemption.Exemption;
+import io.ringsim.check.exemption.ReadRules;
 import io.ringsim.coordinator.PartitionId;
-import io.ringsim.ring.RingView;
-import java.util.stream.Stream;
-import io.ringsim.ring.Token;
+import io.ringsim.data.Amounts;
+import io.ringsim.data.Key;
+import io.ringsim.deployment.RunningRing;
+import io.ringsim.history.RunHistory;
 import io.ringsim.host.HostSettings.Tuning;
-import io.ringsim.workload.Attempt;
-import io.ringsim.workload.AttemptObserver;
+import io.ringsim.operation.Cleanup;
+import io.ringsim.ring.NodeId;
+import io.ringsim.ring.RingView;
+import io.ringsim.ring.Token;
 import io.ringsim.verdict.Check;
 import io.ringsim.verdict.CheckResult;
-import io.ringsim.check.CheckTally;
 import io.ringsim.verdict.DataLocation;
-import io.ringsim.check.DataLocator;
-import io.ringsim.check.exemption.Exemption;
-import io.ringsim.check.InvariantChecks;
-import io.ringsim.data.Key;
-import io.ringsim.check.exemption.ReadRules;
-import io.ringsim.history.RunHistory;
-import io.ringsim.deployment.RunningRing;
+import io.ringsim.verdict.Violation;
+import io.ringsim.verdict.ViolationKind;
+import io.ringsim.workload.Attempt;
+import io.ringsim.workload.AttemptObserver;
 import io.ringsim.workload.RunningWorkload;
 import io.ringsim.workload.SideWorkload;
 import io.ringsim.workload.TableRequests;
-import io.ringsim.verdict.Violation;
-import io.ringsim.verdict.ViolationKind;
 import io.ringsim.workload.Workload;
 import io.ringsim.workload.Workloads;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.stream.Stream;
+
 /**
  * The checks of one workload's responses. Each response is checked when it arrives, because the rules and the difference
  * between a stale read and a lost write depend on the disks at that time. Not thread-safe.
@@ -61,7 +63,8 @@ public final class WorkloadChecks implements AttemptObserver {
      * @param onAnomaly is called after each anomaly, and must not run the ring
      * @throws IllegalArgumentException if the ring cannot run the workload
      */
-    public WorkloadChecks(RunHistory history, Workloads workloads, Workload workload, List<Token> joining, Runnable onAnomaly) {
+    public WorkloadChecks(
+            RunHistory history, Workloads workloads, Workload workload, List<Token> joining, Runnable onAnomaly) {
         this.onAnomaly = onAnomaly;
         this.ring = history.ring();
         this.history = history;
@@ -150,7 +153,8 @@ public final class WorkloadChecks implements AttemptObserver {
         var since = read.began();
         boolean mayHaveDeleted = ring.node(replica)
                 .discards()
-                .discardedSince(since, table.table().keyspace(), table.keys().get(key).token());
+                .discardedSince(
+                        since, table.table().keyspace(), table.keys().get(key).token());
         for (var operation : ring.operations()) {
             mayHaveDeleted |= operation.is(Cleanup.class)
                     && operation.isBegun()
@@ -177,7 +181,8 @@ public final class WorkloadChecks implements AttemptObserver {
         for (var replica : location.replicas()) {
             // The message already says which replicas the coordinator did not reach.
             if (missed.isEmpty() || !locator.isDueFromCoordinator(missed.get(), replica)) {
-                var sources = ring.streams().sources(table.table().keyspace(), partition.key().token(), replica);
+                var sources = ring.streams()
+                        .sources(table.table().keyspace(), partition.key().token(), replica);
                 location = location.sentBy(sources, replica);
             }
         }
@@ -185,8 +190,13 @@ public final class WorkloadChecks implements AttemptObserver {
         onAnomaly.run();
     }
 
+    /** Returns an unmodifiable view of the anomalies, in the order of their detection. */
+    List<Anomaly> anomalies() {
+        return Collections.unmodifiableList(anomalies);
+    }
+
     /** Returns whether an anomaly has been found since the previous call of {@link #report}. */
-    public boolean hasFindings() {
+    boolean hasFindings() {
         return anomalies.size() > reportedAnomalies;
     }
 
@@ -195,7 +205,7 @@ public final class WorkloadChecks implements AttemptObserver {
      *
      * @param expectsLosses whether the scenario expects lost writes
      */
-    public void report(InvariantChecks invariants, boolean expectsLosses) {
+    void report(InvariantChecks invariants, boolean expectsLosses) {
         var reads = new CheckTally().examined(clients.successes() - reportedResponses);
         var serial = new CheckTally();
         if (tokens > ConsistencyLevelCheck.TOKENS_MAX) {
@@ -219,7 +229,7 @@ public final class WorkloadChecks implements AttemptObserver {
     /** Returns one violation for each acknowledged write that a read missed and no replica had, even if a rule allows it. */
     public List<Violation> lostWrites() {
         var lost = new ArrayList<Violation>();
-        for (var anomaly : anomalies) {
+        for (var anomaly : anomalies()) {
             if (anomaly.isLoss()) {
                 var reason = anomaly.exemption().map(allowed -> " (" + allowed + ")");
                 lost.add(anomaly.violation().withMessage(anomaly.violation().message() + reason.orElse("")));
@@ -231,7 +241,8 @@ public final class WorkloadChecks implements AttemptObserver {
     /** Checks that each request got a response, and that the final reads have ended. */
     public CheckResult responses() {
         var unfinished = Violation.of(ViolationKind.REQUEST_UNANSWERED, "the final reads did not finish");
-        return CheckResult.of(clients.history().attempts().size(), clients.isDone() ? unanswered() : List.of(unfinished));
+        return CheckResult.of(
+                clients.history().attempts().size(), clients.isDone() ? unanswered() : List.of(unfinished));
     }
 
     /** Returns one violation for each request that got no response, unless its coordinator or its client gave up first. */

@@ -1,15 +1,16 @@
 package io.ringsim.check.exemption;
 
 import io.ringsim.client.ConsistencyLevel;
+import io.ringsim.coordinator.PartitionId;
+import io.ringsim.coordinator.StoredHint;
+import io.ringsim.data.Partition;
+import io.ringsim.ring.NodeId;
+import io.ringsim.ring.ReplicationStrategy;
 import java.time.Duration;
 import java.util.List;
-import io.ringsim.ring.NodeId;
 import java.util.Optional;
-import io.ringsim.data.Partition;
-import io.ringsim.coordinator.PartitionId;
 import java.util.function.Predicate;
-import io.ringsim.ring.ReplicationStrategy;
-import io.ringsim.coordinator.StoredHint;
+
 /**
  * A write or deletion that a client knows to be stored, in the form in which the rules judge it. Workloads and CQL steps
  * all use this form. For a value that a client has only read, the times and replicas are those of that read.
@@ -32,9 +33,21 @@ public record AcknowledgedWrite(
 
     /** Returns a write of which a client knows only the times. */
     public static AcknowledgedWrite atQuorum(
-            PartitionId partition, ReplicationStrategy replication, Duration began, Duration ended, Predicate<Partition> isIn) {
+            PartitionId partition,
+            ReplicationStrategy replication,
+            Duration began,
+            Duration ended,
+            Predicate<Partition> isIn) {
         return new AcknowledgedWrite(
-                partition, replication, ConsistencyLevel.QUORUM, Optional.empty(), began, ended, List.of(), List.of(), isIn);
+                partition,
+                replication,
+                ConsistencyLevel.QUORUM,
+                Optional.empty(),
+                began,
+                ended,
+                List.of(),
+                List.of(),
+                isIn);
     }
 
     boolean isOnQuorum() {

@@ -1,13 +1,14 @@
 package io.ringsim.check.exemption;
 
-import java.util.ArrayList;
-import java.time.Duration;
-import io.ringsim.history.FaultHistory;
-import io.ringsim.scenario.Impact;
-import java.util.List;
-import io.ringsim.ring.NodeId;
-import java.util.Optional;
 import io.ringsim.deployment.RunningRing;
+import io.ringsim.history.FaultHistory;
+import io.ringsim.ring.NodeId;
+import io.ringsim.scenario.Impact;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
 /** Decides whether a node may have a corrupt file, or data of ranges that it does not replicate. */
 public record DiskRules(RunningRing ring, FaultHistory faults) {
     /** The time after a fault within which hints arrive and all nodes agree on the ring. */
@@ -39,9 +40,11 @@ public record DiskRules(RunningRing ring, FaultHistory faults) {
      */
     public Optional<Exemption> earlyCleanup(Duration cleanup, Duration lastMove, Optional<Duration> faultFreeSince) {
         boolean isRingFromGossip = !ring.settings().operations().isTopologyLogged();
-        var afterMove = isRingFromGossip ? AFTER_MOVE : ring.settings().requests().writeRequestTimeout();
+        var afterMove =
+                isRingFromGossip ? AFTER_MOVE : ring.settings().requests().writeRequestTimeout();
         boolean areHintsDelivered = faultFreeSince.isPresent()
-                && (faultFreeSince.get().isZero() || faultFreeSince.get().plus(AFTER_FAULT).compareTo(cleanup) <= 0);
+                && (faultFreeSince.get().isZero()
+                        || faultFreeSince.get().plus(AFTER_FAULT).compareTo(cleanup) <= 0);
         if (areHintsDelivered && lastMove.plus(afterMove).compareTo(cleanup) <= 0) {
             return Optional.empty();
         }

@@ -1,175 +1,177 @@
 package io.ringsim.check.exemption;
 
-import java.util.ArrayList;
-import io.ringsim.operation.Bootstrap;
-import java.util.Comparator;
-import java.time.Duration;
-import io.ringsim.operation.OperationKind.Effect;
-import java.util.List;
-import io.ringsim.ring.NodeId;
-import java.util.Optional;
-import io.ringsim.data.Partition;
+import io.ringsim.check.exemption.Gaps.Gap;
 import io.ringsim.coordinator.PartitionId;
-import io.ringsim.operation.Replace;
-import io.ringsim.ring.ReplicationStrategy;
-import io.ringsim.ring.TokenRing;
+import io.ringsim.data.Partition;
+import io.ringsim.deployment.RingOperation;
+import io.ringsim.deployment.RunningRing;
 import io.ringsim.history.Loss;
 import io.ringsim.history.RingHistory;
-import io.ringsim.deployment.RingOperation;
 import io.ringsim.history.RunHistory;
-import io.ringsim.deployment.RunningRing;
-import io.ringsim.check.exemption.Gaps.Gap;
-    /** The rules by which an event of the history may cost a replica of one partition its writes. Each method is one rule. */
-    final class GapRules {
-        private final RunningRing ring;
-        private final RunHistory history;
-        private final RingHistory rings;
-        private final PartitionId partition;
-        private final ReplicationStrategy replication;
-        private final List<Gap> found = new ArrayList<>();
+import io.ringsim.operation.Bootstrap;
+import io.ringsim.operation.OperationKind.Effect;
+import io.ringsim.operation.Replace;
+import io.ringsim.ring.NodeId;
+import io.ringsim.ring.ReplicationStrategy;
+import io.ringsim.ring.TokenRing;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
 
-        GapRules(RunHistory history, PartitionId partition, ReplicationStrategy replication) {
-            this.ring = history.ring();
-            this.history = history;
-            this.rings = history.rings();
-            this.partition = partition;
-            this.replication = replication;
-        }
+/** The rules by which an event of the history may cost a replica of one partition its writes. Each method is one rule. */
+final class GapRules {
+    private final RunningRing ring;
+    private final RunHistory history;
+    private final RingHistory rings;
+    private final PartitionId partition;
+    private final ReplicationStrategy replication;
+    private final List<Gap> found = new ArrayList<>();
 
-        Gaps find() {
-            for (var loss : history.losses().all()) {
-                if (loss.kind() == Loss.Kind.POWER_LOSS) {
-                    unsyncedWrite(loss);
-                } else if (loss.kind() == Loss.Kind.DISK_LOSS) {
-                    lostDisk(loss);
-                }
-            }
-            rings.changes().forEach(this::changedReplicas);
-            rings.reports().forEach(this::reportedMissing);
-            rings.refills().forEach(this::notStreamed);
-            found.sort(Comparator.comparing(Gap::at));
-            return new Gaps(found);
-        }
+    GapRules(RunHistory history, PartitionId partition, ReplicationStrategy replication) {
+        this.ring = history.ring();
+        this.history = history;
+        this.rings = history.rings();
+        this.partition = partition;
+        this.replication = replication;
+    }
 
-        /** Periodic sync acknowledges a write before its fsync. Cassandra treats Paxos state alike. */
-        private void unsyncedWrite(Loss loss) {
-            var copy = loss.copies().get(partition);
-            boolean protectsPaxos = ring.settings().engine().protectsPaxosState();
-            if (copy == null && loss.hasLostPaxosState() && !protectsPaxos) {
-                var unchanged = Optional.of(Partition.empty(partition.key()));
-                copy = new Loss.Copy(unchanged, unchanged, true);
-            }
-            if (copy != null) {
-                found.add(new Gap(
-                        ReplicaRules.unsyncedWrite(loss),
-                        loss.at(),
-                        loss.volatileSince(),
-                        loss.at(),
-                        loss.node()::equals,
-                        Optional.of(copy),
-                        copy.isOnAllOthers(),
-                        protectsPaxos));
+    Gaps find() {
+        for (var loss : history.losses().all()) {
+            if (loss.kind() == Loss.Kind.POWER_LOSS) {
+                unsyncedWrite(loss);
+            } else if (loss.kind() == Loss.Kind.DISK_LOSS) {
+                lostDisk(loss);
             }
         }
+        rings.changes().forEach(this::changedReplicas);
+        rings.reports().forEach(this::reportedMissing);
+        rings.refills().forEach(this::notStreamed);
+        found.sort(Comparator.comparing(Gap::at));
+        return new Gaps(found);
+    }
 
-        /** The node starts from nothing, and can only copy what the other replicas have. */
-        private void lostDisk(Loss loss) {
-            var replicas =
-                    rings.replicasSince(loss.at(), replication, partition.key()).get(0);
-            if (replicas.contains(loss.node())) {
-                var exemption = Rule.LOST_DISK.because(loss.toString());
-                add(exemption, loss.at(), loss.at(), without(replicas, loss.node()), streamsFromQuorums());
-            }
+    /** Periodic sync acknowledges a write before its fsync. Cassandra treats Paxos state alike. */
+    private void unsyncedWrite(Loss loss) {
+        var copy = loss.copies().get(partition);
+        boolean protectsPaxos = ring.settings().engine().protectsPaxosState();
+        if (copy == null && loss.hasLostPaxosState() && !protectsPaxos) {
+            var unchanged = Optional.of(Partition.empty(partition.key()));
+            copy = new Loss.Copy(unchanged, unchanged, true);
         }
-
-        /** A new replica that does not copy from the replica it displaces inherits the gaps of its sources. */
-        private void changedReplicas(RingHistory.Change change) {
-            var before = replicasIn(change.before());
-            var after = replicasIn(change.after());
-            var cause = causeOf(change);
-            if (cause.isEmpty() || (before.containsAll(after) && after.containsAll(before))) {
-                return;
-            }
-            var operation = cause.get();
-            var kept = after.stream().filter(before::contains).toList();
-            var evidence = operation.name() + " " + operation.node()
-                    + " gave the key to a node that did not copy it from the displaced replica";
-            if (operation.is(Bootstrap.class)) {
-                // The joining node gets the later writes as a pending replica.
-                var until = operation.progress().began().orElse(change.at());
-                add(Rule.INCONSISTENT_MOVEMENT.because(evidence), change.at(), until, kept, false);
-            } else if (!operation.has(Effect.STREAMS_GAINED_RANGES)) {
-                add(Rule.NOT_STREAMED.because(evidence), change.at(), change.at(), kept, false);
-            } else {
-                var rule = streamsFromQuorums() ? Rule.DEAD_REPLICA : Rule.SINGLE_SOURCE;
-                add(rule.because(evidence), change.at(), change.at(), kept, streamsFromQuorums());
-            }
-        }
-
-        /** Returns the operation behind a change, unless that streamed from the displaced replicas. */
-        private Optional<RingOperation> causeOf(RingHistory.Change change) {
-            boolean isStrict = ring.settings().operations().consistentRangeMovement();
-            Optional<RingOperation> cause = Optional.empty();
-            for (var operation : history.operations()) {
-                var dead = operation.dead();
-                boolean hasEvicted = dead.isPresent()
-                        && change.before().isMember(dead.get())
-                        && !change.after().isMember(dead.get());
-                boolean hasJoined = !change.before().isMember(operation.node())
-                        && change.after().isMember(operation.node());
-                boolean joinsLoosely = operation.is(Replace.class) || (operation.is(Bootstrap.class) && !isStrict);
-                if (operation.started().compareTo(change.at()) <= 0 && (hasEvicted || (hasJoined && joinsLoosely))) {
-                    cause = Optional.of(operation);
-                }
-            }
-            return cause;
-        }
-
-        /** The operator has been warned, and must repair the range. */
-        private void reportedMissing(RingHistory.Report report) {
-            if (ReplicaRules.covers(report, partition)) {
-                var replicas = replicasIn(report.members());
-                var kept = report.dead().isPresent() ? without(replicas, report.dead().get()) : replicas;
-                add(ReplicaRules.reportedMissing(report), report.at(), report.at(), kept, false);
-            }
-        }
-
-        /** A rebuild fills a range that was gained without streaming from one replica, and so copies its gaps. */
-        private void notStreamed(RingHistory.Refill rebuild) {
-            var replicas = replicasIn(rebuild.members());
-            boolean followsGain = history.operations().stream()
-                    .anyMatch(gain ->
-                            gain.has(Effect.SKIPS_STREAMING) && gain.started().compareTo(rebuild.at()) <= 0);
-            if (followsGain && replicas.contains(rebuild.node())) {
-                var exemption = Rule.NOT_STREAMED.because(
-                        "rebuild " + rebuild.node() + " copies each range from only one replica");
-                add(exemption, rebuild.at(), rebuild.at(), without(replicas, rebuild.node()), false);
-            }
-        }
-
-        /**
-         * Adds the loss of a whole copy.
-         *
-         * @param kept the replicas that keep their data
-         */
-        private void add(Exemption exemption, Duration at, Duration until, List<NodeId> kept, boolean hasAllSources) {
-            boolean sparesQuorums = hasAllSources && replication.replicationFactor(rings.latest()) > 1;
-            boolean sparesPaxos = sparesQuorums && ring.settings().engine().protectsPaxosState();
+        if (copy != null) {
             found.add(new Gap(
-                    exemption,
-                    at,
-                    Duration.ZERO,
-                    until,
-                    node -> !kept.contains(node),
-                    Optional.empty(),
-                    sparesQuorums,
-                    sparesPaxos));
+                    ReplicaRules.unsyncedWrite(loss),
+                    loss.at(),
+                    loss.unsyncedSince(),
+                    loss.at(),
+                    loss.node()::equals,
+                    Optional.of(copy),
+                    copy.isOnAllOthers(),
+                    protectsPaxos));
         }
+    }
 
-        private List<NodeId> replicasIn(TokenRing members) {
-            return rings.replicas(members, replication, partition.key());
+    /** The node starts from nothing, and can only copy what the other replicas have. */
+    private void lostDisk(Loss loss) {
+        var replicas =
+                rings.replicasSince(loss.at(), replication, partition.key()).get(0);
+        if (replicas.contains(loss.node())) {
+            var exemption = Rule.LOST_DISK.because(loss.toString());
+            add(exemption, loss.at(), loss.at(), without(replicas, loss.node()), streamsFromQuorums());
         }
-    
+    }
+
+    /** A new replica that does not copy from the replica it displaces inherits the gaps of its sources. */
+    private void changedReplicas(RingHistory.Change change) {
+        var before = replicasIn(change.before());
+        var after = replicasIn(change.after());
+        var cause = causeOf(change);
+        if (cause.isEmpty() || (before.containsAll(after) && after.containsAll(before))) {
+            return;
+        }
+        var operation = cause.get();
+        var kept = after.stream().filter(before::contains).toList();
+        var evidence = operation.name() + " " + operation.node()
+                + " gave the key to a node that did not copy it from the displaced replica";
+        if (operation.is(Bootstrap.class)) {
+            // The joining node gets the later writes as a pending replica.
+            var until = operation.progress().began().orElse(change.at());
+            add(Rule.INCONSISTENT_MOVEMENT.because(evidence), change.at(), until, kept, false);
+        } else if (!operation.has(Effect.STREAMS_GAINED_RANGES)) {
+            add(Rule.NOT_STREAMED.because(evidence), change.at(), change.at(), kept, false);
+        } else {
+            var rule = streamsFromQuorums() ? Rule.DEAD_REPLICA : Rule.SINGLE_SOURCE;
+            add(rule.because(evidence), change.at(), change.at(), kept, streamsFromQuorums());
+        }
+    }
+
+    /** Returns the operation behind a change, unless that streamed from the displaced replicas. */
+    private Optional<RingOperation> causeOf(RingHistory.Change change) {
+        boolean isStrict = ring.settings().operations().consistentRangeMovement();
+        Optional<RingOperation> cause = Optional.empty();
+        for (var operation : history.operations()) {
+            var dead = operation.dead();
+            boolean hasEvicted = dead.isPresent()
+                    && change.before().isMember(dead.get())
+                    && !change.after().isMember(dead.get());
+            boolean hasJoined = !change.before().isMember(operation.node())
+                    && change.after().isMember(operation.node());
+            boolean joinsLoosely = operation.is(Replace.class) || (operation.is(Bootstrap.class) && !isStrict);
+            if (operation.started().compareTo(change.at()) <= 0 && (hasEvicted || (hasJoined && joinsLoosely))) {
+                cause = Optional.of(operation);
+            }
+        }
+        return cause;
+    }
+
+    /** The operator has been warned, and must repair the range. */
+    private void reportedMissing(RingHistory.Report report) {
+        if (ReplicaRules.covers(report, partition)) {
+            var replicas = replicasIn(report.members());
+            var kept =
+                    report.dead().isPresent() ? without(replicas, report.dead().get()) : replicas;
+            add(ReplicaRules.reportedMissing(report), report.at(), report.at(), kept, false);
+        }
+    }
+
+    /** A rebuild fills a range that was gained without streaming from one replica, and so copies its gaps. */
+    private void notStreamed(RingHistory.Refill rebuild) {
+        var replicas = replicasIn(rebuild.members());
+        boolean followsGain = history.operations().stream()
+                .anyMatch(gain ->
+                        gain.has(Effect.SKIPS_STREAMING) && gain.started().compareTo(rebuild.at()) <= 0);
+        if (followsGain && replicas.contains(rebuild.node())) {
+            var exemption =
+                    Rule.NOT_STREAMED.because("rebuild " + rebuild.node() + " copies each range from only one replica");
+            add(exemption, rebuild.at(), rebuild.at(), without(replicas, rebuild.node()), false);
+        }
+    }
+
+    /**
+     * Adds the loss of a whole copy.
+     *
+     * @param kept the replicas that keep their data
+     */
+    private void add(Exemption exemption, Duration at, Duration until, List<NodeId> kept, boolean hasAllSources) {
+        boolean sparesQuorums = hasAllSources && replication.replicationFactor(rings.latest()) > 1;
+        boolean sparesPaxos = sparesQuorums && ring.settings().engine().protectsPaxosState();
+        found.add(new Gap(
+                exemption,
+                at,
+                Duration.ZERO,
+                until,
+                node -> !kept.contains(node),
+                Optional.empty(),
+                sparesQuorums,
+                sparesPaxos));
+    }
+
+    private List<NodeId> replicasIn(TokenRing members) {
+        return rings.replicas(members, replication, partition.key());
+    }
+
     /** Returns whether a dead node's ranges are restored from enough replicas, or else reported as missing. */
     private boolean streamsFromQuorums() {
         var settings = ring.settings().operations();

@@ -1,14 +1,15 @@
 package io.ringsim.check.exemption;
 
-import java.util.ArrayList;
-import java.time.Duration;
-import java.util.List;
-import io.ringsim.ring.NodeId;
-import java.util.Optional;
 import io.ringsim.data.Partition;
+import io.ringsim.history.Loss;
+import io.ringsim.ring.NodeId;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
-import io.ringsim.history.Loss;
+
 /**
  * The events that may have cost the replicas of one partition some writes, oldest first. Immutable.
  */
@@ -87,7 +88,10 @@ record Gaps(List<Gap> all) {
                     .filter(at -> at.compareTo(gap.from()) >= 0)
                     .count();
             var before = gap.copy().flatMap(Loss.Copy::before);
-            long kept = gap.copy().flatMap(Loss.Copy::after).map(valueOf::applyAsLong).orElse(0L);
+            long kept = gap.copy()
+                    .flatMap(Loss.Copy::after)
+                    .map(valueOf::applyAsLong)
+                    .orElse(0L);
             destroyed += before.isPresent() ? Math.min(recent, valueOf.applyAsLong(before.get()) - kept) : recent;
             if (destroyed >= increments) {
                 return Optional.of(gap);

@@ -1,23 +1,24 @@
 package io.ringsim.check.exemption;
 
+import io.ringsim.coordinator.PartitionId;
+import io.ringsim.data.Key;
+import io.ringsim.data.Partition;
+import io.ringsim.deployment.RunningRing;
+import io.ringsim.history.RingHistory;
+import io.ringsim.history.RunHistory;
+import io.ringsim.ring.NaiveReplicas;
+import io.ringsim.ring.NodeId;
+import io.ringsim.ring.ReplicationStrategy;
+import io.ringsim.verdict.RequestRef;
+import io.ringsim.workload.Attempt;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import io.ringsim.ring.NaiveReplicas;
-import io.ringsim.ring.NodeId;
 import java.util.Optional;
-import io.ringsim.data.Partition;
-import io.ringsim.coordinator.PartitionId;
-import io.ringsim.ring.ReplicationStrategy;
-import java.util.function.ToLongFunction;
 import java.util.TreeSet;
-import io.ringsim.workload.Attempt;
-import io.ringsim.data.Key;
-import io.ringsim.verdict.RequestRef;
-import io.ringsim.history.RingHistory;
-import io.ringsim.history.RunHistory;
-import io.ringsim.deployment.RunningRing;
+import java.util.function.ToLongFunction;
+
 /**
  * Decides whether a read may miss an acknowledged write. It is the only judge of that question, for registers, counters,
  * queues, conditional writes and CQL statements. Not thread-safe.
@@ -34,9 +35,9 @@ public final class ReadRules {
      */
     public record Overlap(int replicas, boolean areQuorums) {}
 
-
     /** A scenario that expects lost writes bounds their number itself. */
-    public static final Exemption EXPECTED_LOSS = Rule.EXPECTED_LOSS.because("the scenario expects acknowledged_writes_lost");
+    public static final Exemption EXPECTED_LOSS =
+            Rule.EXPECTED_LOSS.because("the scenario expects acknowledged_writes_lost");
 
     private final RunningRing ring;
     private final RunHistory history;
@@ -61,7 +62,9 @@ public final class ReadRules {
      */
     public Optional<Exemption> mayMiss(
             AcknowledgedWrite write, Overlap overlap, Duration since, Duration began, Duration ended) {
-        var open = gapsOf(write.partition(), write.replication()).between(since, ended).affecting(write, overlap.areQuorums());
+        var open = gapsOf(write.partition(), write.replication())
+                .between(since, ended)
+                .affecting(write, overlap.areQuorums());
         if (open.size() < overlap.replicas() || (open.size() == 1 && isRepaired(write, open.get(0), began))) {
             return Optional.empty();
         }
@@ -70,7 +73,9 @@ public final class ReadRules {
 
     /** Returns whether a replica that had a write may no longer have it. */
     public boolean mayHaveLostCopy(AcknowledgedWrite write) {
-        return !gapsOf(write.partition(), write.replication()).affecting(write, false).isEmpty();
+        return !gapsOf(write.partition(), write.replication())
+                .affecting(write, false)
+                .isEmpty();
     }
 
     /**
@@ -88,7 +93,10 @@ public final class ReadRules {
             long missing,
             List<Duration> acknowledged,
             ToLongFunction<Partition> valueOf) {
-        return gapsOf(partition, replication).between(since, ring.now()).losing(missing, acknowledged, valueOf).map(Gaps.Gap::exemption);
+        return gapsOf(partition, replication)
+                .between(since, ring.now())
+                .losing(missing, acknowledged, valueOf)
+                .map(Gaps.Gap::exemption);
     }
 
     /** Returns why the conditional writes of a partition need not be linearizable. */
@@ -148,7 +156,6 @@ public final class ReadRules {
                 : Optional.empty();
     }
 
-
     /** A write of a quorum survives one gap on another replica, from which a repair of all members restores it. */
     private boolean isRepaired(AcknowledgedWrite write, Gaps.Gap gap, Duration by) {
         var unrepaired = new TreeSet<>(rings.latest().nodes());
@@ -162,8 +169,6 @@ public final class ReadRules {
         return unrepaired.isEmpty() && write.isOnQuorum() && write.replication().replicationFactor(rings.latest()) > 1;
     }
 
-
-
     private Gaps gapsOf(PartitionId partition, ReplicationStrategy replication) {
         int recorded = history.losses().all().size()
                 + rings.changes().size()
@@ -175,7 +180,4 @@ public final class ReadRules {
         }
         return gaps.computeIfAbsent(partition, any -> new GapRules(history, partition, replication).find());
     }
-
-
-
 }

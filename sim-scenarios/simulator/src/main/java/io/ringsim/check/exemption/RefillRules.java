@@ -1,17 +1,18 @@
 package io.ringsim.check.exemption;
 
-import io.ringsim.operation.Alter;
-import java.time.Duration;
-import io.ringsim.operation.OperationKind.Effect;
-import io.ringsim.operation.Join;
-import java.util.List;
-import io.ringsim.ring.NodeId;
-import java.util.Optional;
-import io.ringsim.operation.Rebuild;
-import io.ringsim.operation.Repair;
 import io.ringsim.deployment.RingOperation;
 import io.ringsim.deployment.RunningRing;
+import io.ringsim.operation.Alter;
+import io.ringsim.operation.Join;
+import io.ringsim.operation.OperationKind.Effect;
+import io.ringsim.operation.Rebuild;
+import io.ringsim.operation.Repair;
+import io.ringsim.ring.NodeId;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
 import java.util.TreeMap;
+
 /**
  * Decides whether a gap in the data is the consequence of a repair or rebuild whose last attempt did not complete. The run
  * reports the outcome of that operation, so the gap is not a second defect.
@@ -62,15 +63,17 @@ public final class RefillRules {
                 last.put(operation.toString(), operation);
             }
         }
-        return last.values().stream().filter(operation -> !operation.isCompleted()).toList();
+        return last.values().stream()
+                .filter(operation -> !operation.isCompleted())
+                .toList();
     }
 
     /** A node that streams from another inherits its gaps. */
     private static boolean sharesGapsOf(RunningRing ring, NodeId node, NodeId other) {
         return node.equals(other)
                 || ring.streams().entries().stream()
-                        .anyMatch(entry ->
-                                entry.node().equals(node) && entry.result().peer().equals(other));
+                        .anyMatch(entry -> entry.node().equals(node)
+                                && entry.result().peer().equals(other));
     }
 
     private static Exemption didNotComplete(RingOperation operation) {

@@ -1,28 +1,29 @@
 package io.ringsim.check.exemption;
 
+import io.ringsim.coordinator.PartitionId;
+import io.ringsim.coordinator.StoredHint;
+import io.ringsim.deployment.RingNode;
+import io.ringsim.deployment.RingOperation;
+import io.ringsim.deployment.RunningRing;
+import io.ringsim.hardware.RowsNodeDisk;
+import io.ringsim.history.Loss;
+import io.ringsim.history.RingHistory;
+import io.ringsim.history.RunHistory;
+import io.ringsim.node.Mode;
 import io.ringsim.operation.Cleanup;
-import java.util.Collections;
 import io.ringsim.operation.Decommission;
-import java.time.Duration;
 import io.ringsim.operation.OperationKind.Effect;
+import io.ringsim.operation.Replace;
+import io.ringsim.ring.NodeId;
+import io.ringsim.scenario.Impact;
+import java.time.Duration;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import io.ringsim.node.Mode;
-import io.ringsim.ring.NodeId;
 import java.util.Optional;
-import io.ringsim.coordinator.PartitionId;
 import java.util.function.Predicate;
-import io.ringsim.operation.Replace;
-import io.ringsim.coordinator.StoredHint;
-import io.ringsim.scenario.Impact;
-import io.ringsim.history.Loss;
-import io.ringsim.history.RingHistory;
-import io.ringsim.deployment.RingNode;
-import io.ringsim.deployment.RingOperation;
-import io.ringsim.hardware.RowsNodeDisk;
-import io.ringsim.history.RunHistory;
-import io.ringsim.deployment.RunningRing;
+
 /**
  * Decides whether one replica may lack an acknowledged write on its disk. It is the only judge of that question. Each
  * public method lists the rules that apply to one check, and returns empty if the replica must have the write. An
@@ -80,7 +81,8 @@ public final class ReplicaRules {
     /** Returns why a repair that began after a write need not have brought the write to a replica. */
     public Optional<Exemption> mayBeUnrepaired(AcknowledgedWrite write, NodeId replica, RingOperation repair) {
         return movedDuringRepair(write, repair)
-                .or(() -> unsyncedWrite(write, replica, repair.started(), repair.ended().orElseThrow()))
+                .or(() -> unsyncedWrite(
+                        write, replica, repair.started(), repair.ended().orElseThrow()))
                 .or(() -> noSurvivingCopy(write));
     }
 
@@ -112,7 +114,7 @@ public final class ReplicaRules {
     /** A power loss has destroyed the node's copy, which it received between two times and need not have fsynced yet. */
     private Optional<Exemption> unsyncedWrite(AcknowledgedWrite write, NodeId node, Duration from, Duration until) {
         for (var loss : history.losses().of(node, Loss.Kind.POWER_LOSS, from)) {
-            if (loss.volatileSince().compareTo(until) <= 0 && loss.hasDestroyed(write.partition(), write.isIn())) {
+            if (loss.unsyncedSince().compareTo(until) <= 0 && loss.hasDestroyed(write.partition(), write.isIn())) {
                 return Optional.of(unsyncedWrite(loss));
             }
         }
@@ -132,10 +134,14 @@ public final class ReplicaRules {
     /** A node may delete a key while it is no replica, and gets the key by streaming when it becomes one again. */
     private Optional<Exemption> formerReplica(AcknowledgedWrite write, NodeId node) {
         var partition = write.partition();
-        var cleaned = lastEnd(operation -> operation.is(Cleanup.class) && operation.node().equals(node));
+        var cleaned = lastEnd(
+                operation -> operation.is(Cleanup.class) && operation.node().equals(node));
         boolean isDiscarded = ring.node(node)
                 .discards()
-                .discardedSince(write.began(), partition.table().keyspace(), partition.key().token());
+                .discardedSince(
+                        write.began(),
+                        partition.table().keyspace(),
+                        partition.key().token());
         boolean mayBeDeleted = isDiscarded || !write.isAfter(cleaned);
         return when(
                 mayBeDeleted && !wasReplica(write, node, Duration.ZERO),
@@ -148,7 +154,8 @@ public final class ReplicaRules {
     /** Cassandra stores no hint for a replica that responds with an error. */
     private Optional<Exemption> rejectedWrite(AcknowledgedWrite write, NodeId replica) {
         var faults = ((RowsNodeDisk) ring.node(replica).disk()).faultHistory();
-        boolean wasFull = faults.wasFull(ring.now().minus(write.began()), ring.now().minus(hintedAt(write)));
+        boolean wasFull =
+                faults.wasFull(ring.now().minus(write.began()), ring.now().minus(hintedAt(write)));
         return when(
                 wasFull && !ring.settings().requests().hints().coversRejections(),
                 Rule.REJECTED_WRITE,
@@ -162,7 +169,9 @@ public final class ReplicaRules {
                 ? hadHintsDisabled(coordinator, write.began(), hintedAt(write))
                 : ring.nodes().stream().anyMatch(node -> hadHintsDisabled(node, write.began(), ring.now()));
         return when(
-                wereDisabled && history.hadFault(hintedAt(write)) && !write.acknowledgedBy().contains(replica),
+                wereDisabled
+                        && history.hadFault(hintedAt(write))
+                        && !write.acknowledgedBy().contains(replica),
                 Rule.HINTS_DISABLED,
                 "hinted handoff was disabled");
     }
@@ -174,38 +183,49 @@ public final class ReplicaRules {
 
     /** Expired hints need a repair. If that repair failed, the run reports its failure, and not the gap as well. */
     private Optional<Exemption> expiredHint(AcknowledgedWrite write, NodeId replica) {
-        if (ring.requests().expiredHints() == 0 || history.processes().wasResponsive(replica, Duration.ZERO, ring.now())) {
+        if (ring.requests().expiredHints() == 0
+                || history.processes().wasResponsive(replica, Duration.ZERO, ring.now())) {
             return Optional.empty();
         }
         return RefillRules.unfinishedRepair(ring, everReplicas(write), write.began());
     }
 
-    /**
-     * The hint that a replica was owed has been destroyed. The coordinator's own hint is exempt only if the coordinator
-     * stopped before it had to be durable. A copy or a transferred hint can be stored at any later time.
-     */
+    /** The hint that a replica was owed has been destroyed, in the coordinator's memory or on a disk. */
     private Optional<Exemption> lostHint(AcknowledgedWrite write, NodeId replica) {
-        var isOwed = owedTo(write, replica);
         for (var loss : history.losses().all()) {
             if (write.isAfter(loss.at())) {
                 continue;
             }
-            boolean isCoordinator = loss.node().equals(write.coordinator().orElseThrow());
-            boolean wasNotDurableYet = isCoordinator
-                    && loss.volatileSince().compareTo(hintedAt(write)) <= 0
-                    && loss.keptHints().stream().noneMatch(isOwed)
-                    && (!write.acknowledgedBy().contains(replica) || hasStreamed(write, replica));
-            boolean mayBeRecent = !isCoordinator || hasStreamed(write, replica);
-            boolean mayDestroyHints =
-                    loss.kind() == Loss.Kind.DISK_LOSS || (loss.kind() == Loss.Kind.POWER_LOSS && mayBeRecent);
-            if (loss.kind() != Loss.Kind.DISK_LOSS && wasNotDurableYet) {
-                return Optional.of(Rule.LOST_HINT.because(loss + ", before the hint was durable"));
+            if (wasInFlight(write, replica, loss)) {
+                return Optional.of(Rule.LOST_HINT.because(loss + ", before it had stored the hint"));
             }
-            if (mayDestroyHints && loss.lostHints().stream().anyMatch(isOwed)) {
+            if (wasDestroyedOnDisk(write, replica, loss)) {
                 return Optional.of(Rule.LOST_HINT.because(loss + ", and with it the hint"));
             }
         }
         return Optional.empty();
+    }
+
+    /** The coordinator stopped while it could still be waiting for the replica or its own disk, and left no hint. */
+    private boolean wasInFlight(AcknowledgedWrite write, NodeId replica, Loss loss) {
+        boolean needsHint = !write.acknowledgedBy().contains(replica) || hasStreamed(write, replica);
+        return needsHint
+                && loss.kind() != Loss.Kind.DISK_LOSS
+                && write.coordinator().equals(Optional.of(loss.node()))
+                && loss.blockedSince().compareTo(hintedAt(write)) <= 0
+                && loss.keptHints().stream().noneMatch(owedTo(write, replica));
+    }
+
+    /**
+     * A lost disk takes any hint with it, and a power loss only a recent one. The coordinator stores its own hints at once,
+     * but a transferred hint, or a copy for a new replica, can be stored at any later time.
+     */
+    private boolean wasDestroyedOnDisk(AcknowledgedWrite write, NodeId replica, Loss loss) {
+        boolean mayBeRecent = !write.coordinator().equals(Optional.of(loss.node()))
+                || hasStreamed(write, replica)
+                || loss.unsyncedSince().compareTo(hintedAt(write)) <= 0;
+        boolean mayDestroy = loss.kind() == Loss.Kind.DISK_LOSS || (loss.kind() == Loss.Kind.POWER_LOSS && mayBeRecent);
+        return mayDestroy && loss.lostHints().stream().anyMatch(owedTo(write, replica));
     }
 
     /** The hint is still on the disk of a node that is down or evicted. A node that leaves must transfer its hints. */
@@ -226,7 +246,8 @@ public final class ReplicaRules {
     /** Returns whether a fault has stopped a node since its decommission began. */
     private boolean wasCrashed(NodeId node) {
         var began = operations.stream()
-                .filter(operation -> operation.is(Decommission.class) && operation.node().equals(node))
+                .filter(operation ->
+                        operation.is(Decommission.class) && operation.node().equals(node))
                 .map(RingOperation::started)
                 .reduce(Duration.ZERO, (earlier, later) -> later);
         return history.faults().all().stream()
@@ -256,7 +277,7 @@ public final class ReplicaRules {
         }
         for (var node : ring.nodes()) {
             for (var loss : history.losses().of(node.id(), Loss.Kind.POWER_LOSS, batch.began())) {
-                if (loss.volatileSince().compareTo(hintedAt(batch)) <= 0) {
+                if (loss.unsyncedSince().compareTo(hintedAt(batch)) <= 0) {
                     return Optional.of(Rule.LOST_BATCHLOG.because(loss + ", before its batchlog was fsynced"));
                 }
             }
@@ -280,7 +301,8 @@ public final class ReplicaRules {
         if (!isRingFromGossip || write.sentTo().contains(replica)) {
             return Optional.empty();
         }
-        boolean isDuringMove = !write.isAfter(lastMove(write, move -> move.started().compareTo(write.ended()) <= 0));
+        boolean isDuringMove =
+                !write.isAfter(lastMove(write, move -> move.started().compareTo(write.ended()) <= 0));
         boolean hadNotLearned = write.isAfter(lastMove(write, any -> true))
                 && history.hadFault(hintedAt(write))
                 && !write.isAfter(rings.lastLearned(write.coordinator().orElseThrow()));
@@ -329,8 +351,9 @@ public final class ReplicaRules {
     }
 
     static Exemption reportedMissing(RingHistory.Report report) {
-        return Rule.REPORTED_MISSING.because(report.missing().replica()
-                + " was reported to be missing the key's range: " + report.missing().reason());
+        return Rule.REPORTED_MISSING.because(
+                report.missing().replica() + " was reported to be missing the key's range: "
+                        + report.missing().reason());
     }
 
     /** A rebuild copies from one replica, which a fault may have left behind. */
@@ -401,13 +424,19 @@ public final class ReplicaRules {
     /** Returns whether a node has replicated the write's key from a time until now, on the same disk. */
     private boolean wasReplica(AcknowledgedWrite write, NodeId node, Duration since) {
         return history.losses().of(node, Loss.Kind.DISK_LOSS, since).isEmpty()
-                && rings.replicasSince(since, write.replication(), write.partition().key()).stream()
+                && rings
+                        .replicasSince(
+                                since, write.replication(), write.partition().key())
+                        .stream()
                         .allMatch(replicas -> replicas.contains(node));
     }
 
     /** Returns the nodes that have replicated the write's key at any time of the run. */
     private List<NodeId> everReplicas(AcknowledgedWrite write) {
-        return rings.replicasSince(Duration.ZERO, write.replication(), write.partition().key()).stream()
+        return rings
+                .replicasSince(
+                        Duration.ZERO, write.replication(), write.partition().key())
+                .stream()
                 .flatMap(List::stream)
                 .distinct()
                 .toList();

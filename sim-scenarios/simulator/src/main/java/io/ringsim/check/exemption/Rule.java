@@ -112,7 +112,7 @@ public enum Rule {
     /** A fault was active on an end of the session or on its link while it was open. */
     FAULT_DURING_STREAM,
 
-    /** The session lost a connection that had not worked since an earlier fault or process. */
+    /** The connection of the session was lost or stalled, and had not worked since an earlier fault or process. */
     BROKEN_CONNECTION,
 
     /** A fault corrupted the content of the session on its link. */

@@ -1,7 +1,5 @@
 package io.ringsim.check.exemption;
 
-import java.util.Comparator;
-import java.util.Collection;
 import io.ringsim.history.FaultHistory;
 import io.ringsim.history.FaultHistory.Period;
 import io.ringsim.history.RunResult.SessionRun;
@@ -10,6 +8,8 @@ import io.ringsim.ring.NodeId;
 import io.ringsim.scenario.Impact;
 import io.ringsim.spi.RangeStreamer.FailureCause;
 import java.time.Duration;
+import java.util.Collection;
+import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
@@ -60,7 +60,8 @@ public record StreamRules(
     /** A session lives in the memory of two processes. An orderly restart ends it earlier, when the node drains. */
     private Optional<Exemption> stoppedEnd(Failure session) {
         if (session.stoppedEnd().isPresent()) {
-            return Optional.of(Rule.STREAM_END_STOPPED.because(session.stoppedEnd().get() + " was not running"));
+            return Optional.of(
+                    Rule.STREAM_END_STOPPED.because(session.stoppedEnd().get() + " was not running"));
         }
         for (var operation : runningAt(session.failed())) {
             if (takesPart(operation.restarted(), session)) {
@@ -139,7 +140,8 @@ public record StreamRules(
             return Optional.empty();
         }
         var since = session.hadDifferentRings() ? startOfOperations(session) : session.opened();
-        return byFault(Rule.OUTDATED_RING, fault -> fault.overlaps(since, session.failed()) && hidesRing(fault, session));
+        return byFault(
+                Rule.OUTDATED_RING, fault -> fault.overlaps(since, session.failed()) && hidesRing(fault, session));
     }
 
     /** In Cassandra, a session fails if an end lacks one of its tables. [CassandraIncomingFile#read] */
@@ -194,8 +196,8 @@ public record StreamRules(
 
     private List<Operation> runningAt(Duration time) {
         return operations.stream()
-                .filter(operation ->
-                        operation.started().compareTo(time) <= 0 && operation.ended().compareTo(time) >= 0)
+                .filter(operation -> operation.started().compareTo(time) <= 0
+                        && operation.ended().compareTo(time) >= 0)
                 .toList();
     }
 

@@ -1,13 +1,12 @@
 package io.ringsim.check.expectation;
 
-import io.ringsim.verdict.Violation;
 import static io.ringsim.check.expectation.ExpectationKind.key;
 
-import io.ringsim.check.client.Anomaly;
 import io.ringsim.data.Amounts;
 import io.ringsim.scenario.Expectation;
 import io.ringsim.scenario.Observations;
 import io.ringsim.scenario.syntax.KeyType;
+import io.ringsim.verdict.Violation;
 import io.ringsim.workload.RunningWorkload;
 import io.ringsim.yaml.MappingSchema;
 import java.util.Optional;

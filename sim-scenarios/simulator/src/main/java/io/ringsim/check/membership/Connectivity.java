@@ -1,7 +1,7 @@
 package io.ringsim.check.membership;
 
-import io.ringsim.history.FaultHistory.Period;
 import io.ringsim.history.FaultHistory;
+import io.ringsim.history.FaultHistory.Period;
 import io.ringsim.network.simulated.LinkSet;
 import io.ringsim.ring.NodeId;
 import java.time.Duration;
@@ -56,11 +56,15 @@ final class Connectivity {
         Duration lengthBefore(Duration time) {
             return began().compareTo(time) >= 0
                     ? Duration.ZERO
-                    : min(time, fault == null ? time : fault.ended()).minus(began()).plus(lag);
+                    : min(time, fault == null ? time : fault.ended())
+                            .minus(began())
+                            .plus(lag);
         }
 
         private Duration lastEffect(Duration now) {
-            return fault == null || fault.isActive() ? now : min(now, fault.ended().plus(lag));
+            return fault == null || fault.isActive()
+                    ? now
+                    : min(now, fault.ended().plus(lag));
         }
 
         private boolean blocksNow() {
@@ -114,10 +118,12 @@ final class Connectivity {
             case PARTITION, HOLD -> Optional.of(new Disturbance(fault, links, true, Duration.ZERO));
             case PAUSED ->
                 Optional.of(new Disturbance(fault, LinkSet.around(fault.target().nodes()), true, Duration.ZERO));
-            case LOSS, BANDWIDTH, MEMBERSHIP_MESSAGES -> Optional.of(new Disturbance(fault, links, false, fault.delay()));
+            case LOSS, BANDWIDTH, MEMBERSHIP_MESSAGES ->
+                Optional.of(new Disturbance(fault, links, false, fault.delay()));
             case DELAY ->
                 fault.delay().compareTo(harmlessDelay) > 0
-                        ? Optional.of(new Disturbance(fault, links, false, fault.delay().multipliedBy(HOPS)))
+                        ? Optional.of(new Disturbance(
+                                fault, links, false, fault.delay().multipliedBy(HOPS)))
                         : Optional.empty();
             case STOPPED, DOWN -> Optional.empty(); // the activity of the node shows them
             case NONE, RESET, DISK, FILES, REORDER, CORRUPTION, STREAM_MESSAGES, REQUEST_MESSAGES -> Optional.empty();

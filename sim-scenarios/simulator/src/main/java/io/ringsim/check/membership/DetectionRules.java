@@ -4,16 +4,16 @@ import static io.ringsim.check.membership.Connectivity.LONG_AGO;
 import static io.ringsim.check.membership.Connectivity.max;
 import static io.ringsim.check.membership.Connectivity.min;
 
-import java.util.Collection;
-import io.ringsim.history.FaultHistory;
 import io.ringsim.check.membership.Connectivity.Activity;
 import io.ringsim.gossip.cassandra.GossipSettings;
 import io.ringsim.gossip.simulated.ClusterSettings;
+import io.ringsim.history.FaultHistory;
 import io.ringsim.ring.NodeId;
 import io.ringsim.setup.MembershipKind;
 import io.ringsim.setup.RingSettings;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;

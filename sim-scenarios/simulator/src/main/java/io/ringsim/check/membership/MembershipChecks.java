@@ -1,19 +1,17 @@
 package io.ringsim.check.membership;
 
-import io.ringsim.history.FaultHistory;
 import io.ringsim.check.InvariantChecks;
 import io.ringsim.check.membership.Connectivity.Activity;
 import io.ringsim.data.Amounts;
 import io.ringsim.deployment.RingNode;
 import io.ringsim.deployment.RingObserver;
 import io.ringsim.deployment.RunningRing;
+import io.ringsim.history.FaultHistory;
 import io.ringsim.network.simulated.Latency;
-import io.ringsim.network.simulated.LinkSet;
 import io.ringsim.node.Mode;
 import io.ringsim.node.Node;
 import io.ringsim.ring.Endpoint;
 import io.ringsim.ring.NodeId;
-import io.ringsim.scenario.Fault;
 import io.ringsim.scenario.Model;
 import io.ringsim.setup.RingSettings;
 import io.ringsim.spi.Membership;
@@ -60,7 +58,8 @@ public final class MembershipChecks implements RingObserver {
     private long downMarks;
     private long detections;
 
-    public MembershipChecks(RunningRing ring, RingSettings settings, Model model, FaultHistory faults, InvariantChecks invariants) {
+    public MembershipChecks(
+            RunningRing ring, RingSettings settings, Model model, FaultHistory faults, InvariantChecks invariants) {
         var members = new TreeSet<>(ring.design().ring().nodes());
         this.ring = ring;
         this.invariants = invariants;

@@ -1,34 +1,36 @@
 package io.ringsim.check.statement;
 
-import io.ringsim.check.exemption.AcknowledgedWrite;
-import io.ringsim.data.Amounts;
-import java.util.ArrayList;
-import java.util.BitSet;
-import io.ringsim.verdict.Check;
-import io.ringsim.verdict.CheckResult;
+import static java.util.Objects.requireNonNull;
+
 import io.ringsim.check.CheckTally;
-import java.time.Duration;
-import io.ringsim.check.exemption.Exemption;
 import io.ringsim.check.InvariantChecks;
-import io.ringsim.ring.Keyspace;
-import java.util.List;
-import io.ringsim.ring.NodeId;
-import java.util.Optional;
+import io.ringsim.check.exemption.AcknowledgedWrite;
+import io.ringsim.check.exemption.Exemption;
 import io.ringsim.check.exemption.ReadRules;
 import io.ringsim.check.exemption.ReplicaRules;
-import io.ringsim.history.RequestCounts;
-import io.ringsim.deployment.RingNode;
-import io.ringsim.hardware.RowsNodeDisk;
-import io.ringsim.history.RunHistory;
-import io.ringsim.deployment.RunningRing;
-import java.util.SortedMap;
-import io.ringsim.scenario.Statement;
-import io.ringsim.history.StatementAttempt;
+import io.ringsim.data.Amounts;
 import io.ringsim.data.TableId;
-import java.util.TreeMap;
+import io.ringsim.deployment.RingNode;
+import io.ringsim.deployment.RunningRing;
+import io.ringsim.hardware.RowsNodeDisk;
+import io.ringsim.history.RequestCounts;
+import io.ringsim.history.RunHistory;
+import io.ringsim.history.StatementAttempt;
+import io.ringsim.ring.Keyspace;
+import io.ringsim.ring.NodeId;
+import io.ringsim.scenario.Statement;
+import io.ringsim.verdict.Check;
+import io.ringsim.verdict.CheckResult;
 import io.ringsim.verdict.Violation;
 import io.ringsim.verdict.ViolationKind;
-import static java.util.Objects.requireNonNull;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
 /** Checks the attempts of the timeline's CQL steps, and what their writes have left on the replicas. Not thread-safe. */
 public final class StatementChecks {
     private final RunHistory history;
@@ -57,8 +59,19 @@ public final class StatementChecks {
         required.set(attempt.number());
     }
 
-    /** Records that the ring has settled, so that no attempt of unknown outcome takes effect any more. */
-    public void settled() {
+    /**
+     * Records that the ring has had time to settle, so that no attempt of unknown outcome takes effect any more.
+     *
+     * @param isSteady whether the nodes have stopped to change their modes and marks
+     */
+    public void settled(boolean isSteady) {
+        if (!isSteady) {
+            var message = "nodes still change their modes or marks at " + Amounts.timestamp(ring.now())
+                    + ", long after the last fault";
+            invariants.report(
+                    Check.REQUESTS_SUCCEED,
+                    CheckResult.of(1, List.of(Violation.of(ViolationKind.RING_UNSTEADY, message))));
+        }
         settled = Optional.of(ring.now());
         var tables = tables();
         var keyspaces = ring.keyspaces();
@@ -67,7 +80,9 @@ public final class StatementChecks {
                     && write.isAcknowledged()
                     && !requireNonNull(tables.get(write.table().id())).mayBeCleared(write)) {
                 for (var replica : replicasOwed(write, keyspaces)) {
-                    undelivered.computeIfAbsent(replica, any -> new ArrayList<>()).add(write);
+                    undelivered
+                            .computeIfAbsent(replica, any -> new ArrayList<>())
+                            .add(write);
                     owed++;
                 }
             }
@@ -81,7 +96,8 @@ public final class StatementChecks {
         var replicas = new ArrayList<NodeId>();
         for (var keyspace : keyspaces) {
             if (keyspace.name().equals(row.partition().table().keyspace())) {
-                replicas.addAll(rings.replicas(rings.latest(), keyspace.replication(), row.partition().key()));
+                replicas.addAll(rings.replicas(
+                        rings.latest(), keyspace.replication(), row.partition().key()));
                 if (!keyspace.replication().equals(row.replication())) {
                     replicas.retainAll(row.sentTo());
                 }
@@ -116,7 +132,10 @@ public final class StatementChecks {
     }
 
     private static boolean isOn(RingNode node, AcknowledgedWrite write) {
-        return ((RowsNodeDisk) node.disk()).served(write.partition()).filter(write.isIn()).isPresent();
+        return ((RowsNodeDisk) node.disk())
+                .served(write.partition())
+                .filter(write.isIn())
+                .isPresent();
     }
 
     private static Violation neverReceived(NodeId replica, List<StatementAttempt> writes) {
@@ -124,7 +143,10 @@ public final class StatementChecks {
                 + "; the first: " + writes.get(0) + ")";
         return Violation.of(ViolationKind.WRITE_NOT_DELIVERED, message, replica)
                 .withRequests(List.of(writes.get(0).ref()))
-                .withKeys(writes.stream().map(write -> String.valueOf(write.key())).distinct().toList());
+                .withKeys(writes.stream()
+                        .map(write -> String.valueOf(write.key()))
+                        .distinct()
+                        .toList());
     }
 
     /** Checks the definitions of the tables, as the reads since {@link #settled} show them. */

@@ -1,17 +1,16 @@
 package io.ringsim.check.statement;
 
+import io.ringsim.check.CheckTally;
 import io.ringsim.check.exemption.AcknowledgedWrite;
-import java.util.function.BiFunction;
-import io.ringsim.client.ConsistencyLevel;
-import io.ringsim.data.Partition;
-import io.ringsim.history.StatementAttempt;
 import io.ringsim.check.exemption.Exemption;
 import io.ringsim.check.exemption.RequestRules;
+import io.ringsim.client.ConsistencyLevel;
 import io.ringsim.data.Amounts;
+import io.ringsim.data.Partition;
 import io.ringsim.data.TableId;
+import io.ringsim.history.StatementAttempt;
 import io.ringsim.scenario.Statement.Kind;
 import io.ringsim.verdict.CheckResult;
-import io.ringsim.check.CheckTally;
 import io.ringsim.verdict.Violation;
 import io.ringsim.verdict.ViolationKind;
 import io.ringsim.workload.CqlReply.Status;
@@ -24,6 +23,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.BiFunction;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -50,7 +50,11 @@ final class TableHistory {
      * @param settled the time from which no request of unknown outcome takes effect
      * @param mayMiss returns why a read, its second argument, may miss an acknowledged write or delete
      */
-    TableHistory(TableId table, List<StatementAttempt> all, Duration settled, BiFunction<StatementAttempt, StatementAttempt, Optional<Exemption>> mayMiss) {
+    TableHistory(
+            TableId table,
+            List<StatementAttempt> all,
+            Duration settled,
+            BiFunction<StatementAttempt, StatementAttempt, Optional<Exemption>> mayMiss) {
         this.name = table.toString();
         this.calls = all.stream()
                 .filter(call -> call.table().id().equals(table))
@@ -156,7 +160,12 @@ final class TableHistory {
     }
 
     private void checkRow(
-            StatementAttempt read, int key, Optional<Integer> value, Duration created, Findings writes, Findings deletes) {
+            StatementAttempt read,
+            int key,
+            Optional<Integer> value,
+            Duration created,
+            Findings writes,
+            Findings deletes) {
         var earlier = mutations.getOrDefault(key, List.of()).stream()
                 .filter(call -> call.isPossible() && !isBefore(read.end(), call.start()))
                 .toList();
@@ -212,8 +221,6 @@ final class TableHistory {
                         && isBefore(clear.end(), read.start()))
                 .findFirst();
     }
-
-
 
     /** Collects the anomalies of one read into one violation. Each write or delete is reported once. */
     private final class Findings {
@@ -372,7 +379,8 @@ final class TableHistory {
         return conflicting.stream()
                 .filter(other -> other.number() != call.number())
                 .flatMap(other ->
-                        RequestRules.concurrentSchemaChange(call.start(), call.end(), other.start(), other.end()).stream())
+                        RequestRules.concurrentSchemaChange(call.start(), call.end(), other.start(), other.end())
+                                .stream())
                 .findFirst();
     }
 }

@@ -5,9 +5,9 @@ import static io.ringsim.scenario.fault.FaultKeys.FOR;
 import io.ringsim.input.Units;
 import io.ringsim.network.simulated.Installed;
 import io.ringsim.scenario.Fault;
-import io.ringsim.scenario.FaultContext;
 import io.ringsim.scenario.FaultTarget;
 import io.ringsim.scenario.Impact;
+import io.ringsim.scenario.InjectionContext;
 import io.ringsim.scenario.syntax.Form;
 import io.ringsim.scenario.syntax.Key;
 import io.ringsim.scenario.syntax.KeyType;
@@ -65,7 +65,7 @@ public record BandwidthLimit(Links links, long bytesPerSecond, Optional<Duration
     }
 
     @Override
-    public void inject(FaultContext context) {
+    public void inject(InjectionContext context) {
         var limits = links.directions().stream()
                 .map(direction -> context.ring().network().limit(direction, bytesPerSecond))
                 .toList();

@@ -6,8 +6,8 @@ import static io.ringsim.scenario.fault.FaultKeys.NODE;
 import io.ringsim.input.Units;
 import io.ringsim.ring.NodeId;
 import io.ringsim.scenario.Fault;
-import io.ringsim.scenario.FaultContext;
 import io.ringsim.scenario.Impact;
+import io.ringsim.scenario.InjectionContext;
 import io.ringsim.scenario.syntax.Form;
 import io.ringsim.scenario.syntax.Key;
 import io.ringsim.scenario.syntax.KeyType;
@@ -86,7 +86,7 @@ public record ClockSkew(NodeId node, Duration ahead, Optional<Duration> duration
     }
 
     @Override
-    public void inject(FaultContext context) {
+    public void inject(InjectionContext context) {
         context.find(this, node).ifPresent(skewed -> {
             skewed.setClock(ahead);
             var detail = node + ", " + Units.formatDuration(ahead.abs()) + (ahead.isNegative() ? " behind" : " ahead");

@@ -3,9 +3,9 @@ package io.ringsim.scenario.fault;
 import io.ringsim.deployment.RingNode;
 import io.ringsim.runtime.Injection;
 import io.ringsim.scenario.Fault;
-import io.ringsim.scenario.FaultContext;
 import io.ringsim.scenario.FaultTarget;
 import io.ringsim.scenario.Impact;
+import io.ringsim.scenario.InjectionContext;
 import io.ringsim.yaml.Keys;
 import java.util.List;
 import java.util.Optional;
@@ -50,7 +50,7 @@ public record ConnectionReset(Links links) implements Fault {
     }
 
     @Override
-    public void inject(FaultContext context) {
+    public void inject(InjectionContext context) {
         var ring = context.ring();
         var affected = links.linkSet();
         var running = ring.nodes().stream()

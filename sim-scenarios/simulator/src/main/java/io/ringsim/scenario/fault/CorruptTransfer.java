@@ -4,8 +4,8 @@ import static io.ringsim.scenario.fault.FaultKeys.COUNT_MAX;
 import static io.ringsim.scenario.fault.FaultKeys.NODE;
 
 import io.ringsim.ring.NodeId;
-import io.ringsim.scenario.FaultContext;
 import io.ringsim.scenario.Impact;
+import io.ringsim.scenario.InjectionContext;
 import io.ringsim.scenario.syntax.Form;
 import io.ringsim.scenario.syntax.Key;
 import io.ringsim.scenario.syntax.KeyType;
@@ -42,7 +42,7 @@ public record CorruptTransfer(NodeId node, int files) implements NodeFault {
     }
 
     @Override
-    public void inject(FaultContext context) {
+    public void inject(InjectionContext context) {
         context.find(this, node).ifPresent(found -> {
             found.disk().corruptFiles(files);
             context.recordInstant(this, node + ", " + files + " files", Injection.INSTANT);

@@ -5,9 +5,9 @@ import io.ringsim.deployment.Shutdown;
 import io.ringsim.ring.NodeId;
 import io.ringsim.runtime.Injection;
 import io.ringsim.scenario.Fault;
-import io.ringsim.scenario.FaultContext;
 import io.ringsim.scenario.FaultTarget;
 import io.ringsim.scenario.Impact;
+import io.ringsim.scenario.InjectionContext;
 import io.ringsim.scenario.syntax.Form;
 import io.ringsim.scenario.syntax.Key;
 import io.ringsim.scenario.syntax.KeyType;
@@ -130,7 +130,7 @@ public record Crash(Kind kind, List<NodeId> nodes, Optional<Duration> restartAft
 
     /** Records a separate fault for each node, because each can be restarted on its own. */
     @Override
-    public void inject(FaultContext context) {
+    public void inject(InjectionContext context) {
         var crashed = new ArrayList<RingNode>();
         for (var id : nodes) {
             context.find(this, id).filter(node -> !crashed.contains(node)).ifPresent(node -> {

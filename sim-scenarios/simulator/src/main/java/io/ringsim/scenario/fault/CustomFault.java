@@ -3,9 +3,9 @@ package io.ringsim.scenario.fault;
 import io.ringsim.plugin.ConfiguredPlugin;
 import io.ringsim.ring.NodeId;
 import io.ringsim.scenario.Fault;
-import io.ringsim.scenario.FaultContext;
 import io.ringsim.scenario.FaultTarget;
 import io.ringsim.scenario.Impact;
+import io.ringsim.scenario.InjectionContext;
 import io.ringsim.scenario.PluginSyntax;
 import io.ringsim.scenario.ScenarioSymbols;
 import io.ringsim.sim.FaultPlugin;
@@ -51,7 +51,7 @@ public record CustomFault(ConfiguredPlugin<FaultPlugin> plugin) implements Fault
     }
 
     @Override
-    public void inject(FaultContext context) {
+    public void inject(InjectionContext context) {
         context.recordInstant(this, target().toString(), Injection.INSTANT);
         context.run(plugin.get());
     }

@@ -5,8 +5,8 @@ import static io.ringsim.scenario.fault.FaultKeys.NODE;
 
 import io.ringsim.ring.NodeId;
 import io.ringsim.scenario.Fault;
-import io.ringsim.scenario.FaultContext;
 import io.ringsim.scenario.Impact;
+import io.ringsim.scenario.InjectionContext;
 import io.ringsim.scenario.syntax.Form;
 import java.time.Duration;
 import java.util.List;
@@ -46,7 +46,7 @@ public record DiskFull(NodeId node, Optional<Duration> duration) implements Node
     }
 
     @Override
-    public void inject(FaultContext context) {
+    public void inject(InjectionContext context) {
         context.find(this, node).ifPresent(found -> {
             var disk = found.disk();
             disk.full(true);

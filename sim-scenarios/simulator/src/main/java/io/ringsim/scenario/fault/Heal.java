@@ -1,9 +1,9 @@
 package io.ringsim.scenario.fault;
 
 import io.ringsim.scenario.Fault;
-import io.ringsim.scenario.FaultContext;
 import io.ringsim.scenario.FaultTarget;
 import io.ringsim.scenario.Impact;
+import io.ringsim.scenario.InjectionContext;
 import io.ringsim.scenario.syntax.Form;
 import java.util.Optional;
 
@@ -37,7 +37,7 @@ public record Heal() implements Fault {
     }
 
     @Override
-    public void inject(FaultContext context) {
+    public void inject(InjectionContext context) {
         context.end(this::ends);
     }
 }

@@ -3,9 +3,9 @@ package io.ringsim.scenario.fault;
 import static io.ringsim.scenario.fault.FaultKeys.FOR;
 
 import io.ringsim.scenario.Fault;
-import io.ringsim.scenario.FaultContext;
 import io.ringsim.scenario.FaultTarget;
 import io.ringsim.scenario.Impact;
+import io.ringsim.scenario.InjectionContext;
 import io.ringsim.scenario.syntax.Form;
 import java.time.Duration;
 import java.util.List;
@@ -64,7 +64,7 @@ public record LinkOutage(Kind kind, Links links, Optional<Duration> duration) im
     }
 
     @Override
-    public void inject(FaultContext context) {
+    public void inject(InjectionContext context) {
         var network = context.ring().network();
         Runnable end = switch (kind) {
             case PARTITION -> network.partition(linkSet())::heal;

@@ -7,9 +7,9 @@ import io.ringsim.network.simulated.LinkSet;
 import io.ringsim.network.simulated.Verdict;
 import io.ringsim.ring.NodeId;
 import io.ringsim.scenario.Fault;
-import io.ringsim.scenario.FaultContext;
 import io.ringsim.scenario.FaultTarget;
 import io.ringsim.scenario.Impact;
+import io.ringsim.scenario.InjectionContext;
 import io.ringsim.scenario.syntax.Form;
 import io.ringsim.scenario.syntax.Key;
 import io.ringsim.scenario.syntax.KeyType;
@@ -261,7 +261,7 @@ public record MessageFault(
     }
 
     @Override
-    public void inject(FaultContext context) {
+    public void inject(InjectionContext context) {
         if (selector.isPresent()) {
             selector.get().inject(this, context);
             return;

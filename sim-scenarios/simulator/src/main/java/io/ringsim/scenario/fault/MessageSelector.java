@@ -5,8 +5,7 @@ import io.ringsim.network.simulated.LinkSet;
 import io.ringsim.network.simulated.MessageFilter;
 import io.ringsim.ring.NodeId;
 import io.ringsim.scenario.Fault;
-import io.ringsim.scenario.FaultContext;
-import io.ringsim.scenario.Impact;
+import io.ringsim.scenario.InjectionContext;
 import io.ringsim.scenario.syntax.Form;
 import io.ringsim.scenario.syntax.Key;
 import io.ringsim.scenario.syntax.KeyType;
@@ -60,7 +59,7 @@ public record MessageSelector(Verb verb, Optional<Integer> next) {
     }
 
     /** Injects a fault that has this selector. It stays active until its last delayed message has been delivered. */
-    void inject(MessageFault fault, FaultContext context) {
+    void inject(MessageFault fault, InjectionContext context) {
         var filter = new Filter(fault, context);
         var installed = context.ring().network().filter(filter);
         context.recordStart(fault, fault.detail(), fault.duration().map(fault.delay()::plus), () -> {
@@ -80,12 +79,12 @@ public record MessageSelector(Verb verb, Optional<Integer> next) {
     /** Applies one injected fault, and counts its messages. */
     private final class Filter implements MessageFilter {
         private final MessageFault fault;
-        private final FaultContext context;
+        private final InjectionContext context;
         private final LinkSet links;
         private final Optional<Duration> until;
         private long matched;
 
-        private Filter(MessageFault fault, FaultContext context) {
+        private Filter(MessageFault fault, InjectionContext context) {
             this.fault = fault;
             this.context = context;
             this.links = fault.linkSet();

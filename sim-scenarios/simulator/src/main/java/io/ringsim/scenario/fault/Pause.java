@@ -6,8 +6,8 @@ import static io.ringsim.scenario.fault.FaultKeys.NODE;
 import io.ringsim.ring.NodeId;
 import io.ringsim.runtime.Injection;
 import io.ringsim.scenario.Fault;
-import io.ringsim.scenario.FaultContext;
 import io.ringsim.scenario.Impact;
+import io.ringsim.scenario.InjectionContext;
 import io.ringsim.scenario.syntax.Form;
 import java.time.Duration;
 import java.util.List;
@@ -51,7 +51,7 @@ public record Pause(NodeId node, Optional<Duration> duration) implements NodeFau
     }
 
     @Override
-    public void inject(FaultContext context) {
+    public void inject(InjectionContext context) {
         context.find(this, node).ifPresent(paused -> {
             if (paused.isRunning() && !paused.isPaused()) {
                 int starts = paused.starts();

@@ -6,8 +6,8 @@ import static io.ringsim.scenario.fault.FaultKeys.NODE;
 import io.ringsim.input.MalformedText;
 import io.ringsim.ring.NodeId;
 import io.ringsim.scenario.Fault;
-import io.ringsim.scenario.FaultContext;
 import io.ringsim.scenario.Impact;
+import io.ringsim.scenario.InjectionContext;
 import io.ringsim.scenario.Rate;
 import io.ringsim.scenario.syntax.Form;
 import io.ringsim.scenario.syntax.Key;
@@ -115,7 +115,7 @@ public record SlowDisk(NodeId node, Rate read, Rate write, Optional<Duration> du
     }
 
     @Override
-    public void inject(FaultContext context) {
+    public void inject(InjectionContext context) {
         context.find(this, node).ifPresent(target -> {
             var disk = target.disk();
             var normal = context.disk(target);

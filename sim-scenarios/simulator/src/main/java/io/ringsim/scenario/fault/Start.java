@@ -4,8 +4,8 @@ import static io.ringsim.scenario.fault.FaultKeys.NODE;
 
 import io.ringsim.ring.NodeId;
 import io.ringsim.scenario.Fault;
-import io.ringsim.scenario.FaultContext;
 import io.ringsim.scenario.Impact;
+import io.ringsim.scenario.InjectionContext;
 import io.ringsim.scenario.Step;
 import java.util.List;
 import java.util.Optional;
@@ -37,7 +37,7 @@ public record Start(NodeId node) implements NodeFault {
     }
 
     @Override
-    public void inject(FaultContext context) {
+    public void inject(InjectionContext context) {
         context.find(this, node).ifPresent(started -> {
             started.sharingProcess().forEach(each -> context.end(new Start(each.id())::ends));
             Crash.start(started);

@@ -5,8 +5,8 @@ import static io.ringsim.scenario.fault.FaultKeys.NODE;
 
 import io.ringsim.ring.NodeId;
 import io.ringsim.scenario.Fault;
-import io.ringsim.scenario.FaultContext;
 import io.ringsim.scenario.Impact;
+import io.ringsim.scenario.InjectionContext;
 import io.ringsim.scenario.syntax.Form;
 import io.ringsim.scenario.syntax.Key;
 import java.time.Duration;
@@ -49,7 +49,7 @@ public record StuckDisk(NodeId node, Duration duration) implements NodeFault {
     }
 
     @Override
-    public void inject(FaultContext context) {
+    public void inject(InjectionContext context) {
         context.find(this, node).ifPresent(found -> {
             found.disk().stall(duration);
             context.recordStart(this, node.toString(), Optional.of(duration), () -> {});

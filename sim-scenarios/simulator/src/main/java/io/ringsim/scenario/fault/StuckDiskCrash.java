@@ -6,8 +6,8 @@ import static io.ringsim.scenario.fault.FaultKeys.NODE;
 
 import io.ringsim.ring.NodeId;
 import io.ringsim.scenario.Fault;
-import io.ringsim.scenario.FaultContext;
 import io.ringsim.scenario.Impact;
+import io.ringsim.scenario.InjectionContext;
 import io.ringsim.scenario.syntax.Form;
 import io.ringsim.scenario.syntax.Key;
 import io.ringsim.scenario.syntax.KeyType;
@@ -72,7 +72,7 @@ public record StuckDiskCrash(NodeId node, int changes, Duration duration) implem
     }
 
     @Override
-    public void inject(FaultContext context) {
+    public void inject(InjectionContext context) {
         context.find(this, node).ifPresent(found -> {
             var cancel = found.disk().hang(changes, duration);
             context.recordStart(this, node.toString(), Optional.of(duration), () -> {

@@ -2,13 +2,9 @@ package io.ringsim.check.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ringsim.workload.KnownReplicas;
-import io.ringsim.workload.History;
-import io.ringsim.workload.Workload;
-import io.ringsim.workload.Edn;
-import io.ringsim.workload.WorkloadRequest;
-import io.ringsim.workload.Attempt;
-import io.ringsim.workload.Version;
+import io.ringsim.check.exemption.Exemption;
+import io.ringsim.check.exemption.ReadRules;
+import io.ringsim.check.exemption.Rule;
 import io.ringsim.client.ConsistencyLevel;
 import io.ringsim.data.TableId;
 import io.ringsim.ring.Location;
@@ -18,13 +14,21 @@ import io.ringsim.ring.ReplicationStrategy;
 import io.ringsim.ring.Token;
 import io.ringsim.ring.TokenRing;
 import io.ringsim.verdict.ViolationKind;
+import io.ringsim.workload.Attempt;
 import io.ringsim.workload.Attempt.Acknowledged;
 import io.ringsim.workload.Attempt.Found;
 import io.ringsim.workload.Attempt.Indeterminate;
 import io.ringsim.workload.Attempt.Open;
 import io.ringsim.workload.Attempt.Refused;
 import io.ringsim.workload.Attempt.Result;
+import io.ringsim.workload.Edn;
+import io.ringsim.workload.History;
+import io.ringsim.workload.KnownReplicas;
+import io.ringsim.workload.Version;
+import io.ringsim.workload.Workload;
+import io.ringsim.workload.WorkloadRequest;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -39,7 +43,13 @@ class ConsistencyCheckerTest {
     private static final Acknowledged DONE = new Acknowledged(TWO);
     private static final Indeterminate UNSURE = new Indeterminate("timed out");
 
-    private final ConsistencyChecker checker = new ConsistencyChecker(List.of("k7"), overlap());
+    private final ConsistencyChecker checker = new ConsistencyChecker(List.of("k7"), overlap(), new FakeLosses());
+    private final List<Attempt> attempts = new ArrayList<>();
+
+    /** The numbers of the writes that a rule allows reads to miss. */
+    private final List<Long> excused = new ArrayList<>();
+
+    private boolean isOnAnyReplica = true;
     private long second;
 
     private static ReplicaOverlap overlap() {
@@ -63,7 +73,17 @@ class ConsistencyCheckerTest {
     }
 
     private Optional<Anomaly> end(Attempt attempt, Result result) {
-        return checker.ended(attempt.ended(Duration.ofSeconds(second), result));
+        var ended = new Attempt(
+                attempt.client(),
+                attempt.request(),
+                attempt.coordinator(),
+                attempt.datacenter(),
+                attempt.known(),
+                attempt.began(),
+                Duration.ofSeconds(second),
+                result);
+        attempts.add(ended);
+        return checker.ended(ended, false).map(ConsistencyChecker.Finding::anomaly);
     }
 
     private static WorkloadRequest.Write value(long number, long timestamp, ConsistencyLevel level) {
@@ -83,7 +103,8 @@ class ConsistencyCheckerTest {
     }
 
     private Optional<ViolationKind> quorumFinds(long found) {
-        return read(ConsistencyLevel.QUORUM, found).map(Anomaly::kind);
+        return read(ConsistencyLevel.QUORUM, found)
+                .map(anomaly -> anomaly.violation().kind());
     }
 
     @Test
@@ -91,7 +112,8 @@ class ConsistencyCheckerTest {
         write(1, DONE);
         write(2, DONE);
 
-        assertThat(read(ConsistencyLevel.QUORUM, 1).map(Anomaly::message))
+        assertThat(read(ConsistencyLevel.QUORUM, 1)
+                        .map(anomaly -> anomaly.violation().message()))
                 .contains("client 2 read k7 at QUORUM through n3 at 2s and found value 1, which client 1 wrote at"
                         + " 0s; n1 and n2 responded. But client 1 had written value 2 at QUORUM through n3 at"
                         + " 1s, acknowledged by n1 and n2 at 2s");
@@ -105,12 +127,15 @@ class ConsistencyCheckerTest {
         end(begin(1, value(1, 1, ConsistencyLevel.QUORUM), changed), DONE);
 
         var late = begin(2, new WorkloadRequest.Read(2, 0, ConsistencyLevel.QUORUM));
-        assertThat(end(late, new Found(Found.NOTHING, TWO)).map(Anomaly::toleranceReason))
+        assertThat(end(late, new Found(Found.NOTHING, TWO))
+                        .flatMap(Anomaly::exemption)
+                        .map(Exemption::evidence))
                 .contains("n3 had not yet learned that the replicas changed");
 
         end(begin(1, value(3, 3, ConsistencyLevel.QUORUM), changed), DONE);
         var currentRead = begin(2, new WorkloadRequest.Read(4, 0, ConsistencyLevel.QUORUM), changed);
-        assertThat(end(currentRead, new Found(Found.NOTHING, TWO)).map(Anomaly::isTolerated))
+        assertThat(end(currentRead, new Found(Found.NOTHING, TWO))
+                        .map(anomaly -> anomaly.exemption().isPresent()))
                 .contains(false);
     }
 
@@ -187,54 +212,36 @@ class ConsistencyCheckerTest {
         end(begin(1, value(1, 1, ConsistencyLevel.ONE)), DONE);
 
         assertThat(quorumFinds(Found.NOTHING)).isEmpty();
-        assertThat(read(ConsistencyLevel.ALL, Found.NOTHING)).map(Anomaly::kind).contains(ViolationKind.STALE_READ);
+        assertThat(read(ConsistencyLevel.ALL, Found.NOTHING))
+                .map(anomaly -> anomaly.violation().kind())
+                .contains(ViolationKind.STALE_READ);
     }
 
     @Test
-    void aPermittedLossIsToleratedUntilTheValueIsReadAgain() {
+    void aPermittedLossIsToleratedUntilTheKeyIsWrittenAgain() {
         write(1, DONE);
-        checker.tolerateLoss(0, lossOn("n1", false));
-        assertThat(quorumFinds(Found.NOTHING)).contains(ViolationKind.STALE_READ);
-        assertThat(history().anomalies()).singleElement().matches(Anomaly::isTolerated);
+        excused.add(1L);
+        assertThat(read(ConsistencyLevel.QUORUM, Found.NOTHING).flatMap(Anomaly::exemption))
+                .isPresent();
 
         write(2, DONE);
-        checker.tolerateLoss(0, lossOn("n3", false));
-        assertThat(quorumFinds(1)).contains(ViolationKind.STALE_READ);
-        assertThat(history().anomalies()).last().matches(anomaly -> !anomaly.isTolerated());
+        assertThat(read(ConsistencyLevel.QUORUM, 1))
+                .get()
+                .matches(anomaly -> anomaly.exemption().isEmpty());
     }
 
     @Test
-    void aReplicaCanLoseAWriteWhileItsAcknowledgementIsOnTheWayToTheClient() {
-        var first = begin(1, value(1, 1, ConsistencyLevel.QUORUM));
-        checker.tolerateLoss(0, lossOn("n1", false));
-        end(first, DONE);
-        assertThat(quorumFinds(Found.NOTHING)).contains(ViolationKind.STALE_READ);
-        assertThat(history().anomalies()).singleElement().matches(Anomaly::isTolerated);
-
-        var second = begin(1, value(2, 2, ConsistencyLevel.QUORUM));
-        checker.tolerateLoss(0, lossOn("n3", false));
-        end(second, DONE);
-        assertThat(quorumFinds(1)).contains(ViolationKind.STALE_READ);
-        assertThat(history().anomalies()).hasSize(2).last().matches(anomaly -> !anomaly.isTolerated());
-    }
-
-    @Test
-    void aLossThatSparesTheQuorumsIsToleratedOnlyAfterASecondLoss() {
+    void aMissedWriteIsLostOnlyOnceNoReplicaHasIt() {
         write(1, DONE);
-        checker.tolerateLoss(0, lossOn("n1", true));
-        assertThat(quorumFinds(Found.NOTHING)).contains(ViolationKind.STALE_READ);
-        assertThat(history().anomalies()).noneMatch(Anomaly::isTolerated);
+        var stale = read(ConsistencyLevel.QUORUM, Found.NOTHING).orElseThrow();
+        assertThat(stale.violation().kind()).isEqualTo(ViolationKind.STALE_READ);
+        assertThat(stale.isLoss()).isFalse();
 
-        write(2, DONE);
-        checker.tolerateLoss(0, lossOn("n1", true));
-        checker.tolerateLoss(0, lossOn("n3", false));
-        assertThat(quorumFinds(1)).contains(ViolationKind.STALE_READ);
-        assertThat(history().anomalies()).last().matches(Anomaly::isTolerated);
-    }
-
-    private static Register.Loss lossOn(String node, boolean sparesQuorums) {
-        return new Register.Loss(
-                proof -> proof.replicas().contains(new NodeId(node)), sparesQuorums, node + " crashed");
+        isOnAnyReplica = false;
+        var lost = read(ConsistencyLevel.QUORUM, Found.NOTHING).orElseThrow();
+        assertThat(lost.violation().kind()).isEqualTo(ViolationKind.LOST_WRITE);
+        assertThat(lost.isLoss()).isTrue();
+        assertThat(quorumFinds(Found.NOTHING)).as("counted once").isEmpty();
     }
 
     @Test
@@ -263,16 +270,31 @@ class ConsistencyCheckerTest {
         var read = begin(2, new WorkloadRequest.Read(9, 0, ConsistencyLevel.QUORUM))
                 .ended(Duration.ofSeconds(9), new Found(2, TWO));
 
-        assertThat(checker.unrepaired(read, (replica, key, since) -> OptionalLong.of(2)))
-                .isEmpty();
-        assertThat(checker.unrepaired(read, (replica, key, since) -> OptionalLong.empty()))
-                .isEmpty();
-        assertThat(checker.unrepaired(read, (replica, key, since) -> OptionalLong.of(replica.equals(second) ? 1 : 2)))
+        assertThat(checker.unrepaired(read, replica -> OptionalLong.of(2))).isEmpty();
+        assertThat(checker.unrepaired(read, replica -> OptionalLong.empty())).isEmpty();
+        assertThat(checker.unrepaired(read, replica -> OptionalLong.of(replica.equals(second) ? 1 : 2)))
                 .hasValueSatisfying(
                         anomaly -> assertThat(anomaly.message()).contains(second + " does not have that value"));
     }
 
     private History history() {
-        return checker.history(Workload.on(new TableId("shop", "orders")), List.of());
+        return new History(Workload.on(new TableId("shop", "orders")), List.of(), List.of("k7"), attempts, List.of());
+    }
+
+    private final class FakeLosses implements Register.Losses {
+        @Override
+        public boolean mayHaveLostCopy(Register.Guaranteed known) {
+            return excused.contains(known.version().number());
+        }
+
+        @Override
+        public Optional<Exemption> mayMiss(Register.Guaranteed known, Attempt read, ReadRules.Overlap overlap) {
+            return mayHaveLostCopy(known) ? Optional.of(Rule.LOST_DISK.because("n1 lost its disk")) : Optional.empty();
+        }
+
+        @Override
+        public boolean isOnAnyReplica(Register.Guaranteed known) {
+            return isOnAnyReplica;
+        }
     }
 }

@@ -2,10 +2,6 @@ package io.ringsim.check.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ringsim.workload.KnownReplicas;
-import io.ringsim.workload.WorkloadRequest;
-import io.ringsim.workload.Attempt;
-import io.ringsim.workload.Version;
 import io.ringsim.client.ConsistencyLevel;
 import io.ringsim.data.Bytes;
 import io.ringsim.data.Key;
@@ -16,8 +12,13 @@ import io.ringsim.ring.ReplicationStrategy;
 import io.ringsim.ring.RingView;
 import io.ringsim.ring.Token;
 import io.ringsim.ring.TokenRing;
+import io.ringsim.verdict.Violation;
 import io.ringsim.verdict.ViolationKind;
+import io.ringsim.workload.Attempt;
 import io.ringsim.workload.Attempt.Acknowledged;
+import io.ringsim.workload.KnownReplicas;
+import io.ringsim.workload.Version;
+import io.ringsim.workload.WorkloadRequest;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -39,11 +40,11 @@ class ConsistencyLevelCheckTest {
                 new NodeId(node), new Location(datacenter, "r1"), List.<Token>of(new Token.LongToken(token)));
     }
 
-    private static Optional<Anomaly> written(ConsistencyLevel level, String... replicas) {
+    private static Optional<Violation> written(ConsistencyLevel level, String... replicas) {
         return written(level, List.of(NEAR), replicas);
     }
 
-    private static Optional<Anomaly> written(
+    private static Optional<Violation> written(
             ConsistencyLevel level, List<TokenRing.Member> members, String... replicas) {
         var options = new TreeMap<String, String>();
         members.forEach(member -> options.put(member.location().datacenter(), "3"));
@@ -68,12 +69,13 @@ class ConsistencyLevelCheckTest {
     @Test
     void aQuorumIsMoreThanHalfOfTheReplicas() {
         assertThat(written(ConsistencyLevel.QUORUM, "n1", "n3")).isEmpty();
-        assertThat(written(ConsistencyLevel.QUORUM, "n1").map(Anomaly::kind)).contains(ViolationKind.TOO_FEW_REPLICAS);
+        assertThat(written(ConsistencyLevel.QUORUM, "n1").map(Violation::kind))
+                .contains(ViolationKind.TOO_FEW_REPLICAS);
     }
 
     @Test
     void nonReplicasDoNotCount() {
-        assertThat(written(ConsistencyLevel.QUORUM, "n1", "n9").map(Anomaly::kind))
+        assertThat(written(ConsistencyLevel.QUORUM, "n1", "n9").map(Violation::kind))
                 .contains(ViolationKind.TOO_FEW_REPLICAS);
     }
 

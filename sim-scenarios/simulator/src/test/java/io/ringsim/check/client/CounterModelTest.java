@@ -3,16 +3,17 @@ package io.ringsim.check.client;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringsim.verdict.Violation;
+import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
 class CounterModelTest {
-    private final CounterModel number = new CounterModel();
+    private final CounterModel number = new CounterModel(copy -> 0);
 
     @Test
     void aCounterLiesBetweenAcknowledgedAndRequestedIncrements() {
         number.count();
         number.count();
-        number.hasCounted();
+        number.hasCounted(Duration.ZERO);
 
         assertThat(number.foundCount(1, number.counted())).isEmpty();
         assertThat(number.foundCount(2, number.counted())).isEmpty();

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringsim.ring.NodeId;
 import io.ringsim.verdict.RequestRef;
-import io.ringsim.verdict.Violation;
 import io.ringsim.verdict.ViolationKind;
 import java.time.Duration;
 import java.util.List;
@@ -12,18 +11,19 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class QueueRowsTest {
-    private static final RequestRef REQUEST = new RequestRef(new NodeId("n1"), Duration.ZERO);
+    private static final QueueRows.Write WRITE =
+            new QueueRows.Write(new RequestRef(new NodeId("n1"), Duration.ZERO), Duration.ZERO, 1);
 
     /** Row 1 is deleted, row 2 may be deleted, row 3 exists, and row 4 may exist. */
     private static Optional<ViolationKind> read(Long... rows) {
         var queue = new QueueRows();
         for (int i = 0; i < 3; i++) {
-            queue.wasPut(queue.put(REQUEST));
+            queue.wasPut(queue.put(), WRITE);
         }
-        queue.put(REQUEST);
-        queue.wasTaken(queue.take(REQUEST));
-        queue.take(REQUEST);
-        return queue.read(List.of(rows)).map(Violation::kind);
+        queue.put();
+        queue.wasTaken(queue.take(), WRITE);
+        queue.take();
+        return queue.read(List.of(rows)).map(found -> found.violation().kind());
     }
 
     @Test

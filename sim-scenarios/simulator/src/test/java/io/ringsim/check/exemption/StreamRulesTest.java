@@ -182,8 +182,8 @@ class StreamRulesTest {
     @Test
     void damagedFilesExplainALaterFailureOfANodeThatReceivedThem() {
         fault(Impact.FILES, "n9", 1, 1);
-        earlier.add(
-                new SessionRun(N2, new NodeId("n9"), "COMPLETE", "", ofSeconds(2), ofSeconds(3), 0, 1, 0, 10, 0, "plan"));
+        earlier.add(new SessionRun(
+                N2, new NodeId("n9"), "COMPLETE", "", ofSeconds(2), ofSeconds(3), 0, 1, 0, 10, 0, "plan"));
 
         assertThat(ruleFor(FailureCause.CORRUPT_FILE)).contains(Rule.DAMAGED_FILE_STREAMED);
     }

@@ -9,9 +9,10 @@ import static io.ringsim.scenario.Statement.Kind.TRUNCATE;
 import static io.ringsim.scenario.Statement.Kind.WRITE;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ringsim.history.StatementAttempt;
+import io.ringsim.check.exemption.Rule;
 import io.ringsim.data.Bytes;
 import io.ringsim.data.TableId;
+import io.ringsim.history.StatementAttempt;
 import io.ringsim.ring.NodeId;
 import io.ringsim.scenario.Statement.Kind;
 import io.ringsim.workload.CqlReply;
@@ -29,10 +30,9 @@ import org.junit.jupiter.api.Test;
 class TableHistoryTest {
     private static final int KEY = 7;
     private static final TableId TABLE = new TableId("shop", "t");
-    private static final List<NodeId> N2 = List.of(new NodeId("n2"));
 
     private final List<StatementAttempt> calls = new ArrayList<>();
-    private final List<DataLoss> losses = new ArrayList<>();
+    private final List<StatementAttempt> excused = new ArrayList<>();
     private final StatementAttempt create = call(CREATE, Status.OK);
 
     private StatementAttempt call(Kind kind, Status status) {
@@ -47,6 +47,7 @@ class TableHistoryTest {
                 kind,
                 new StatementAttempt.Table(TABLE, Optional.empty()),
                 KEY,
+                Optional.empty(),
                 new NodeId("n1"),
                 start,
                 start.plusSeconds(1),
@@ -75,7 +76,12 @@ class TableHistoryTest {
     /** Returns the history of a ring that settled just before the last request. */
     private TableHistory history() {
         return new TableHistory(
-                TABLE, calls, calls.get(calls.size() - 1).start().minusSeconds(1), losses);
+                TABLE,
+                calls,
+                calls.get(calls.size() - 1).start().minusSeconds(1),
+                (write, read) -> excused.contains(read)
+                        ? Optional.of(Rule.LOST_DISK.because("n2 lost its disk"))
+                        : Optional.empty());
     }
 
     private List<String> lost() {
@@ -166,38 +172,14 @@ class TableHistoryTest {
     }
 
     @Test
-    void aCompleteReplacementExcusesNoRead() {
-        var write = call(WRITE, Status.OK);
-        losses.add(new DataLoss(
-                N2, Duration.ZERO, write.end(), Optional.of(write.end().plusSeconds(15)), Optional.empty()));
+    void onlyTheReadsThatARuleExcusesMayMissAWrite() {
+        call(WRITE, Status.OK);
         read(create);
-
-        assertThat(lost()).hasSize(1);
-    }
-
-    @Test
-    void anIncompleteReplacementExcusesEarlierWritesOnlyUntilTheRepair() {
-        var write = call(WRITE, Status.OK);
-        losses.add(new DataLoss(
-                N2,
-                Duration.ZERO,
-                write.end(),
-                Optional.empty(),
-                Optional.of(write.end().plusSeconds(15))));
-        read(create);
+        excused.add(calls.get(calls.size() - 1));
         assertThat(history().checkReads().writes().tolerated()).hasSize(1);
         assertThat(lost()).isEmpty();
 
         read(create);
-        assertThat(lost()).hasSize(1);
-    }
-
-    @Test
-    void aLostDiskDoesNotExcuseLaterWrites() {
-        losses.add(new DataLoss(N2, Duration.ZERO, create.end(), Optional.empty(), Optional.empty()));
-        call(WRITE, Status.OK);
-        read(create);
-
         assertThat(lost()).hasSize(1);
     }
 

@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /** The context in which a built-in fault is injected: the running ring and the record of active faults. Not thread-safe. */
-public interface FaultContext {
+public interface InjectionContext {
     RunningRing ring();
 
     /** Returns the random numbers for faults, generated from the seed. */

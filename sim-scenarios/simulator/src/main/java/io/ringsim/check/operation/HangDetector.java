@@ -1,4 +1,4 @@
-package io.ringsim.run;
+package io.ringsim.check.operation;
 
 import io.ringsim.check.InvariantChecks;
 import io.ringsim.check.RingInvariants;
@@ -18,6 +18,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
 /**
@@ -25,9 +27,9 @@ import java.util.stream.IntStream;
  * that could end its wait, and no step or end of a fault is still scheduled. An operation that reaches new steps,
  * streams, or keeps a disk busy is only slow, however long it takes.
  */
-final class HangDetector {
+public final class HangDetector {
     /** The interval at which the run must call {@link #poll}. */
-    static final Duration INTERVAL = Duration.ofSeconds(30);
+    public static final Duration INTERVAL = Duration.ofSeconds(30);
 
     /** Exceeds the fixed waits of an operation: the 90 s load delay of 0.6, and TCP keep-alive. */
     private static final Duration FIXED_WAITS = Duration.ofMinutes(3);
@@ -44,7 +46,7 @@ final class HangDetector {
     private final Scenario scenario;
     private final RunningRing ring;
     private final RunLog log;
-    private final SettlingTracker settling;
+    private final Supplier<Optional<Duration>> undisturbedSince;
     private final InvariantChecks invariants;
     private final Duration silenceMax;
     private final IdentityHashMap<RingOperation, Progress> progress = new IdentityHashMap<>();
@@ -53,12 +55,16 @@ final class HangDetector {
     private List<Long> diskTimes = List.of();
     private Duration lastWork = Duration.ZERO;
 
-    HangDetector(
-            Scenario scenario, RunningRing ring, RunLog log, SettlingTracker settling, InvariantChecks invariants) {
+    public HangDetector(
+            Scenario scenario,
+            RunningRing ring,
+            RunLog log,
+            Supplier<Optional<Duration>> undisturbedSince,
+            InvariantChecks invariants) {
         this.scenario = scenario;
         this.ring = ring;
         this.log = log;
-        this.settling = settling;
+        this.undisturbedSince = undisturbedSince;
         this.invariants = invariants;
         var replaceDelay = scenario.model().tuning().operations().replaceDelay();
         this.silenceMax = (replaceDelay.compareTo(FIXED_WAITS) > 0 ? replaceDelay : FIXED_WAITS)
@@ -67,12 +73,12 @@ final class HangDetector {
     }
 
     /** Returns whether the operation has been found to hang, and has not ended since. */
-    boolean hangs(RingOperation operation) {
+    public boolean hangs(RingOperation operation) {
         return !operation.isDone() && hanging.contains(operation);
     }
 
     /** Samples the progress of the running operations, and reports those that hang. */
-    void poll() {
+    public void poll() {
         var running = log.openOperations().stream()
                 .filter(requested -> !requested.operation().isDone() && !hangs(requested.operation()))
                 .toList();
@@ -82,7 +88,8 @@ final class HangDetector {
         sampleWork();
         for (var requested : running) {
             var since = latest(sample(requested.operation()), lastWork);
-            settling.undisturbedSince()
+            undisturbedSince
+                    .get()
                     .map(undisturbed -> ring.now().minus(latest(since, undisturbed)))
                     .filter(this::exceedsAllTimeouts)
                     .ifPresent(silence -> report(requested, since));
@@ -141,7 +148,7 @@ final class HangDetector {
     }
 
     /** Reports the operations that have ended, and those that were still running when the run ended. */
-    void conclude() {
+    public void conclude() {
         for (var requested : log.requested()) {
             var operation = requested.operation();
             if (!hanging.contains(operation)) {

@@ -1,0 +1,56 @@
+package io.ringsim.check;
+
+import io.ringsim.data.Amounts;
+import io.ringsim.deployment.RunningRing;
+import io.ringsim.hardware.UnreadableDisk;
+import io.ringsim.plugin.PluginException;
+import io.ringsim.storage.StoreNotOpened;
+import io.ringsim.verdict.CheckResult;
+import io.ringsim.verdict.Violation;
+import io.ringsim.verdict.ViolationKind;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Finds the errors that the nodes run into: exceptions, unreadable files and disks that fill up. */
+public final class ErrorChecks {
+    private ErrorChecks() {}
+
+    /**
+     * Checks the actors that no parent watches, such as those of client requests, for exceptions. A store that cannot be
+     * opened is a modelled fault.
+     */
+    public static CheckResult noActorThrows(RunningRing ring) {
+        var violations = ring.simulation().failures().stream()
+                .filter(failure -> !ring.deployment().isRestartedByAkka(failure.actor()))
+                .filter(failure -> Stream.iterate(failure.cause(), Objects::nonNull, Throwable::getCause)
+                        .noneMatch(StoreNotOpened.class::isInstance))
+                .map(failure -> thrown(failure.cause()))
+                .distinct()
+                .toList();
+        return CheckResult.of(ring.simulation().trace().events(), violations);
+    }
+
+    /** Returns the violation of an exception. The message of a plug-in's exception also names the plug-in. */
+    public static Violation thrown(Throwable failure) {
+        var thrown = Violation.thrown(failure);
+        return PluginException.in(failure)
+                .map(Throwable::getMessage)
+                .map(thrown::withMessage)
+                .orElse(thrown);
+    }
+
+    public static Violation unreadable(UnreadableDisk failure) {
+        return Violation.of(ViolationKind.FILE_UNREADABLE, String.valueOf(failure.getMessage()));
+    }
+
+    /** Returns the violation of the first disk that background writes have filled, if there is one. */
+    public static Optional<Violation> filledDisk(RunningRing ring) {
+        return ring.filledDisk()
+                .map(full -> Violation.of(
+                        ViolationKind.DISK_FILLED,
+                        full.node() + " had no space left for the writes to " + full.table() + " at "
+                                + Amounts.timestamp(full.at()) + "; raise model.disk.capacity or lower writes",
+                        full.node()));
+    }
+}

@@ -1,0 +1,34 @@
+package io.ringsim.check.operation;
+
+import io.ringsim.history.RunLog;
+import io.ringsim.operation.Operation;
+import io.ringsim.scenario.Expectation;
+import io.ringsim.verdict.CheckResult;
+import io.ringsim.verdict.Violation;
+import io.ringsim.verdict.ViolationKind;
+import java.util.List;
+import java.util.TreeSet;
+
+/** Checks that an operation has completed, or has ended as the scenario or the test expects. */
+public final class OperationOutcomes {
+    private OperationOutcomes() {}
+
+    /** @param isExpected whether the operation may have this outcome */
+    public static CheckResult check(
+            RunLog.RequestedOperation requested, Operation.Outcome outcome, boolean isExpected) {
+        if (isExpected) {
+            return CheckResult.of(1, List.of());
+        }
+        var node = requested.operation().node();
+        var ending = Expectation.Outcome.of(outcome).word();
+        var message = requested.word() + " " + node + " " + ending + ": " + outcome.reason();
+        var causes = new TreeSet<>(List.of(outcome.cause().name()));
+        outcome.sessions().stream()
+                .filter(session -> !session.completed())
+                .forEach(session -> causes.add(session.cause().name()));
+        var violation = Violation.of(ViolationKind.OPERATION_OUTCOME, message, node)
+                .withSubject(requested.word() + " " + ending)
+                .withCause(causes.toString());
+        return CheckResult.of(1, List.of(violation));
+    }
+}

@@ -1,0 +1,48 @@
+package io.ringsim.check.client;
+
+import io.ringsim.deployment.RunningRing;
+import io.ringsim.history.FaultHistory;
+import io.ringsim.history.RunHistory;
+import io.ringsim.verdict.Violation;
+import io.ringsim.workload.History;
+import io.ringsim.workload.Workload;
+import io.ringsim.workload.Workloads;
+import java.util.List;
+
+/** The clients of a ring without a scenario, and what their checks have found. */
+public record CheckedClients(WorkloadChecks checks) {
+    public static CheckedClients start(RunningRing ring, Workload workload) {
+        var history = new RunHistory(ring, new FaultHistory(ring::now));
+        var workloads = new Workloads(ring, history.rings());
+        return new CheckedClients(new WorkloadChecks(history, workloads, workload, List.of(), () -> {}));
+    }
+
+    public void finish() {
+        checks.clients().finish();
+    }
+
+    public boolean isDone() {
+        return checks.clients().isDone();
+    }
+
+    public History history() {
+        return checks.clients().history();
+    }
+
+    public List<Violation> unanswered() {
+        return checks.unanswered();
+    }
+
+    /** Returns all anomalies, including those that a rule allows. */
+    public List<Violation> anomalies() {
+        return checks.anomalies().stream().map(Anomaly::violation).toList();
+    }
+
+    /** Returns the anomalies that no rule allows. */
+    public List<Violation> violations() {
+        return checks.anomalies().stream()
+                .filter(anomaly -> anomaly.exemption().isEmpty())
+                .map(Anomaly::violation)
+                .toList();
+    }
+}

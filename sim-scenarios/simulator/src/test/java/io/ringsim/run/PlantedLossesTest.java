@@ -1,0 +1,208 @@
+package io.ringsim.run;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import akka.actor.typed.ActorRef;
+import akka.actor.typed.javadsl.ActorContext;
+import akka.actor.typed.javadsl.Behaviors;
+import io.ringsim.check.exemption.Rule;
+import io.ringsim.data.Bytes;
+import io.ringsim.data.Deletion;
+import io.ringsim.data.Key;
+import io.ringsim.data.Mutation;
+import io.ringsim.data.Partition;
+import io.ringsim.data.Row;
+import io.ringsim.data.TableId;
+import io.ringsim.file.ScenarioReader;
+import io.ringsim.history.RunListener;
+import io.ringsim.history.RunResult;
+import io.ringsim.input.Problems;
+import io.ringsim.input.Source;
+import io.ringsim.network.Network;
+import io.ringsim.node.ExposedState;
+import io.ringsim.node.Subsystems;
+import io.ringsim.probe.Probe;
+import io.ringsim.ring.NodeId;
+import io.ringsim.ring.Partitioner;
+import io.ringsim.spi.LocalStore;
+import io.ringsim.spi.Membership;
+import io.ringsim.spi.RangeStreamer;
+import io.ringsim.verdict.Check;
+import io.ringsim.verdict.CheckResult;
+import io.ringsim.verdict.ViolationKind;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.Test;
+
+/** Plants losses of data just inside and just outside the rules that excuse them. */
+class PlantedLossesTest {
+    private static final String RING = """
+        ringsim: 1
+        ring: { datacenters: { dc1: { nodes: %d, num_tokens: 1, tokens: even } } }
+        keyspaces:
+          shop: { replication: { class: SimpleStrategy, replication_factor: %d }, tables: { t: { rows: 10, row: 20B } } }
+        model: { commitlog_sync: periodic(10s) }
+        """;
+
+    /** n4 coordinates all writes, and n3 gets neither them nor their hints until n4 has left. */
+    private static final String HINTS = RING.formatted(4, 3) + """
+        workload: { clients: 2, rate: 5/s, mix: { writes: 100% }, keys: { count: 20 }, coordinators: [n4], requests: 50 }
+        timeline:
+          - { at: 0s, fault: loss, message: MUTATION, to: n3, for: 2m }
+        """;
+
+    private static final String DECOMMISSION = "  - { at: 30s, do: decommission, node: n4 }\n";
+
+    private static final String STEPS = """
+        timeline:
+          - { at: 1s, do: create, table: items, node: n1 }
+          - { at: 21s, do: write, table: items, node: n1, rows: 20 }
+        """;
+
+    private static final String COUNTER = RING.formatted(1, 1) + """
+        profile: "4.1"
+        workload: { clients: 1, rate: 20/s, mix: { adds: 100% }, keys: { count: 1 }, for: 1m }
+        timeline:
+          - { at: 37s, fault: crash, node: n1, restart_after: 2s }
+        """;
+
+    /** Node subsystems whose store is wrapped. */
+    private record WithStore(Subsystems well, StoreBug bug) implements Subsystems {
+        @Override
+        public Network network() {
+            return well.network();
+        }
+
+        @Override
+        public void expose(NodeId self, ExposedState state) {
+            well.expose(self, state);
+        }
+
+        @Override
+        public ActorRef<LocalStore.Command> store(ActorContext<?> node, NodeId self) {
+            return bug.wrap(node, well.store(node, self));
+        }
+
+        @Override
+        public ActorRef<Membership.Command> membership(ActorContext<?> node, Self self) {
+            return well.membership(node, self);
+        }
+
+        @Override
+        public ActorRef<RangeStreamer.Command> streamer(
+                ActorContext<?> node,
+                Self self,
+                ActorRef<LocalStore.Command> store,
+                ActorRef<? super RangeStreamer.Event> watcher) {
+            return well.streamer(node, self, store, watcher);
+        }
+    }
+
+    private interface StoreBug {
+        ActorRef<LocalStore.Command> wrap(ActorContext<?> node, ActorRef<LocalStore.Command> store);
+    }
+
+    private static RunResult run(String text, UnaryOperator<Subsystems> bug) {
+        var scenario = ScenarioReader.read(Source.of("test.yaml", text), Path.of("."), List.of(), new Problems());
+        return new RingRunner(bug).run(scenario, 1, RunListener.SILENT);
+    }
+
+    private static RunResult run(String text) {
+        return run(text, UnaryOperator.identity());
+    }
+
+    private static List<CheckResult.Tolerated> tolerated(RunResult run, Check check) {
+        assertThat(run.outcome()).as(run.reason()).isEqualTo(RunResult.Verdict.PASSED);
+        return run.invariants().stream()
+                .filter(each -> each.name().equals(check.title()))
+                .flatMap(each -> each.tolerated().stream())
+                .toList();
+    }
+
+    private static void assertExcused(RunResult run, Check check, Rule rule) {
+        assertThat(tolerated(run, check))
+                .isNotEmpty()
+                .allMatch(anomaly -> anomaly.reason().endsWith("[" + rule + "]"));
+    }
+
+    private static void assertFails(RunResult run, ViolationKind... kinds) {
+        assertThat(run.outcome()).isEqualTo(RunResult.Verdict.FAILED);
+        assertThat(run.failure().orElseThrow().kind()).as(run.reason()).isIn((Object[]) kinds);
+    }
+
+    @Test
+    void aDecommissionDuringAFaultMustNotLoseHints() {
+        assertThat(tolerated(run(HINTS + DECOMMISSION), Check.WRITES_REACH_REPLICAS))
+                .isEmpty();
+        assertFails(
+                run(HINTS + DECOMMISSION, well -> new BuggySubsystems(Bug.DROPS_TRANSFERRED_HINTS, well)),
+                ViolationKind.WRITE_NOT_DELIVERED);
+    }
+
+    @Test
+    void hintsThatTheNetworkLosesDuringADecommissionAreTransferredAgain() {
+        var run = run(HINTS + DECOMMISSION
+                + "  - { at: 30s, fault: loss, message: HINT, to: n1, for: 2m }\n"
+                + "  - { at: 100s, fault: crash, node: n4 }\n");
+
+        assertThat(tolerated(run, Check.WRITES_REACH_REPLICAS)).isEmpty();
+        assertThat(run.probes()).containsKey(Probe.HINT_TRANSFER_REPEATED.toString());
+    }
+
+    @Test
+    void hintsOnACoordinatorThatStaysDownAreExcused() {
+        var run = run(HINTS + "  - { at: 40s, fault: crash, node: n4 }\n");
+
+        assertExcused(run, Check.WRITES_REACH_REPLICAS, Rule.STRANDED_HINT);
+    }
+
+    @Test
+    void aPowerLossExcusesTheRowsOfAStepThatItDestroyed() {
+        var run = run(RING.formatted(1, 1) + STEPS + "  - { at: 22s, fault: crash, node: n1, restart_after: 2s }\n");
+
+        assertExcused(run, Check.READS_ARE_CONSISTENT, Rule.UNSYNCED_WRITE);
+    }
+
+    @Test
+    void aPowerLossDoesNotExcuseARowOfAStepThatWasNeverStored() {
+        var scenario = RING.formatted(2, 1) + STEPS + "  - { at: 22s, fault: crash, node: n2, restart_after: 2s }\n";
+        var skipped = new AtomicBoolean();
+        StoreBug skipsOneWrite = (node, store) -> node.spawnAnonymous(Behaviors.receiveMessage(command -> {
+            if (command instanceof LocalStore.Apply apply
+                    && apply.mutation().keyspace().equals("shop")
+                    && !skipped.getAndSet(true)) {
+                apply.replyTo().tell(new LocalStore.Applied());
+            } else {
+                store.tell(command);
+            }
+            return Behaviors.same();
+        }));
+
+        assertExcused(run(scenario), Check.READS_ARE_CONSISTENT, Rule.UNSYNCED_WRITE);
+        var run = run(scenario, well -> new WithStore(well, skipsOneWrite));
+        assertFails(run, ViolationKind.WRITE_NOT_DELIVERED);
+        assertThat(run.invariants())
+                .anyMatch(check -> check.name().equals(Check.READS_ARE_CONSISTENT.title()) && check.failsRun());
+    }
+
+    @Test
+    void aPowerLossExcusesOnlyTheIncrementsThatWereNotFsynced() {
+        var starts = new AtomicInteger();
+        StoreBug forgetsTheCounter = (node, store) -> {
+            if (starts.incrementAndGet() > 1) {
+                var row = Row.deleted(Bytes.utf8("counter"), new Deletion(Long.MAX_VALUE - 1, Integer.MAX_VALUE));
+                var partition = Partition.of(Key.of(Partitioner.MURMUR3, Bytes.utf8("number")), row);
+                store.tell(new LocalStore.Apply(
+                        Mutation.of(new TableId("shop", "t"), partition),
+                        node.getSystem().ignoreRef()));
+            }
+            return store;
+        };
+
+        assertExcused(run(COUNTER), Check.READS_ARE_CONSISTENT, Rule.UNSYNCED_WRITE);
+        assertFails(run(COUNTER, well -> new WithStore(well, forgetsTheCounter)), ViolationKind.INCREMENT_MISSED);
+    }
+}
