@@ -129,11 +129,7 @@ public record DataLocator(RunningRing ring, TokenRing members, ReplicationStrate
                         firstReplication().replicas(ring.design().ring(), token).size());
     }
 
-    public ReplicationStrategy firstReplication() {
-        return ring.design().keyspaces().stream()
-                .filter(keyspace -> keyspace.name().equals(table.keyspace()))
-                .findFirst()
-                .orElseThrow()
-                .replication();
+    ReplicationStrategy firstReplication() {
+        return ring.design().replicationOf(table.keyspace());
     }
 }

@@ -46,7 +46,8 @@ public final class ErrorChecks {
 
     /** Returns the violation of the first disk that background writes have filled, if there is one. */
     public static Optional<Violation> filledDisk(RunningRing ring) {
-        return ring.filledDisk()
+        return ring.traffic()
+                .failure()
                 .map(full -> Violation.of(
                         ViolationKind.DISK_FILLED,
                         full.node() + " had no space left for the writes to " + full.table() + " at "

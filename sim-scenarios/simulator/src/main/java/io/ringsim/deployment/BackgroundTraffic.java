@@ -132,12 +132,13 @@ public final class BackgroundTraffic implements NetworkObserver {
         return !isStopped;
     }
 
-    Optional<FilledDisk> failure() {
+    /** Returns the first disk that background writes filled, or empty if all of them fitted. */
+    public Optional<FilledDisk> failure() {
         return failure;
     }
 
     /** Returns the requests per second that clients send to all tables. */
-    double requestRate() {
+    public double requestRate() {
         return requestRate;
     }
 
@@ -166,7 +167,8 @@ public final class BackgroundTraffic implements NetworkObserver {
         }
     }
 
-    void stop() {
+    /** Ends the traffic of all tables, so that an overloaded ring can recover for the final checks. */
+    public void stop() {
         if (isActive()) {
             isStopped = true;
             requestRate = 0;

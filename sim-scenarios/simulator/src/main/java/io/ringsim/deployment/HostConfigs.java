@@ -6,10 +6,8 @@ import io.ringsim.host.config.HostConfig;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Collectors;
-import org.apiguardian.api.API;
 
 /** Builds the configuration of a simulated host. */
-@API(status = API.Status.INTERNAL)
 public final class HostConfigs {
     static final int CQL_PORT = 9042;
     static final int STREAM_PORT = 25521;

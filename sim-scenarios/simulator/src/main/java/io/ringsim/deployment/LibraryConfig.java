@@ -4,10 +4,8 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigValueFactory;
 import java.util.Map;
-import org.apiguardian.api.API;
 
 /** The Akka configuration of simulated rings and hosts, which must be the same in every project that runs a seed. */
-@API(status = API.Status.INTERNAL)
 public final class LibraryConfig {
     /** The libraries' {@code reference.conf} files, without {@code application.conf} and overriding system properties. */
     public static final Config DEFAULTS = of(ConfigFactory.systemProperties());

@@ -22,7 +22,6 @@ import io.ringsim.node.Mode;
 import io.ringsim.node.Node;
 import io.ringsim.operation.Bootstrap;
 import io.ringsim.operation.Decommission;
-import io.ringsim.operation.RemoveNode;
 import io.ringsim.operation.Replace;
 import io.ringsim.operation.Request;
 import io.ringsim.ring.Location;
@@ -186,25 +185,6 @@ public final class RingNode {
             return new Decommission(id, false);
         }
         return replaced == null ? new Bootstrap(id, location, tokens) : new Replace(id, replaced, location);
-    }
-
-    /**
-     * Starts a decommission, as {@code nodetool decommission} does. A failed decommission resumes where it stopped.
-     *
-     * @throws IllegalStateException if the node is not running
-     */
-    public RingOperation decommission() {
-        return operate(new Decommission(id, false));
-    }
-
-    /**
-     * Starts removing a dead member, as {@code nodetool removenode} does. The operation completes when the member's
-     * ranges have been re-replicated.
-     *
-     * @throws IllegalStateException if this node is not running
-     */
-    public RingOperation remove(NodeId dead) {
-        return operate(new RemoveNode(dead));
     }
 
     /**

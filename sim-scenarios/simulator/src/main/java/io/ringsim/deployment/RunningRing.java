@@ -10,7 +10,6 @@ import io.ringsim.coordinator.PartitionId;
 import io.ringsim.data.Amounts;
 import io.ringsim.data.Key;
 import io.ringsim.data.TableId;
-import io.ringsim.gossip.GossipState;
 import io.ringsim.hardware.DiskObserver;
 import io.ringsim.hardware.NodeCpu;
 import io.ringsim.hardware.NodeDisk;
@@ -18,7 +17,6 @@ import io.ringsim.hardware.NodeDisks;
 import io.ringsim.hardware.TableRows;
 import io.ringsim.metadata.MetadataStep;
 import io.ringsim.metadata.SavedMetadata;
-import io.ringsim.network.WireMessage;
 import io.ringsim.network.simulated.Latency;
 import io.ringsim.network.simulated.LatencySampler;
 import io.ringsim.network.simulated.LinkSet;
@@ -380,22 +378,7 @@ public final class RunningRing implements AutoCloseable {
         operations.onStarted(node);
     }
 
-    /** Ends the background traffic of all tables, so that an overloaded ring can recover for the final checks. */
-    public void stopBackgroundTraffic() {
-        traffic.stop();
-    }
-
-    /** {@return the background requests per second that the ring is receiving} */
-    public double backgroundRate() {
-        return traffic.requestRate();
-    }
-
-    /** {@return the first disk that background writes filled, or empty if all of them fitted} */
-    public Optional<FilledDisk> filledDisk() {
-        return traffic.failure();
-    }
-
-    BackgroundTraffic traffic() {
+    public BackgroundTraffic traffic() {
         return traffic;
     }
 
@@ -570,11 +553,6 @@ public final class RunningRing implements AutoCloseable {
     /** Passes the state of each running node to an observer, after each change, without changing the run. */
     public void observeStates(Consumer<Node.State> observer) {
         probes.stateObservers.add(node -> peek(node(node)).ifPresent(observer));
-    }
-
-    /** {@return the states that a node's gossiper knows, in name order} Empty if the node runs no Cassandra gossip. */
-    public List<GossipState> gossipStates(RingNode node) {
-        return deployment.gossipStates(node.id());
     }
 
     void onProcessChanged(RingNode node) {
@@ -753,11 +731,6 @@ public final class RunningRing implements AutoCloseable {
             }
         }
         return List.copyOf(keys);
-    }
-
-    /** {@return a record with the content of a message} It is the message itself, unless the membership encodes it. */
-    public Object decode(WireMessage message) {
-        return deployment.decode(message);
     }
 
     /** {@return the results of all stream sessions, as reported by both ends} */

@@ -1,9 +1,6 @@
 package io.ringsim.deployment;
 
-import org.apiguardian.api.API;
-
 /** The ways in which the process of a simulated node ends. */
-@API(status = API.Status.INTERNAL)
 public enum Shutdown {
     /** The machine goes silent, and data that was not fsynced is lost. */
     POWER_LOSS,

@@ -53,7 +53,6 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 
 /**
  * One whole host across its restarts, and its service manager: a process that ends by itself is started again, unless
@@ -62,7 +61,6 @@ import org.apiguardian.api.API;
  * <p>A host makes its nodes members by itself, and retries until that succeeds. A request to bootstrap or replace
  * therefore only configures the host, and receives the outcome of its next attempt.
  */
-@API(status = API.Status.INTERNAL)
 public final class SimulatedHost implements HostDisks {
     /** The time between the decision to start a process and its start, in which it can still be configured. */
     private static final Duration LAUNCH_TIME = Duration.ofMillis(1);

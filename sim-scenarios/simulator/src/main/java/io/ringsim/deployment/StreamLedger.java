@@ -17,12 +17,10 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.ToLongFunction;
-import org.apiguardian.api.API;
 
 /**
  * The results of all stream sessions, as reported by each of their two ends.
  */
-@API(status = API.Status.INTERNAL)
 public final class StreamLedger {
     /** The result of one session, as one end reports it. */
     public record Entry(String plan, NodeId node, SessionResult result) {}

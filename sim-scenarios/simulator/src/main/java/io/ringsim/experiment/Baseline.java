@@ -37,7 +37,7 @@ public final class Baseline {
     }
 
     /** Compares the results of all selected scenarios. A scenario that a filter leaves out is not missing. */
-    public Comparison compare(List<ScenarioResult> results) {
+    Comparison compare(List<ScenarioResult> results) {
         var comparison = new Comparison(
                 new LinkedHashMap<>(), new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
         var filteredOut = new ArrayList<>(files);

@@ -37,7 +37,7 @@ public record ExperimentResult(List<VariantResult> variants) {
     }
 
     /** Returns the last part of a key, or the whole key if that part is ambiguous or too short to be understood. */
-    public String heading(String key) {
+    String heading(String key) {
         String last = key.substring(key.lastIndexOf('.') + 1);
         return last.length() > 4
                         && keys().stream()

@@ -1,4 +1,4 @@
-/** The metrics of runs, their statistics over the seeds of each variant, and the files of an experiment. */
+/** The statistics of metrics over the seeds of each variant, and the files of an experiment. */
 @API(status = API.Status.INTERNAL)
 @NullMarked
 package io.ringsim.experiment;

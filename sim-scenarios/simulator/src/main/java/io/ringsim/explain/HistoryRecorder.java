@@ -194,11 +194,7 @@ public final class HistoryRecorder implements RunListener {
             this.draft = new HistoryDraft(ring::now);
             this.streams = new RangeStreams(draft, subject::isIn);
             this.members = ring.design().ring();
-            this.replication = ring.design().keyspaces().stream()
-                    .filter(keyspace -> keyspace.name().equals(subject.table().keyspace()))
-                    .findFirst()
-                    .orElseThrow()
-                    .replication();
+            this.replication = ring.design().replicationOf(subject.table().keyspace());
             var copies =
                     subject.key().map(key -> new KeyCopies(subject.table(), key, draft, streams, () -> replication));
             this.requests = copies.map(KeyCopies::requests);

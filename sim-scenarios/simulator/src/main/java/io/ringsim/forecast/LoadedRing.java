@@ -71,7 +71,7 @@ public record LoadedRing(
     }
 
     /** Returns the scenario's model, or the profile's defaults with cassandra.yaml and df applied. */
-    public Model model() {
+    Model model() {
         return scenario.map(Scenario::model).orElseGet(() -> Imports.model(this));
     }
 

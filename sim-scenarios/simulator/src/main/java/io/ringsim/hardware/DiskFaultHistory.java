@@ -50,11 +50,6 @@ public final class DiskFaultHistory {
                 .anyMatch(one -> one.cause() == Cause.FULL && one.from() <= at(untilAge) && one.until() >= at(fromAge));
     }
 
-    /** Returns whether the disk itself had a fault of the given age or older. */
-    public boolean hadFault(Duration age) {
-        return intervals.stream().anyMatch(one -> one.cause() != Cause.PAUSED && one.from() <= at(age));
-    }
-
     /**
      * Returns the age of the oldest write that may not have been synced yet.
      *

@@ -6,10 +6,8 @@ import io.ringsim.storage.disk.SimulatedDisk;
 import io.ringsim.storage.engine.StorageEngine;
 import io.ringsim.storage.sized.SizedStore;
 import java.util.Optional;
-import org.apiguardian.api.API;
 
 /** Observes the disks of a simulated ring, on the thread that runs the ring. It must not change the simulation. */
-@API(status = API.Status.INTERNAL)
 public interface DiskObserver {
     /** Called with the storage engine of a node that stores rows: at once if it is open, and after each start. */
     void opened(NodeId node, StorageEngine engine, SimulatedDisk disk);

@@ -1,9 +1,6 @@
 package io.ringsim.hardware;
 
-import org.apiguardian.api.API;
-
 /** Work that a simulated node has postponed. */
-@API(status = API.Status.INTERNAL)
 public enum NodeBacklog {
     /** The bytes that compaction has yet to rewrite, in the size-only tables with background traffic. */
     COMPACTION_BACKLOG,

@@ -10,13 +10,11 @@ import io.ringsim.spi.NodeRecord;
 import io.ringsim.spi.StartupLog;
 import java.time.Duration;
 import java.util.Optional;
-import org.apiguardian.api.API;
 
 /**
  * The disk of a simulated node, with methods to inspect it and to inject faults. The disk survives crashes and restarts
  * of the node. It holds tables with rows, size-only tables, or both. Not thread-safe.
  */
-@API(status = API.Status.INTERNAL)
 public interface NodeDisk {
     /**
      * {@return the storage behavior for a starting node} No other process may be using the disk.

@@ -1,9 +1,6 @@
 package io.ringsim.hardware;
 
-import org.apiguardian.api.API;
-
 /** A resource of a simulated node, for which requests, streams, compaction and hints compete. */
-@API(status = API.Status.INTERNAL)
 public enum NodeResource {
     /** All cores together. */
     CPU("CPU"),

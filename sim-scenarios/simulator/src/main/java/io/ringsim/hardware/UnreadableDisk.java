@@ -2,12 +2,10 @@ package io.ringsim.hardware;
 
 import io.ringsim.ring.NodeId;
 import java.io.IOException;
-import org.apiguardian.api.API;
 
 /**
  * Thrown when a check cannot read the files of a simulated node. The cause identifies the file and the error.
  */
-@API(status = API.Status.INTERNAL)
 public final class UnreadableDisk extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

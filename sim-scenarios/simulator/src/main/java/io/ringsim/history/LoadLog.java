@@ -127,7 +127,7 @@ final class LoadLog {
     void afterTurn() {
         long now = clock.nanos();
         boolean isDue = now >= sampledAt + period;
-        double rate = ring.backgroundRate();
+        double rate = ring.traffic().requestRate();
         if (rate != backgroundRate
                 && (isDue || rate == 0 || backgroundRate == 0)) { // a start or a stop does not wait for a sample
             backgroundRate = rate;

@@ -32,12 +32,12 @@ public final class NodeTimelines {
     }
 
     /** Records the state of a node that has been running since before the workload started, or a change of it. */
-    public void record(Duration now, Node.State state) {
+    void record(Duration now, Node.State state) {
         add(state.node(), now, Optional.of(state));
     }
 
     /** Records that the node has no process, or that a new process has not reported its state yet. */
-    public void stopped(Duration now, NodeId node) {
+    void stopped(Duration now, NodeId node) {
         entries.computeIfAbsent(node, any -> new ArrayList<>()).add(new Entry(now, Optional.empty(), Optional.of(now)));
     }
 

@@ -57,6 +57,14 @@ public final class ProcessHistory {
         return true;
     }
 
+    /** Returns whether a process of the node ended between two times, both inclusive. */
+    boolean hasStopped(NodeId node, Duration from, Duration until) {
+        return outages.getOrDefault(node, List.of()).stream()
+                .filter(outage -> outage.state() == State.STOPPED)
+                .anyMatch(
+                        stop -> stop.from().compareTo(from) >= 0 && stop.from().compareTo(until) <= 0);
+    }
+
     /** Returns whether any node was stopped or paused at or before a time. */
     boolean hadOutage(Duration until) {
         return outages.keySet().stream().anyMatch(node -> !wasResponsive(node, Duration.ZERO, until));

@@ -1,7 +1,6 @@
 package io.ringsim.history;
 
 import io.ringsim.data.TableId;
-import io.ringsim.deployment.RingNode;
 import io.ringsim.deployment.RingObserver;
 import io.ringsim.deployment.RunningRing;
 import io.ringsim.network.Channel;
@@ -25,7 +24,6 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
@@ -99,19 +97,20 @@ public final class StreamHistory implements RingObserver, NetworkObserver {
     private record Direction(NodeId from, NodeId to) {}
 
     private final RunningRing ring;
+    private final ProcessHistory processes;
     private final boolean isConnectionShared;
     private final Map<SessionKey, Session> sessions = new HashMap<>();
     private final Map<SessionKey, Session> open = new LinkedHashMap<>();
     private final Map<Direction, Duration> lastArrivals = new HashMap<>();
-    private final Map<NodeId, NavigableSet<Duration>> stops = new HashMap<>();
 
     /**
      * Creates the record, which the caller must register with the ring, its network and its sessions.
      *
      * @param isConnectionShared whether all messages between two nodes use the connection of their stream sessions
      */
-    public StreamHistory(RunningRing ring, boolean isConnectionShared) {
-        this.ring = ring;
+    public StreamHistory(RunHistory history, boolean isConnectionShared) {
+        this.ring = history.ring();
+        this.processes = history.processes();
         this.isConnectionShared = isConnectionShared;
     }
 
@@ -196,22 +195,11 @@ public final class StreamHistory implements RingObserver, NetworkObserver {
         }
     }
 
-    @Override
-    public void onProcessChanged(Duration now, RingNode node) {
-        if (!node.isRunning()) {
-            stops.computeIfAbsent(node.id(), any -> new TreeSet<>()).add(now);
-        }
-    }
-
     /** Returns an end whose process stopped between the given times, inclusive. */
     private Optional<NodeId> stoppedEnd(Session session, Duration from, Duration until) {
-        for (var end : session.ends) {
-            var stop = stops.getOrDefault(end, Collections.emptyNavigableSet()).ceiling(from);
-            if (stop != null && stop.compareTo(until) <= 0) {
-                return Optional.of(end);
-            }
-        }
-        return Optional.empty();
+        return session.ends.stream()
+                .filter(end -> processes.hasStopped(end, from, until))
+                .findFirst();
     }
 
     @Override

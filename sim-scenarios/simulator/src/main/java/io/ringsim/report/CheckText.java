@@ -17,12 +17,12 @@ public final class CheckText {
     private CheckText() {}
 
     /** Returns the status of a check, such as {@code passed} or {@code failed as expected}. */
-    public static String status(InvariantRun check) {
+    static String status(InvariantRun check) {
         return check.status() + (check.status() == Status.FAILED && check.expected() ? " as expected" : "");
     }
 
     /** Returns the first violation of a check, or what it examined, or why it examined nothing. */
-    public static String detail(InvariantRun check) {
+    static String detail(InvariantRun check) {
         return switch (check.status()) {
             case FAILED ->
                 check.violations().get(0)

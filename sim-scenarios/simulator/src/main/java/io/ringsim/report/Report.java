@@ -8,7 +8,7 @@ import java.util.Locale;
 /** Renders a stored run in one of the report formats. */
 public final class Report {
     /** The supported formats, named by file extension. */
-    public static final List<String> FORMATS = List.of("html", "svg", "json", "csv", "xml");
+    static final List<String> FORMATS = List.of("html", "svg", "json", "csv", "xml");
 
     private Report() {}
 

@@ -45,7 +45,7 @@ public final class RunRecord {
      *
      * @param folder the run folder, or an empty path if the run is not saved
      */
-    public StoredRun with(RunResult result, Path folder) {
+    StoredRun with(RunResult result, Path folder) {
         return new StoredRun(result, before, recorder.recording(result.virtualTime()), shown, eventCount, folder);
     }
 }

@@ -97,7 +97,7 @@ final class RingRun implements AutoCloseable {
     /** Runs the first two phases to their end. Returns the limit that was reached first, if any. */
     Optional<EarlyEnd> finishWorkload() {
         var limit = finishSteps();
-        parts.ring.stopBackgroundTraffic();
+        parts.ring.traffic().stop();
         return unlessEnded(limit, workloads::finish);
     }
 

@@ -97,7 +97,7 @@ final class RunParts {
         this.history = new RunHistory(ring, log.faults());
         this.workloads = new Workloads(ring, history.rings());
         this.health = new RingHealth(history, scenario.model());
-        this.streams = new StreamHistory(ring, ring.deployment().usesDataChannels());
+        this.streams = new StreamHistory(history, ring.deployment().usesDataChannels());
         this.faults = new FaultInjector(ring, agenda, log, scenario.model(), this::runPlugin);
         this.probes = new ProbeLog(ring);
         this.settling = new SettlingTracker(ring, faults);

@@ -21,7 +21,7 @@ public final class PluginSyntax {
     private PluginSyntax() {}
 
     /** Returns the keys of a selection in either form. */
-    public static Keys keys(Yaml value, String path, Problems problems) {
+    static Keys keys(Yaml value, String path, Problems problems) {
         return new Keys(
                 value instanceof Yaml.Mapping mapping
                         ? mapping

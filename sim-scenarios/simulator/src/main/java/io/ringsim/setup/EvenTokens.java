@@ -14,10 +14,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
-import org.apiguardian.api.API;
 
 /** Computes evenly spaced tokens, as operators did before vnodes existed. */
-@API(status = API.Status.INTERNAL)
 public final class EvenTokens {
     private static final BigInteger OFFSET = BigInteger.valueOf(100);
 

@@ -5,7 +5,6 @@ import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Token;
 import java.util.List;
 import java.util.Optional;
-import org.apiguardian.api.API;
 
 /**
  * The whole hosts of a ring. A node that is not listed gets a host of its own.
@@ -14,7 +13,6 @@ import org.apiguardian.api.API;
  * @param isFounding whether the caller starts the hosts of the initial members, all of which are then seeds
  * @param config HOCON for all hosts, which takes precedence over the recommended Akka settings
  */
-@API(status = API.Status.INTERNAL)
 public record HostLayout(List<Host> hosts, boolean isFounding, String config) {
     /** One host for each node, and a ring that is founded before it is used. */
     public static final HostLayout DEFAULTS = new HostLayout(List.of(), false, "");

@@ -3,10 +3,8 @@ package io.ringsim.setup;
 import java.util.Arrays;
 import java.util.Locale;
 import java.util.Optional;
-import org.apiguardian.api.API;
 
 /** The membership protocol that the nodes of a simulated ring use. */
-@API(status = API.Status.INTERNAL)
 public enum MembershipKind {
     /** A lightweight model of Akka Cluster with Distributed Data. */
     CLUSTER,

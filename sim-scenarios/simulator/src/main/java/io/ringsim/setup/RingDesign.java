@@ -9,6 +9,7 @@ import io.ringsim.ring.Keyspace;
 import io.ringsim.ring.Location;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Partitioner;
+import io.ringsim.ring.ReplicationStrategy;
 import io.ringsim.ring.Status;
 import io.ringsim.ring.Token;
 import io.ringsim.ring.TokenRing;
@@ -25,7 +26,6 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 
 /**
  * The initial state of a simulated ring: its members and their tokens, its keyspaces, and its tables. Each table is
@@ -35,7 +35,6 @@ import org.apiguardian.api.API;
  * @param tables the size-only tables; must be empty if there are row tables
  * @param rowTables the tables with real rows
  */
-@API(status = API.Status.INTERNAL)
 public record RingDesign(
         Partitioner partitioner,
         List<Member> members,
@@ -136,6 +135,15 @@ public record RingDesign(
     /** Creates a design with size-only tables. */
     public RingDesign(Partitioner partitioner, List<Member> members, List<Keyspace> keyspaces, List<Table> tables) {
         this(partitioner, members, keyspaces, tables, List.of());
+    }
+
+    /** Returns the initial replication of a keyspace, which must exist. */
+    public ReplicationStrategy replicationOf(String keyspace) {
+        return keyspaces.stream()
+                .filter(each -> each.name().equals(keyspace))
+                .findFirst()
+                .orElseThrow()
+                .replication();
     }
 
     /** {@return whether any table stores real rows} */

@@ -14,7 +14,6 @@ import io.ringsim.storage.engine.SyncMode;
 import io.ringsim.storage.sized.StorageSettings;
 import io.ringsim.streaming.StreamingSettings;
 import java.util.List;
-import org.apiguardian.api.API;
 
 /**
  * The settings of all subsystems of a simulated ring. Start from {@link #defaults} and change parts with the
@@ -31,7 +30,6 @@ import org.apiguardian.api.API;
  * @param network the latency, loss and bandwidth of the network
  * @param costs the CPU of each node, and the cost of requests and streams
  */
-@API(status = API.Status.INTERNAL)
 public record RingSettings(
         SchedulingPolicy policy,
         Tuning tuning,

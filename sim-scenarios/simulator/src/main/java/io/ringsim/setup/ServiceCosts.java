@@ -4,7 +4,6 @@ import io.ringsim.network.simulated.Latency;
 import io.ringsim.storage.disk.DiskQueue;
 import io.ringsim.storage.sized.StorageSettings;
 import java.time.Duration;
-import org.apiguardian.api.API;
 
 /**
  * The CPU of a simulated node, and the CPU and disk time that its work takes. The page
@@ -17,7 +16,6 @@ import org.apiguardian.api.API;
  * @param iops the random reads per second that the disk can start; the transfer of each takes additional time
  * @param readBytes the minimum bytes that a partition read fetches from disk, or 0 if all reads hit the page cache
  */
-@API(status = API.Status.INTERNAL)
 public record ServiceCosts(
         int cores, Latency request, Duration perMebibyte, Duration perRewrittenMebibyte, long iops, long readBytes) {
     /** The defaults: 8 cores, 200 us per request, 500 us per streamed MiB, 25 ms per rewritten MiB, 50,000 IOPS, and 16 KiB per read. */

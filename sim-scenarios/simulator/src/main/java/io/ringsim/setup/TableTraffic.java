@@ -1,7 +1,6 @@
 package io.ringsim.setup;
 
 import io.ringsim.client.ConsistencyLevel;
-import org.apiguardian.api.API;
 
 /**
  * The background traffic of a size-only table. It occupies CPUs, disks and network interfaces, but sends no messages.
@@ -12,7 +11,6 @@ import org.apiguardian.api.API;
  * @param rowBytes the bytes that a request reads or writes
  * @param level the consistency level of all requests
  */
-@API(status = API.Status.INTERNAL)
 public record TableTraffic(RequestRate reads, RequestRate writes, int rowBytes, ConsistencyLevel level) {
     /** No requests, with the defaults of a scenario file: rows of 1 KiB, and LOCAL_QUORUM. */
     public static final TableTraffic NONE = new TableTraffic(0, 0, 1 << 10, ConsistencyLevel.LOCAL_QUORUM);

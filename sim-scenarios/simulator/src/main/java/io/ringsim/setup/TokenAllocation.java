@@ -23,11 +23,9 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
-import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /** The assignment of tokens to successive nodes by a {@link TokenAllocator}. Not thread-safe. */
-@API(status = API.Status.INTERNAL)
 public final class TokenAllocation {
     public static final TokenAllocator RANDOM = new RandomTokens();
 

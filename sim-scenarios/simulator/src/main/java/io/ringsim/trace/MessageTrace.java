@@ -181,7 +181,7 @@ public final class MessageTrace implements RunListener {
         check(ring, filter);
         choice = filter.session();
         var format = new WireMessageText(DataText.began(ring), abbreviations, filter.key(), context());
-        text = sent -> format.of(ring.decode(sent.message()), sent.request());
+        text = sent -> format.of(ring.deployment().decode(sent.message()), sent.request());
         boolean showsRoutine = query.all() || filter.hasTypes();
         var requests = new Requests();
         choice.ifPresent(known -> ring.probes().observeSessions(step -> {

@@ -5,7 +5,6 @@ import io.ringsim.deployment.RunningRing;
 import io.ringsim.input.BadInput;
 import io.ringsim.input.Suggestion;
 import io.ringsim.verdict.DataLocation;
-import io.ringsim.workload.Clients;
 import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
@@ -18,7 +17,7 @@ import java.util.stream.Collectors;
  * The partition keys of a run. Resolves a key in every form in which a failure prints it:
  *
  * <ul>
- *   <li>its name, such as {@code k7} or {@code 0x0e4e01}; see {@link Clients#name}
+ *   <li>its name, such as {@code k7} or {@code 0x0e4e01}; see {@link io.ringsim.verdict.DataLocation#name}
  *   <li>its bytes in hexadecimal, with or without {@code 0x}
  *   <li>its token, or {@code hex@token} as in the errors of the storage engine
  *   <li>a prefix that only one key has, such as {@code 0x0e4e} or {@code 0x0e4e...}
@@ -58,7 +57,7 @@ public final class RunKeys {
      *
      * @throws BadInput if several keys start with the text
      */
-    public Optional<Key> find(String text) {
+    Optional<Key> find(String text) {
         var surrounded = SURROUNDINGS.matcher(text.strip());
         String bare = surrounded.matches() ? surrounded.group(1) : text;
         String lower = bare.toLowerCase(Locale.ROOT);

@@ -1,7 +1,6 @@
 package io.ringsim.verdict;
 
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The built-in checks, in the order of reports. The result of a run lists each of them, whether or not it ran. */
@@ -114,11 +113,6 @@ public enum Check {
         this.title = title;
         this.unit = unit;
         this.idleReason = idleReason;
-    }
-
-    /** Returns the check with the given title, if there is one. */
-    public static Optional<Check> titled(String title) {
-        return Stream.of(values()).filter(check -> check.title.equals(title)).findFirst();
     }
 
     /** Returns the titles of all checks. */

@@ -4,7 +4,6 @@ import io.ringsim.ring.NodeId;
 import io.ringsim.verdict.RequestRef;
 import java.time.Duration;
 import java.util.List;
-import org.apiguardian.api.API;
 
 /**
  * One attempt of a client request on one coordinator, and its result. Each retry is a separate attempt. Immutable.
@@ -21,7 +20,7 @@ public record Attempt(
         WorkloadRequest request,
         NodeId coordinator,
         String datacenter,
-        @API(status = API.Status.INTERNAL) KnownReplicas known,
+        KnownReplicas known,
         Duration began,
         Duration ended,
         Result result) {
@@ -112,7 +111,6 @@ public record Attempt(
     }
 
     /** {@return the identity by which a violation names this attempt} */
-    @API(status = API.Status.INTERNAL)
     public RequestRef ref() {
         return new RequestRef(coordinator, began);
     }

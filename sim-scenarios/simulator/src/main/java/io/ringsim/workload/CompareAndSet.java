@@ -14,10 +14,8 @@ import io.ringsim.data.Row;
 import io.ringsim.data.TableId;
 import java.util.List;
 import java.util.Optional;
-import org.apiguardian.api.API;
 
 /** The conditional write that replaces the value of a register's row, if the row has the expected value. Immutable. */
-@API(status = API.Status.INTERNAL)
 public record CompareAndSet(TableId table, Key key, Bytes clustering, long expected, long next) implements CasRequest {
     /** The value of a register that has no row. */
     public static final long EMPTY = 0;
@@ -44,7 +42,7 @@ public record CompareAndSet(TableId table, Key key, Bytes clustering, long expec
     }
 
     /** Returns the equivalent CQL statement. Every second one is a conditional batch. */
-    public String cql() {
+    String cql() {
         var update = "UPDATE " + quoted(table) + " SET value = " + blob(Bytes.ofLong(next)) + " WHERE key = "
                 + blob(key.bytes()) + " AND column1 = " + blob(clustering) + " IF value = "
                 + (expected == EMPTY ? "null" : blob(Bytes.ofLong(expected)));
@@ -52,7 +50,7 @@ public record CompareAndSet(TableId table, Key key, Bytes clustering, long expec
     }
 
     /** Decodes the result of {@link #cql}: {@code [applied]}, and last the current value if the condition failed on one. */
-    public ConditionalOutcome outcome(List<Bytes> result) {
+    ConditionalOutcome outcome(List<Bytes> result) {
         var last = result.get(result.size() - 1);
         return new ConditionalOutcome.Decided(
                 result.get(0).at(0) != 0, last.size() == Long.BYTES ? partition(last, 0) : Partition.empty(key));

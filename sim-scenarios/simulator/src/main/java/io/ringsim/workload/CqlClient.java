@@ -2,10 +2,8 @@ package io.ringsim.workload;
 
 import io.ringsim.client.ConsistencyLevel;
 import java.util.function.Consumer;
-import org.apiguardian.api.API;
 
 /** A client's connection to one node. Each statement gets at most one reply, and is never retried. Not thread-safe. */
-@API(status = API.Status.INTERNAL)
 public sealed interface CqlClient permits CqlSocket, DirectCqlClient {
     /**
      * Sends a statement.

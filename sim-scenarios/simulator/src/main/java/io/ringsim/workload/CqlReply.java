@@ -4,7 +4,6 @@ import io.ringsim.client.RequestListener;
 import io.ringsim.data.Bytes;
 import java.util.List;
 import java.util.Optional;
-import org.apiguardian.api.API;
 
 /**
  * The response to a CQL statement, as far as the checks need it.
@@ -14,7 +13,6 @@ import org.apiguardian.api.API;
  * @param columns the column names of a result set
  * @param page the rows of a result set
  */
-@API(status = API.Status.INTERNAL)
 public record CqlReply(Status status, String errorKind, String error, List<String> columns, CqlRequest.Page page) {
 
     public static final CqlReply DONE = of(List.of(), new CqlRequest.Page(List.of(), Optional.empty()));

@@ -7,14 +7,12 @@ import io.ringsim.data.Key;
 import io.ringsim.data.TableId;
 import java.util.List;
 import java.util.Optional;
-import org.apiguardian.api.API;
 
 /**
  * A CQL statement, or one page of a query, with the properties that determine which replicas it needs. Immutable.
  *
  * @param keys the partitions of the statement; empty for a scan or a schema change
  */
-@API(status = API.Status.INTERNAL)
 public record CqlRequest(
         String cql, RequestType type, TableId table, List<Key> keys, ConsistencyLevel level, Paging paging) {
 

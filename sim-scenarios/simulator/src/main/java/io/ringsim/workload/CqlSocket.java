@@ -24,7 +24,7 @@ import java.util.function.Consumer;
  * A TCP connection to the CQL server of a node. Only for simulations, in which the caller and the stream's callbacks
  * never run concurrently.
  */
-public final class CqlSocket implements CqlClient {
+final class CqlSocket implements CqlClient {
     private static final int STREAMS = 1 << 15;
 
     private record Pending(ByteString frame, Consumer<CqlReply> callback) {}
@@ -36,7 +36,7 @@ public final class CqlSocket implements CqlClient {
     private boolean isReady;
     private boolean isClosed;
 
-    public CqlSocket(ActorSystem<?> system, InetSocketAddress server) {
+    CqlSocket(ActorSystem<?> system, InetSocketAddress server) {
         socket = Source.<ByteString>queue(STREAMS)
                 .via(Tcp.get(system).outgoingConnection(server.getHostString(), server.getPort()))
                 .viaMat(KillSwitches.single(), Keep.both())

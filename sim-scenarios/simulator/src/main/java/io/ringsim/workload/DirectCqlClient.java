@@ -16,7 +16,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Executes CQL on a node that has no CQL server, as an application with an embedded ring does. */
-public final class DirectCqlClient implements CqlClient {
+final class DirectCqlClient implements CqlClient {
     private static final CqlClusterInfo CLUSTER = new CqlClusterInfo("RingSim", node -> Optional.empty());
 
     private final RunningRing ring;
@@ -26,7 +26,7 @@ public final class DirectCqlClient implements CqlClient {
     /** The session with the current process of the node. */
     private @Nullable DirectSession session;
 
-    public DirectCqlClient(RunningRing ring, RingNode node) {
+    DirectCqlClient(RunningRing ring, RingNode node) {
         this.ring = ring;
         this.node = node;
     }

@@ -73,7 +73,7 @@ public record TableRequests(TableId table, ReplicationStrategy replication, List
      *
      * @param tokens the node tokens on which keys may lie
      */
-    public static TableRequests of(
+    static TableRequests of(
             Workload workload,
             ReplicationStrategy replication,
             Partitioner partitioner,
@@ -275,7 +275,7 @@ public record TableRequests(TableId table, ReplicationStrategy replication, List
     }
 
     /** Returns the CQL statements with the effect of a write. CQL sees the table as {@code (key, column1, value)}. */
-    public static Stream<String> cql(Mutation write) {
+    static Stream<String> cql(Mutation write) {
         return write.updates().stream().flatMap(update -> cql(update.table(), update.partition()).stream());
     }
 
@@ -303,14 +303,14 @@ public record TableRequests(TableId table, ReplicationStrategy replication, List
     }
 
     /** Returns the CQL statement of a partition read. */
-    public static String cql(PartitionQuery read) {
+    static String cql(PartitionQuery read) {
         return select(read.table(), read.slices()) + " AND key = "
                 + blob(read.key().bytes()) + (read.reversed() ? " ORDER BY column1 DESC" : "") + " LIMIT "
                 + read.limit();
     }
 
     /** Returns the CQL statement that reads all pages of a range, which must not wrap around. */
-    public static String cql(RangeQuery read) {
+    static String cql(RangeQuery read) {
         return select(read.table(), read.slices()) + bound(">", read.range().left())
                 + bound("<=", read.range().right()) + " ALLOW FILTERING";
     }
@@ -337,7 +337,7 @@ public record TableRequests(TableId table, ReplicationStrategy replication, List
     }
 
     /** Returns the partitions with the rows that the CQL statement of a read has returned, in token order. */
-    public static List<Partition> partitions(Partitioner partitioner, List<List<Bytes>> result) {
+    static List<Partition> partitions(Partitioner partitioner, List<List<Bytes>> result) {
         var rows = new TreeMap<Key, List<Row>>();
         result.stream()
                 .sorted(Comparator.comparing(row -> row.get(1)))

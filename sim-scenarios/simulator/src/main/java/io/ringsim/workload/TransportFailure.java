@@ -1,7 +1,6 @@
 package io.ringsim.workload;
 
 import io.ringsim.client.RequestListener;
-import org.apiguardian.api.API;
 
 /**
  * The outcome of a request that failed on its connection or in the CQL server, and not in its coordinator.
@@ -9,7 +8,6 @@ import org.apiguardian.api.API;
  * @param error the kind of error in the client metrics
  * @param mayHaveEffect whether the coordinator may have received the request
  */
-@API(status = API.Status.INTERNAL)
 public record TransportFailure(String error, boolean mayHaveEffect, String reason) implements RequestListener.Outcome {
     static final TransportFailure CLOSED =
             new TransportFailure(MeasuredRequest.CONNECTION_LOST, true, "the connection was closed");

@@ -6,7 +6,6 @@ import io.ringsim.deployment.RingOperation;
 import io.ringsim.deployment.RunningRing;
 import io.ringsim.node.Node;
 import io.ringsim.operation.Bootstrap;
-import io.ringsim.ring.Keyspace;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Token;
 import java.time.Duration;
@@ -63,11 +62,7 @@ public final class Workloads implements RingObserver {
                 throw new IllegalArgumentException("the workload's datacenter " + home + " has no node");
             }
         });
-        var replication = ring.design().keyspaces().stream()
-                .filter(keyspace -> keyspace.name().equals(table.keyspace()))
-                .map(Keyspace::replication)
-                .findFirst()
-                .orElseThrow();
+        var replication = ring.design().replicationOf(table.keyspace());
         var tokens = new ArrayList<>(joining);
         ring.nodes().forEach(node -> tokens.addAll(node.tokens()));
         var random = ring.simulation().randomness().fork("clients of " + table + " " + running.size());

@@ -1,5 +1,5 @@
 /**
- * Simulated clients that write and read, and the consistency checks of their responses. Start with
+ * Simulated clients that write and read, and record their attempts. Start with
  * {@link io.ringsim.workload.Workload}.
  */
 @API(status = API.Status.INTERNAL)

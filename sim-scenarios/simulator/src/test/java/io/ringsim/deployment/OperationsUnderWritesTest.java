@@ -8,11 +8,13 @@ import io.ringsim.network.simulated.LinkSet;
 import io.ringsim.node.Mode;
 import io.ringsim.operation.Assassinate;
 import io.ringsim.operation.Cleanup;
+import io.ringsim.operation.Decommission;
 import io.ringsim.operation.Drain;
 import io.ringsim.operation.Move;
 import io.ringsim.operation.Operation;
 import io.ringsim.operation.OperationSettings;
 import io.ringsim.operation.Rebuild;
+import io.ringsim.operation.RemoveNode;
 import io.ringsim.operation.Repair;
 import io.ringsim.operation.RepairOptions;
 import io.ringsim.runtime.Randomness;
@@ -214,8 +216,8 @@ class OperationsUnderWritesTest {
                 case "bootstrap" ->
                     Rings.add(ring, "n6", TokenAllocation.RANDOM).bootstrap();
                 case "replace" -> Rings.add(ring, "n6", TokenAllocation.RANDOM).replace(id.value());
-                case "decommission" -> subject.decommission();
-                case "remove" -> asked.remove(id);
+                case "decommission" -> subject.operate(new Decommission(subject.id(), false));
+                case "remove" -> asked.operate(new RemoveNode(id));
                 case "assassinate" -> asked.operate(new Assassinate(id));
                 case "move" ->
                     subject.operate(new Move(id, ring.design().partitioner().randomToken(random)));

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ringsim.check.RingInvariants;
 import io.ringsim.check.client.CheckedClients;
 import io.ringsim.data.TableId;
+import io.ringsim.operation.Decommission;
 import io.ringsim.workload.Workload;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
@@ -17,7 +18,9 @@ class PlacementTest {
     void holdWhileANodeJoinsAndAnotherLeaves() {
         try (var ring = Rings.of(5).rows(20, 100).start()) {
             for (var moving : new RingNode[] {Rings.add(ring, "n6"), ring.node("n2")}) {
-                var operation = moving.id().value().equals("n6") ? moving.bootstrap() : moving.decommission();
+                var operation = moving.id().value().equals("n6")
+                        ? moving.bootstrap()
+                        : moving.operate(new Decommission(moving.id(), false));
                 while (!operation.isDone()) {
                     ring.runFor(Duration.ofSeconds(5));
                     Rings.expect(RingInvariants.writesReachAllReplicas(ring));

@@ -7,6 +7,7 @@ import io.ringsim.node.Mode;
 import io.ringsim.node.Node;
 import io.ringsim.operation.Operation;
 import io.ringsim.operation.OperationSettings;
+import io.ringsim.operation.RemoveNode;
 import io.ringsim.runtime.Randomness;
 import io.ringsim.runtime.TestTier;
 import io.ringsim.setup.MembershipKind;
@@ -50,7 +51,7 @@ class RemovalTest {
             }
 
             var running = ring.nodes().stream().filter(RingNode::isRunning).toList();
-            var removal = random.pick(running).remove(dead.id());
+            var removal = random.pick(running).operate(new RemoveNode(dead.id()));
             ring.runUntil(removal::isDone, Duration.ofHours(1));
             assertThat(removal.outcome()).as("seed %s", seed).get().isInstanceOf(Operation.Completed.class);
             ring.runFor(SETTLING);

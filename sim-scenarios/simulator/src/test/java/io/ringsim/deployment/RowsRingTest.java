@@ -7,6 +7,7 @@ import io.ringsim.check.RingInvariants;
 import io.ringsim.data.TableId;
 import io.ringsim.hardware.RowsNodeDisk;
 import io.ringsim.node.Mode;
+import io.ringsim.operation.Decommission;
 import io.ringsim.operation.Operation;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.TokenRange;
@@ -84,7 +85,7 @@ class RowsRingTest {
     @ValueSource(longs = {1, 2, 3})
     void aNodeLeavesAfterGivingItsRowsAway(long seed) {
         try (var ring = ring(seed)) {
-            var leaving = ring.node("n2").decommission();
+            var leaving = ring.node("n2").operate(new Decommission(new NodeId("n2"), false));
 
             assertThat(ring.runUntil(leaving::isDone, HOURS)).isTrue();
 

@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
 import io.ringsim.node.Mode;
+import io.ringsim.operation.Decommission;
 import io.ringsim.operation.Operation;
+import io.ringsim.ring.NodeId;
 import io.ringsim.spi.Membership;
 import java.time.Duration;
 import java.util.Collections;
@@ -51,7 +53,7 @@ class RunningRingTest {
     @Test
     void aLargeRingLearnsOfADepartureFromItsVotersAlone() {
         try (var ring = Rings.of(110).data(0, 1).start()) {
-            var leaving = ring.node("n50").decommission();
+            var leaving = ring.node("n50").operate(new Decommission(new NodeId("n50"), false));
             ring.runFor(Duration.ofSeconds(10));
             Rings.isolate(ring, "n60");
             ring.runUntil(leaving::isDone, Duration.ofHours(1));
@@ -90,7 +92,7 @@ class RunningRingTest {
             ring.runFor(Duration.ofHours(1));
             assertThat(trace.events()).isEqualTo(events);
 
-            ring.node("n2").decommission();
+            ring.node("n2").operate(new Decommission(new NodeId("n2"), false));
             ring.runFor(Duration.ofMinutes(5));
             assertThat(broadcastsAt).isNotEmpty().allMatch(second -> second % 60 == 2);
         }
@@ -100,7 +102,7 @@ class RunningRingTest {
     @ValueSource(longs = {1, 2, 3})
     void aNodeLeavesAfterGivingItsDataAway(long seed) {
         try (var ring = Rings.of(5).data(100L << 20, 4).seed(seed).start()) {
-            var leaving = ring.node("n2").decommission();
+            var leaving = ring.node("n2").operate(new Decommission(new NodeId("n2"), false));
 
             assertThat(ring.runUntil(leaving::isDone, Duration.ofHours(1))).isTrue();
 

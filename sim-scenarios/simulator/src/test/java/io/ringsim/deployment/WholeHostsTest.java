@@ -6,6 +6,7 @@ import akka.cluster.protobuf.msg.ClusterMessages;
 import io.ringsim.check.RingInvariants;
 import io.ringsim.network.simulated.LinkSet;
 import io.ringsim.node.Mode;
+import io.ringsim.operation.Decommission;
 import io.ringsim.ring.NodeId;
 import io.ringsim.setup.MembershipKind;
 import io.ringsim.setup.RingSettings;
@@ -34,7 +35,7 @@ class WholeHostsTest {
             var joining = Rings.add(ring, "n4").bootstrap();
             assertThat(ring.runUntil(joining::isDone, HOUR)).isTrue();
             ring.runFor(Duration.ofMinutes(1));
-            var leaving = ring.node("n1").decommission();
+            var leaving = ring.node("n1").operate(new Decommission(new NodeId("n1"), false));
             assertThat(ring.runUntil(leaving::isDone, HOUR)).isTrue();
             ring.runFor(Duration.ofMinutes(1));
 

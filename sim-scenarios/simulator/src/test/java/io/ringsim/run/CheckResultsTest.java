@@ -92,7 +92,8 @@ class CheckResultsTest {
         assertThat(run.invariants()).extracting(InvariantRun::name).isEqualTo(Check.titles());
         assertThat(run.invariants())
                 .allMatch(check -> (check.status() == Status.PASSED) == (check.examined() > 0))
-                .filteredOn(check -> Check.titled(check.name()).orElseThrow().scope() == Check.Scope.CLIENTS)
+                .filteredOn(
+                        check -> Check.values()[Check.titles().indexOf(check.name())].scope() == Check.Scope.CLIENTS)
                 .isNotEmpty()
                 .allMatch(check -> check.status() == Status.NOT_APPLICABLE
                         && check.reason().equals("the scenario has no workload"));

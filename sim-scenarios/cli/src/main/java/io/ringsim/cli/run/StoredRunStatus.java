@@ -141,7 +141,8 @@ public final class StoredRunStatus implements RunListener, RingObserver {
         for (var node : candidates) {
             var state = ring.peek(node);
             if (state.isPresent()) {
-                var view = new View(node.id(), now, processOf(node.id()).ring(state.get(), ring.gossipStates(node)));
+                var gossip = ring.deployment().gossipStates(node.id());
+                var view = new View(node.id(), now, processOf(node.id()).ring(state.get(), gossip));
                 return () -> view;
             }
         }

@@ -25,7 +25,7 @@ import java.util.Optional;
  * {@link NaiveReplicas} as the reference. A write needs that many of the current replicas, and also of the replicas
  * after a pending topology change.
  */
-public final class ConsistencyLevelCheck {
+final class ConsistencyLevelCheck {
     /** The largest ring that is checked. The naive computation is too slow for more tokens. */
     public static final int TOKENS_MAX = 1_024;
 
@@ -45,13 +45,13 @@ public final class ConsistencyLevelCheck {
      *
      * @param isTopologyLogged whether changes finish one at a time, so that a write needs its level after each of them
      */
-    public ConsistencyLevelCheck(ReplicationStrategy replication, boolean isTopologyLogged) {
+    ConsistencyLevelCheck(ReplicationStrategy replication, boolean isTopologyLogged) {
         this.isTopologyLogged = isTopologyLogged;
         this.replication = replication;
     }
 
     /** Checks a successful attempt against its coordinator's ring view, and returns the violation, if any. */
-    public Optional<Violation> check(Attempt attempt, Key key, RingView view) {
+    Optional<Violation> check(Attempt attempt, Key key, RingView view) {
         if (view.ring().size() > TOKENS_MAX) {
             return Optional.empty();
         }

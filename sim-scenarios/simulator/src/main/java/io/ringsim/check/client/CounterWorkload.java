@@ -30,7 +30,7 @@ import java.util.function.Supplier;
  * A workload that increments a counter, and updates a register by compare-and-set. Each response is checked
  * immediately. The values have their own partition, so that no other client deletes them.
  */
-public final class CounterWorkload implements SideWorkload {
+final class CounterWorkload implements SideWorkload {
     private static final int CLIENTS = 3;
     private static final Bytes COUNTER = Bytes.utf8("counter");
     private static final Bytes COLUMN = Bytes.utf8("value");
@@ -46,7 +46,7 @@ public final class CounterWorkload implements SideWorkload {
     /** The number of times that the model was restarted. The response to an earlier request no longer counts. */
     private int resumes;
 
-    public CounterWorkload(
+    CounterWorkload(
             Workload workload,
             Partitioner partitioner,
             Randomness random,

@@ -42,7 +42,7 @@ import java.util.stream.IntStream;
  * Occasionally it reads a queue in small pages and checks the result. By then the replicas have missed different writes
  * and tombstones, so their pages end at different rows.
  */
-public final class QueueWorkload implements SideWorkload {
+final class QueueWorkload implements SideWorkload {
     private static final int QUEUES = 4;
     private static final double READS = 0.03;
     /** A queue of this length is as likely to grow as to shrink. */
@@ -72,8 +72,7 @@ public final class QueueWorkload implements SideWorkload {
     private final SideChecks checks;
     private long timestamp;
 
-    public QueueWorkload(
-            Workload workload, Partitioner partitioner, Randomness random, Clock clock, SideChecks checks) {
+    QueueWorkload(Workload workload, Partitioner partitioner, Randomness random, Clock clock, SideChecks checks) {
         this.workload = workload;
         this.partitioner = partitioner;
         this.random = random;

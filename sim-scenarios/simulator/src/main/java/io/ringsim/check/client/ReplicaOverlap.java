@@ -22,7 +22,7 @@ public final class ReplicaOverlap {
     private final int factor;
     private final SortedMap<String, Integer> factors = new TreeMap<>();
 
-    public ReplicaOverlap(ReplicationStrategy replication, TokenRing ring) {
+    ReplicaOverlap(ReplicationStrategy replication, TokenRing ring) {
         this.replication = replication;
         this.ring = ring;
         this.factor = replication.replicationFactor(ring);

@@ -30,7 +30,7 @@ import java.util.function.Supplier;
  * The conditional writes and serial reads of one row, which {@link CasRegister} checks. After a contradiction or a loss
  * of data the history has no defined continuation, so the requests move to a new row of the same partition.
  */
-public final class SerialWorkload {
+final class SerialWorkload {
 
     /** The fraction of writes that expect an outdated value, so that conditions also fail without contention. */
     private static final double OUTDATED = 0.1;

@@ -43,7 +43,7 @@ import java.util.stream.IntStream;
  * A workload that sends CQL statements at QUORUM to two tables that it creates. {@link TableModel} checks the table
  * {@code indexed}, whose indexes are occasionally dropped and created again. The table {@code counted} has one counter.
  */
-public final class StatementWorkload implements SideWorkload {
+final class StatementWorkload implements SideWorkload {
 
     private static final int PARTITIONS = 3;
     private static final int INDEXES = 2;
@@ -73,7 +73,7 @@ public final class StatementWorkload implements SideWorkload {
     private final Deque<String> indexChanges = new ArrayDeque<>();
     private final List<String> indexed = new ArrayList<>(RandomStatements.INDEX_TARGETS);
 
-    public StatementWorkload(
+    StatementWorkload(
             Workload workload, Partitioner partitioner, Randomness random, TableModel model, SideChecks checks) {
         this.workload = workload;
         this.partitioner = partitioner;

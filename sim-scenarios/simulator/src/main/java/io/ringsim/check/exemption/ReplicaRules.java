@@ -143,9 +143,8 @@ public final class ReplicaRules {
                         partition.table().keyspace(),
                         partition.key().token());
         boolean mayBeDeleted = isDiscarded || !write.isAfter(cleaned);
-        return when(
+        return Rule.FORMER_REPLICA.when(
                 mayBeDeleted && !wasReplica(write, node, Duration.ZERO),
-                Rule.FORMER_REPLICA,
                 node + " was cleaned up, and was not a replica of the key throughout");
     }
 
@@ -156,9 +155,8 @@ public final class ReplicaRules {
         var faults = ((RowsNodeDisk) ring.node(replica).disk()).faultHistory();
         boolean wasFull =
                 faults.wasFull(ring.now().minus(write.began()), ring.now().minus(hintedAt(write)));
-        return when(
+        return Rule.REJECTED_WRITE.when(
                 wasFull && !ring.settings().requests().hints().coversRejections(),
-                Rule.REJECTED_WRITE,
                 "the disk of " + replica + " was full, and a rejected write gets no hint");
     }
 
@@ -168,11 +166,10 @@ public final class ReplicaRules {
         boolean wereDisabled = coordinator.isPresent()
                 ? hadHintsDisabled(coordinator, write.began(), hintedAt(write))
                 : ring.nodes().stream().anyMatch(node -> hadHintsDisabled(node, write.began(), ring.now()));
-        return when(
+        return Rule.HINTS_DISABLED.when(
                 wereDisabled
                         && history.hadFault(hintedAt(write))
                         && !write.acknowledgedBy().contains(replica),
-                Rule.HINTS_DISABLED,
                 "hinted handoff was disabled");
     }
 
@@ -306,9 +303,8 @@ public final class ReplicaRules {
         boolean hadNotLearned = write.isAfter(lastMove(write, any -> true))
                 && history.hadFault(hintedAt(write))
                 && !write.isAfter(rings.lastLearned(write.coordinator().orElseThrow()));
-        return when(
+        return Rule.STALE_VIEW.when(
                 isDuringMove || hadNotLearned,
-                Rule.STALE_VIEW,
                 write.coordinator().orElseThrow() + " had not yet learned that " + replica + " is a replica");
     }
 
@@ -358,9 +354,8 @@ public final class ReplicaRules {
 
     /** A rebuild copies from one replica, which a fault may have left behind. */
     private Optional<Exemption> notStreamed(AcknowledgedWrite write, NodeId replica) {
-        return when(
+        return Rule.NOT_STREAMED.when(
                 !write.isAfter(lastMove(write, move -> move.has(Effect.SKIPS_STREAMING))) && wasMoveDisturbed(write),
-                Rule.NOT_STREAMED,
                 replica + " gained the key without streaming it from enough replicas");
     }
 
@@ -368,9 +363,8 @@ public final class ReplicaRules {
     private Optional<Exemption> hintForFormerReplica(AcknowledgedWrite write, NodeId replica) {
         boolean hasOwnHint = write.sentTo().contains(replica)
                 && write.isAfter(lastMove(write, move -> !move.is(Decommission.class)));
-        return when(
+        return Rule.HINT_FOR_FORMER_REPLICA.when(
                 isRingFromGossip && wasMoveDisturbed(write) && !hasOwnHint,
-                Rule.HINT_FOR_FORMER_REPLICA,
                 replica + " streamed the key from a replica that may have missed writes");
     }
 
@@ -392,10 +386,8 @@ public final class ReplicaRules {
         boolean hasMoved = !everReplicas(write).stream().allMatch(node -> wasReplica(write, node, Duration.ZERO));
         boolean beganEarly = repair.started().compareTo(lastMove(write, any -> true)) <= 0
                 || (isRingFromGossip && repair.started().compareTo(rings.lastLearned(repair.node())) <= 0);
-        return when(
-                hasMoved && beganEarly,
-                Rule.MOVED_DURING_REPAIR,
-                "the replicas of the key changed after the repair began");
+        return Rule.MOVED_DURING_REPAIR.when(
+                hasMoved && beganEarly, "the replicas of the key changed after the repair began");
     }
 
     /** A repair can only spread what some replica still has. */
@@ -457,9 +449,5 @@ public final class ReplicaRules {
             }
         }
         return last;
-    }
-
-    private static Optional<Exemption> when(boolean applies, Rule rule, String evidence) {
-        return applies ? Optional.of(rule.because(evidence)) : Optional.empty();
     }
 }

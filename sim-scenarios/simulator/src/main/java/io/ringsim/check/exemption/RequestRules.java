@@ -19,9 +19,8 @@ public final class RequestRules {
      * cannot reach it, and gossip may do so when heartbeats are lost on other links.
      */
     public static Optional<Exemption> falseConviction(Assessment replicas) {
-        return when(
+        return Rule.FALSE_CONVICTION.when(
                 replicas.hasTooFew() && !replicas.hasTooFewWithConvicted(),
-                Rule.FALSE_CONVICTION,
                 "a fault on other links made the coordinator mark a healthy replica down");
     }
 
@@ -32,11 +31,10 @@ public final class RequestRules {
      * @param mayHaveWaited whether the request timed out, or was passed to a replica that leads it
      */
     public static Optional<Exemption> undetectedFault(Assessment replicas, boolean mayHaveWaited) {
-        return when(
+        return Rule.UNDETECTED_FAULT.when(
                 mayHaveWaited
                         && !replicas.isRequired()
                         && replicas.nodes(Standing.OVERLOADED).isEmpty(),
-                Rule.UNDETECTED_FAULT,
                 "the coordinator may have waited for a replica that was faulty but not marked down");
     }
 
@@ -46,18 +44,15 @@ public final class RequestRules {
      * @param measured the replicas of a request that timed out, of which the slow ones count as overloaded
      */
     public static Optional<Exemption> overload(Assessment measured, boolean isCoordinatorSlow) {
-        return when(
+        return Rule.OVERLOAD.when(
                 !measured.isRequired() || isCoordinatorSlow,
-                Rule.OVERLOAD,
                 "modelled overload: a CPU, disk or link was too slow for the timeout");
     }
 
     /** Paxos rounds for one partition preempt each other until one of them times out. [StorageProxy#cas] */
     public static Optional<Exemption> paxosContention(boolean hasTimedOut, boolean isContended) {
-        return when(
-                hasTimedOut && isContended,
-                Rule.PAXOS_CONTENTION,
-                "Paxos contention: another request competed for the partition");
+        return Rule.PAXOS_CONTENTION.when(
+                hasTimedOut && isContended, "Paxos contention: another request competed for the partition");
     }
 
     /**
@@ -68,10 +63,9 @@ public final class RequestRules {
      */
     public static Optional<Exemption> concurrentSchemaChange(
             Duration sent, Duration ended, Duration changeSent, Duration changeEnded) {
-        return when(
+        return Rule.CONCURRENT_SCHEMA_CHANGE.when(
                 changeSent.compareTo(ended) <= 0
                         && changeEnded.plus(SCHEMA_SPREADING).compareTo(sent) >= 0,
-                Rule.CONCURRENT_SCHEMA_CHANGE,
                 "a schema change was in progress");
     }
 
@@ -83,9 +77,5 @@ public final class RequestRules {
      */
     public static Optional<Exemption> unreadableKey(Optional<String> shortage) {
         return shortage.map(Rule.UNREADABLE_KEY::because);
-    }
-
-    private static Optional<Exemption> when(boolean applies, Rule rule, String evidence) {
-        return applies ? Optional.of(rule.because(evidence)) : Optional.empty();
     }
 }

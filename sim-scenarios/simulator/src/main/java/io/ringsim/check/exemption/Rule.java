@@ -1,6 +1,7 @@
 package io.ringsim.check.exemption;
 
 import java.util.Locale;
+import java.util.Optional;
 
 /**
  * The limits of a ring's guarantees. Each constant is the row of {@code docs/reference/guarantees.md} with its name. A
@@ -137,6 +138,11 @@ public enum Rule {
      */
     public Exemption because(String evidence) {
         return new Exemption(this, evidence);
+    }
+
+    /** Returns an exemption under this rule if the rule applies, and otherwise empty. */
+    Optional<Exemption> when(boolean applies, String evidence) {
+        return applies ? Optional.of(because(evidence)) : Optional.empty();
     }
 
     /** Returns the name in reports and on the page, such as {@code unsynced-write}. */

@@ -18,7 +18,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Expects a client metric of the selected requests to be within bounds. It fails if no request is selected. */
-public record ClientThreshold(Metric metric, Bounds bounds, RequestSelector selector) implements Expectation {
+record ClientThreshold(Metric metric, Bounds bounds, RequestSelector selector) implements Expectation {
     /** Fractions are compared as parts per billion. */
     private static final double BILLION = 1e9;
 

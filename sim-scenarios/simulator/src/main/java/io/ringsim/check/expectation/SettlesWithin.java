@@ -12,7 +12,7 @@ import java.util.Optional;
  * Expects all operations to finish and the ring to settle within the given time after the last fault has ended and the
  * last step has started.
  */
-public record SettlesWithin(Duration time) implements Expectation {
+record SettlesWithin(Duration time) implements Expectation {
 
     static final ExpectationKind<SettlesWithin> KIND = new ExpectationKind<>(
             SettlesWithin.class, key("settles_within", KeyType.TIME).map(SettlesWithin::new, SettlesWithin::time));

@@ -17,7 +17,7 @@ import java.util.List;
  *
  * @param invariant the invariant's name, as printed in reports
  */
-public record Violated(String invariant) implements Expectation {
+record Violated(String invariant) implements Expectation {
 
     private static final KeyType<Violated> CHECK = new KeyType<>(
             "{ \"type\": \"string\" }",

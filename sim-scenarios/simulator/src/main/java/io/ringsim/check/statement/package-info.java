@@ -1,4 +1,4 @@
-/** The CQL statements of a timeline, and the checks of their responses. */
+/** The checks of the CQL statements of a timeline. */
 @NullMarked
 @API(status = API.Status.INTERNAL)
 package io.ringsim.check.statement;

@@ -5,7 +5,7 @@ import io.ringsim.scenario.Fault;
 import io.ringsim.scenario.FaultTarget;
 
 /** A fault whose target is one node. */
-public interface NodeFault extends Fault {
+interface NodeFault extends Fault {
     NodeId node();
 
     @Override

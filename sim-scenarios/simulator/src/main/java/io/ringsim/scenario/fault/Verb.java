@@ -183,7 +183,7 @@ public enum Verb {
     }
 
     /** Returns whether the verb belongs to a membership protocol, so that a fault on it can mark a node down. */
-    public boolean isMembership() {
+    boolean isMembership() {
         return use == Use.GOSSIP || use == Use.CLUSTER;
     }
 
@@ -211,7 +211,7 @@ public enum Verb {
     }
 
     /** Returns whether the verb belongs to a stream session. */
-    public boolean isStreaming() {
+    boolean isStreaming() {
         return use == Use.STREAMING || use == Use.STREAMING_0_6;
     }
 
