@@ -30,5 +30,5 @@ timeline: []
 operations: { mix: all, from: 1s, until: 35s }
 faults: { mix: all, until: 55s }
 expect:
-  - { settles_within: 30m } # at the lowest stream throughput, the final repairs take over 10 minutes
+  - { settles_within: 30m, after_streaming: true } # at the lowest stream throughput, the final repairs can take longer
 limits: { virtual: 1h, events: 5M }

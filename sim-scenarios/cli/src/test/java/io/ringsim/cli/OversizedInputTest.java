@@ -116,6 +116,7 @@ class OversizedInputTest {
             assertRejected(run(command, folder), "verdict.json: exceeds a limit for JSON");
         }
 
+        Files.writeString(folder.resolve("verdict.json"), "{ \"schema\": \"ringsim/run/1\" }");
         try (var events = new RandomAccessFile(folder.resolve("events.ndjson").toFile(), "rw")) {
             events.setLength(40 << 20);
         }

@@ -34,7 +34,7 @@ public final class HostConfigs {
                 CQL_PORT,
                 STREAM_PORT));
         return HostConfig.of(
-                Path.of("hosts.config"),
+                Path.of("ring.host_config"),
                 own.withFallback(SIMULATED).withFallback(ConfigFactory.parseString(extra)),
                 () -> LibraryConfig.DEFAULTS);
     }

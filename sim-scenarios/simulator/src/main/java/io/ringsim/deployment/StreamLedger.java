@@ -39,6 +39,8 @@ public final class StreamLedger {
     private final SortedMap<NodeId, LastPlan> incoming = new TreeMap<>();
     private final SortedMap<NodeId, LastPlan> outgoing = new TreeMap<>();
 
+    private Duration lastCompleted = Duration.ZERO;
+
     void processEnded(NodeId node) {
         incoming.remove(node);
         outgoing.remove(node);
@@ -68,6 +70,9 @@ public final class StreamLedger {
         } else if (streamed.event() instanceof SessionEnded ended) {
             openAt(node).remove(session(ended.plan(), node, ended.result().peer()));
             entries.add(new Entry(ended.plan(), streamed.node(), ended.result()));
+            if (ended.result().completed()) {
+                lastCompleted = now;
+            }
         }
     }
 
@@ -102,6 +107,11 @@ public final class StreamLedger {
                 ? Double.POSITIVE_INFINITY
                 : fraction * plan.bytes()
                         - (plan.progress().bytes() - plan.progress().received());
+    }
+
+    /** Returns the time at which a session last completed, or zero if none has. */
+    public Duration lastCompleted() {
+        return lastCompleted;
     }
 
     public List<Entry> entries() {

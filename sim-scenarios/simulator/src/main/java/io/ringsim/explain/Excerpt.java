@@ -2,7 +2,6 @@ package io.ringsim.explain;
 
 import io.ringsim.client.ConsistencyLevel;
 import io.ringsim.coordinator.KeyRequests;
-import io.ringsim.coordinator.KeyRequests.Type;
 import io.ringsim.explain.KeyHistory.Entry;
 import io.ringsim.explain.KeyHistory.Focus;
 import io.ringsim.explain.KeyHistory.Kind;
@@ -119,7 +118,8 @@ final class Excerpt {
     private Optional<Span> find(RequestRef request) {
         Predicate<DraftEvent> isAtCoordinator =
                 event -> event.request.isPresent() && event.node.equals(Optional.of(request.coordinator()));
-        Predicate<DraftEvent> isFirstEvent = event -> event.kind == Kind.REQUESTED || event.is(Type.RANGE_READ);
+        Predicate<DraftEvent> isFirstEvent =
+                event -> event.kind == Kind.REQUESTED || event.is(KeyRequests.Type.RANGE_READ);
         return where(0, last, isAtCoordinator.and(isFirstEvent).and(event -> event.at.compareTo(request.sent()) >= 0))
                 .findFirst()
                 .map(this::span);
@@ -141,7 +141,7 @@ final class Excerpt {
     /** Returns the timestamp of a request's data. The response to a conditional write has only the previous value. */
     private Optional<Long> timestamp(Span request) {
         var response = events.get(request.to());
-        if (!response.is(Type.CONDITIONAL_WRITE)) {
+        if (!response.is(KeyRequests.Type.CONDITIONAL_WRITE)) {
             return response.timestamp;
         }
         return where(request.from(), request.to(), event -> event.proposer.equals(response.node))
@@ -153,14 +153,14 @@ final class Excerpt {
 
     private boolean isRead(Span request) {
         var event = events.get(request.to());
-        return event.is(Type.READ) || event.is(Type.RANGE_READ);
+        return event.is(KeyRequests.Type.READ) || event.is(KeyRequests.Type.RANGE_READ);
     }
 
     /** Returns the last successful quorum read before an event, or else the first event. */
     private int lastReadBefore(int suspect) {
         Predicate<DraftEvent> isAtQuorum =
                 event -> QUORUMS.contains(event.request.orElseThrow().level());
-        return where(0, suspect, event -> event.isSuccess && event.is(Type.READ) && isAtQuorum.test(event))
+        return where(0, suspect, event -> event.isSuccess && event.is(KeyRequests.Type.READ) && isAtQuorum.test(event))
                 .max(Integer::compare)
                 .orElse(0);
     }

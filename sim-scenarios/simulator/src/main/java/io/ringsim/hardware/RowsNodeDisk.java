@@ -288,11 +288,10 @@ public final class RowsNodeDisk implements NodeDisk {
         if (store.isEmpty() || store.get().availability().isDropped()) {
             return Optional.of(Partition.empty(partition.key()));
         }
-        var query = PartitionQuery.all(store.get().table().id(), partition.key());
         try {
             return store.get().quarantined().isPresent()
                     ? Optional.empty()
-                    : Optional.of(store.get().read(query, Tracing.NONE));
+                    : Optional.of(store.get().readUnpurged(partition.key()));
         } catch (CorruptFile corrupt) {
             return Optional.empty();
         }

@@ -3,12 +3,14 @@ package io.ringsim.history;
 import io.ringsim.coordinator.PartitionId;
 import io.ringsim.coordinator.StoredHint;
 import io.ringsim.data.Amounts;
+import io.ringsim.data.Key;
 import io.ringsim.data.Partition;
 import io.ringsim.ring.NodeId;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.function.Predicate;
 
 /**
@@ -20,7 +22,7 @@ import java.util.function.Predicate;
  * @param unsyncedSince the time from which stored writes need not have been fsynced at a {@link Kind#POWER_LOSS}: 1.5
  *     periods before it, or before the faults that held up the fsync
  * @param copies the clients' partitions that a {@link Kind#POWER_LOSS} has changed
- * @param hasLostPaxosState whether a {@link Kind#POWER_LOSS} has changed the Paxos table
+ * @param lostPaxosState the keys whose Paxos state a {@link Kind#POWER_LOSS} has changed
  * @param lostHints the hints that were in the hints table before the event, and not after it
  * @param keptHints the hints that were in the hints table after the event
  */
@@ -31,7 +33,7 @@ public record Loss(
         Duration blockedSince,
         Duration unsyncedSince,
         SortedMap<PartitionId, Copy> copies,
-        boolean hasLostPaxosState,
+        SortedSet<Key> lostPaxosState,
         List<StoredHint> lostHints,
         List<StoredHint> keptHints) {
 

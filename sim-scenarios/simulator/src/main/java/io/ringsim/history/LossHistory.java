@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.ringsim.coordinator.PartitionId;
 import io.ringsim.coordinator.StoredHint;
+import io.ringsim.data.Key;
 import io.ringsim.data.Partition;
 import io.ringsim.deployment.RingNode;
 import io.ringsim.deployment.RunningRing;
@@ -21,6 +22,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /** Records what each stop of a process and each lost disk has destroyed, once clients have begun. Not thread-safe. */
 public final class LossHistory {
@@ -104,7 +106,8 @@ public final class LossHistory {
     void beforeDiskLoss(RingNode node) {
         var hints = partitions.isEmpty() ? List.<StoredHint>of() : hintsOn(node.id());
         var now = ring.now();
-        losses.add(new Loss(node.id(), Loss.Kind.DISK_LOSS, now, now, now, new TreeMap<>(), true, hints, List.of()));
+        losses.add(new Loss(
+                node.id(), Loss.Kind.DISK_LOSS, now, now, now, new TreeMap<>(), new TreeSet<>(), hints, List.of()));
     }
 
     private void record(
@@ -124,7 +127,10 @@ public final class LossHistory {
         });
         var lostHints = new LinkedHashSet<>(before.hints());
         after.hints().forEach(lostHints::remove);
-        boolean hasLostPaxosState = !before.paxos().equals(after.paxos());
+        var lostPaxosState = new TreeSet<Key>();
+        before.paxos().stream()
+                .filter(state -> !after.paxos().contains(state))
+                .forEach(state -> lostPaxosState.add(state.key()));
         losses.add(new Loss(
                 node.id(),
                 kind,
@@ -132,7 +138,7 @@ public final class LossHistory {
                 blockedSince,
                 unsyncedSince,
                 copies,
-                hasLostPaxosState,
+                lostPaxosState,
                 List.copyOf(lostHints),
                 after.hints()));
     }

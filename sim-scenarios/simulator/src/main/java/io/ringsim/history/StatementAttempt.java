@@ -1,5 +1,6 @@
 package io.ringsim.history;
 
+import io.ringsim.client.ConsistencyLevel;
 import io.ringsim.coordinator.PartitionId;
 import io.ringsim.data.Amounts;
 import io.ringsim.data.TableId;
@@ -31,6 +32,7 @@ public record StatementAttempt(
         Table table,
         int key,
         Optional<Row> row,
+        ConsistencyLevel level,
         NodeId via,
         Duration start,
         Duration end,
@@ -65,7 +67,7 @@ public record StatementAttempt(
     }
 
     public StatementAttempt ended(Duration now, CqlReply answer) {
-        return new StatementAttempt(number, kind, table, key, row, via, start, now, answer);
+        return new StatementAttempt(number, kind, table, key, row, level, via, start, now, answer);
     }
 
     public RequestRef ref() {

@@ -232,7 +232,14 @@ final class RingHandle implements SimulatedRing {
 
     @Override
     public boolean runUntil(BooleanSupplier condition, Duration within) {
-        return control().runUntil(() -> callBack(condition), Optional.of(within));
+        return runUntil(() -> callBack(condition), Optional.of(within));
+    }
+
+    private boolean runUntil(BooleanSupplier condition, Optional<Duration> within) {
+        if (within.isPresent() && within.get().isNegative()) {
+            throw new IllegalArgumentException("cannot run for a negative time: " + within.get());
+        }
+        return control().runUntil(condition, within);
     }
 
     @Override
@@ -243,7 +250,7 @@ final class RingHandle implements SimulatedRing {
     /** Waits for a condition. Without a timeout, only a hanging operation or a limit of the run ends the wait. */
     void await(String description, BooleanSupplier condition, Optional<Duration> within) {
         var since = now();
-        if (!control().runUntil(condition, within)) {
+        if (!runUntil(condition, within)) {
             throw control.failure("timed out after " + Amounts.duration(now().minus(since))
                     + " of virtual time, waiting for " + description);
         }

@@ -71,8 +71,8 @@ final class RunLimits {
      */
     private Optional<Duration> deadline() {
         return parts.scenario().expect().stream()
-                .flatMap(expectation -> expectation.settlesWithin().stream())
+                .flatMap(expectation -> expectation.settlesBy(parts.checker).stream())
                 .min(Comparator.naturalOrder())
-                .flatMap(time -> parts.settling.faultFreeSince().map(time.plusNanos(1)::plus));
+                .map(due -> due.plusNanos(1));
     }
 }

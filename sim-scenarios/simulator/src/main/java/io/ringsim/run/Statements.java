@@ -200,8 +200,9 @@ final class Statements {
                 ? Optional.of(row(table.id(), key, via, timestamp))
                 : Optional.<StatementAttempt.Row>empty();
         row.ifPresent(written -> history.losses().track(written.partition(), written.replication()));
-        var call = new StatementAttempt(++sent, kind, table, key, row, via, ring.now(), ring.now(), CqlReply.DONE);
-        var isRequired = availability.get().requirement(via, request(call, level));
+        var call =
+                new StatementAttempt(++sent, kind, table, key, row, level, via, ring.now(), ring.now(), CqlReply.DONE);
+        var isRequired = availability.get().requirement(via, request(call));
         Consumer<CqlReply> end = reply -> {
             var ended = call.ended(ring.now(), reply);
             history.add(ended);
@@ -253,13 +254,13 @@ final class Statements {
     }
 
     /** Describes a call for the judge of availability. TRUNCATE needs all nodes, whatever the client's level. */
-    private CqlRequest request(StatementAttempt call, ConsistencyLevel level) {
+    private CqlRequest request(StatementAttempt call) {
         return new CqlRequest(
                 call.cql(),
                 typeOf(call.kind()),
                 call.table().id(),
                 call.row().stream().map(row -> row.partition().key()).toList(),
-                call.kind() == Statement.Kind.TRUNCATE ? ConsistencyLevel.ALL : level,
+                call.kind() == Statement.Kind.TRUNCATE ? ConsistencyLevel.ALL : call.level(),
                 CqlRequest.Paging.NONE);
     }
 

@@ -23,8 +23,8 @@ public interface Expectation {
         return Optional.empty();
     }
 
-    /** Returns the time after the last fault within which this expectation requires the ring to settle. */
-    default Optional<Duration> settlesWithin() {
+    /** Returns the time by which this expectation requires the ring to settle; empty while a fault or step is ahead. */
+    default Optional<Duration> settlesBy(Observations run) {
         return Optional.empty();
     }
 

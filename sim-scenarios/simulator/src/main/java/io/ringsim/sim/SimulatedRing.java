@@ -213,6 +213,7 @@ public interface SimulatedRing extends AutoCloseable {
      * Runs the simulation for a period.
      *
      * @param duration the virtual time to advance
+     * @throws IllegalArgumentException if the duration is negative
      */
     default void runFor(Duration duration) {
         runUntil(() -> false, duration);
@@ -224,6 +225,7 @@ public interface SimulatedRing extends AutoCloseable {
      * @param condition the condition, which is evaluated after each simulation step and must not change the ring
      * @param within the timeout, in virtual time
      * @return true if the condition became true, false on timeout
+     * @throws IllegalArgumentException if the timeout is negative
      */
     boolean runUntil(BooleanSupplier condition, Duration within);
 

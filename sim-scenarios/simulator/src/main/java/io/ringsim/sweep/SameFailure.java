@@ -11,6 +11,7 @@ import io.ringsim.scenario.OperatorAction;
 import io.ringsim.scenario.Scenario;
 import io.ringsim.scenario.Step;
 import io.ringsim.verdict.Check;
+import io.ringsim.verdict.ViolationKind;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -58,13 +59,20 @@ final class SameFailure {
      * operation that remains.
      */
     boolean isShownBy(Scenario candidate, RunResult run) {
-        return FailurePattern.of(run).equals(pattern)
+        return isSameOrWorse(FailurePattern.of(run))
                 && failures(original).containsAll(failures(run))
                 && Stream.concat(
                                 operations(candidate).stream().map(step -> name((OperatorAction) step.action())),
                                 run.operations().stream().map(SameFailure::name))
                         .distinct()
                         .allMatch(operation -> endsAlike(operation, candidate, run));
+    }
+
+    /** A stale read becomes a lost write when the reduction removes the last replica that had the write. */
+    private boolean isSameOrWorse(FailurePattern other) {
+        return other.equals(pattern)
+                || (pattern.kind().equals(Optional.of(ViolationKind.STALE_READ))
+                        && other.kind().equals(Optional.of(ViolationKind.LOST_WRITE)));
     }
 
     /** Returns whether the expectation makes something acceptable that the scenario can still cause. */

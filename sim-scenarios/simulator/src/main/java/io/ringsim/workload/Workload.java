@@ -337,7 +337,7 @@ public record Workload(
     @API(status = API.Status.INTERNAL)
     public Optional<String> conflictWith(Workload other) {
         if (name.equals(other.name)) {
-            return Optional.of("a workload named '" + name + "' has already been started");
+            return Optional.of("a workload named '" + name + "' has already been started; give this one another name");
         }
         return table.equals(other.table)
                         && keys.spread() == KeyChoice.Spread.ON_TOKENS
@@ -348,6 +348,7 @@ public record Workload(
     }
 
     /** Returns the start of the names of this workload's keys. */
+    @API(status = API.Status.INTERNAL)
     public String keyPrefix() {
         return name.equals(DEFAULT_NAME) ? "" : name + "-";
     }

@@ -59,8 +59,7 @@ class AvailabilityTest {
         var buggy = run(Bug.NEEDS_ALL_REPLICAS, rest);
 
         assertThat(well.outcome()).as(well.reason()).isEqualTo(Verdict.PASSED);
-        assertThat(result(well, Check.REQUESTS_SUCCEED).reason())
-                .contains("too few replicas were healthy [unreadable-key]");
+        assertThat(result(well, Check.REQUESTS_SUCCEED).reason()).contains("too few replicas were healthy");
         assertThat(buggy.reason())
                 .startsWith("requests succeed on healthy replicas: a write at QUORUM through n")
                 .contains("(sent at ", " for key ", "; needs 2; healthy: n1, n2; down: n3)")

@@ -92,8 +92,8 @@ class CheckResultsTest {
         assertThat(run.invariants()).extracting(InvariantRun::name).isEqualTo(Check.titles());
         assertThat(run.invariants())
                 .allMatch(check -> (check.status() == Status.PASSED) == (check.examined() > 0))
-                .filteredOn(
-                        check -> Check.values()[Check.titles().indexOf(check.name())].scope() == Check.Scope.CLIENTS)
+                .filteredOn(check -> Stream.of(Check.values())
+                        .anyMatch(each -> each.title().equals(check.name()) && each.scope() == Check.Scope.CLIENTS))
                 .isNotEmpty()
                 .allMatch(check -> check.status() == Status.NOT_APPLICABLE
                         && check.reason().equals("the scenario has no workload"));
@@ -185,7 +185,7 @@ class CheckResultsTest {
         assertThat(hints.violations()).isNotEmpty().allMatch(violation -> violation.startsWith("n2 "));
         assertThat(hints.tolerated())
                 .extracting(CheckResult.Tolerated::reason)
-                .containsOnly("the disk of n1 was full, and a rejected write gets no hint");
+                .containsOnly("the disk of n1 was full, and a rejected write gets no hint [rejected-write]");
     }
 
     @Test

@@ -77,7 +77,43 @@ class ClientsTest {
 
         assertThat(allowed.outcome()).as(allowed.reason()).isEqualTo(Verdict.PASSED);
         assertThat(notExpected.outcome()).isEqualTo(Verdict.FAILED);
-        assertThat(notExpected.reason()).contains("acknowledged writes lost").contains("fsyncs its commit log only");
+        assertThat(notExpected.reason())
+                .contains("acknowledged writes lost")
+                .contains("before the periodic sync of its commit log");
         assertThat(safe.outcome()).as(safe.reason()).isEqualTo(Verdict.PASSED);
+    }
+
+    @Test
+    void aWriteAtAnyIsLostIfNeitherAReplicaNorAHintHasIt() {
+        String steps = """
+            workload: { rate: 50/s, mix: { writes: 100% }, requests: 200, consistency: { write: ANY } }
+            timeline: [{ at: 5s, fault: crash, node: [n1, n2, n3, n4, n5], restart_after: 10s }]
+            expect: [{ acknowledged_writes_lost: 0 }]
+            """;
+
+        var lossy = run(steps + "model: { commitlog_sync: periodic(10s) }\n", 1);
+        var safe = run(steps + "model: { commitlog_sync: batch }\n", 1);
+
+        assertThat(lossy.reason()).contains("acknowledged writes lost").contains("acknowledged at ANY");
+        assertThat(lossy.expectations().get(0).location()).isPresent();
+        assertThat(safe.outcome()).as(safe.reason()).isEqualTo(Verdict.PASSED);
+    }
+
+    @Test
+    void completedStreamSessionsRestartTheTimeToSettleOnlyIfTheScenarioSaysSo() {
+        String steps = """
+            model: { ring_delay: 1s, stream_throughput_outbound: 128B/s, stream_entire_sstables: false }
+            timeline: [{ at: 1s, do: bootstrap, node: n6 }, { at: 1s, do: bootstrap, node: n7, retry: 1s }]
+            """;
+        var unlimited = run(steps, 1);
+        var limit = unlimited.virtualTime().multipliedBy(3).dividedBy(4).toSeconds() + "s";
+
+        var fixed = run(steps + "expect: [{ settles_within: " + limit + " }]", 1);
+        var restarted = run(steps + "expect: [{ settles_within: " + limit + ", after_streaming: true }]", 1);
+        var stalled = run(steps + "expect: [{ settles_within: 2s, after_streaming: true }]", 1);
+
+        assertThat(fixed.outcome()).isEqualTo(Verdict.FAILED);
+        assertThat(restarted.outcome()).as(restarted.reason()).isEqualTo(Verdict.PASSED);
+        assertThat(stalled.outcome()).isEqualTo(Verdict.FAILED);
     }
 }

@@ -35,6 +35,7 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** Plants losses of data just inside and just outside the rules that excuse them. */
@@ -63,8 +64,7 @@ class PlantedLossesTest {
         """;
 
     private static final String COUNTER = RING.formatted(1, 1) + """
-        profile: "4.1"
-        workload: { clients: 1, rate: 20/s, mix: { adds: 100% }, keys: { count: 1 }, for: 1m }
+        workload: { clients: 1, rate: 1/s, mix: { adds: 100% }, keys: { count: 1 }, for: 1m }
         timeline:
           - { at: 37s, fault: crash, node: n1, restart_after: 2s }
         """;
@@ -107,7 +107,7 @@ class PlantedLossesTest {
 
     private static RunResult run(String text, UnaryOperator<Subsystems> bug) {
         var scenario = ScenarioReader.read(Source.of("test.yaml", text), Path.of("."), List.of(), new Problems());
-        return new RingRunner(bug).run(scenario, 1, RunListener.SILENT);
+        return new RingRunner(bug).run(scenario, scenario.seed(), RunListener.SILENT);
     }
 
     private static RunResult run(String text) {
@@ -202,7 +202,15 @@ class PlantedLossesTest {
             return store;
         };
 
-        assertExcused(run(COUNTER), Check.READS_ARE_CONSISTENT, Rule.UNSYNCED_WRITE);
-        assertFails(run(COUNTER, well -> new WithStore(well, forgetsTheCounter)), ViolationKind.INCREMENT_MISSED);
+        // A read fsyncs the writes to its key, so only some seeds have an increment that is not fsynced.
+        var scenario = IntStream.rangeClosed(1, 50)
+                .mapToObj(seed -> COUNTER + "seed: " + seed)
+                .filter(text ->
+                        !tolerated(run(text), Check.READS_ARE_CONSISTENT).isEmpty())
+                .findFirst()
+                .orElseThrow();
+
+        assertExcused(run(scenario), Check.READS_ARE_CONSISTENT, Rule.UNSYNCED_WRITE);
+        assertFails(run(scenario, well -> new WithStore(well, forgetsTheCounter)), ViolationKind.INCREMENT_MISSED);
     }
 }

@@ -105,7 +105,7 @@ class ApiUsageTest {
                 var settings = RingSettings.defaults();
                 ring.nodeStates().stream().map(state -> state.knowledge());
                 List.of(ring.clients().history()).stream().map(History::attempts);
-                new History(null, null, null, null, null, null);
+                new History(null, null, null, null, null);
                 ring.node("n1").decommission();
                 """);
 

@@ -295,22 +295,25 @@ class ArchitectureTest {
         check: Node$Diverged
         check.availability: ClientCommand$GetTraces ClientCommand$StoreTrace
         check.availability: ClientCommand$Traced ClientCommand$Truncate
+        check.availability: Membership$DiscoveryCompleted Membership$EndpointRemoved Membership$EndpointsChanged
+        check.availability: Membership$GenerationRaised
         check.membership: Membership$DiscoveryCompleted Membership$GenerationRaised
         history: Membership$EndpointRemoved Membership$DiscoveryCompleted Membership$GenerationRaised
         history: Operation$PersistState RangeStreamer$Finished
         history: StreamMessage$Complete StreamMessage$PrepareAck StreamMessage$StreamInitiateDone
-        check.statement: Membership$DiscoveryCompleted Membership$EndpointRemoved Membership$EndpointsChanged
-        check.statement: Membership$GenerationRaised
         deployment: Node$Diverged Membership$GenerationRaised
         trace: StreamMessage$Complete StreamMessage$Listening StreamMessage$PrepareAck
         trace: StreamMessage$StreamInitiateDone
         deployment: ClientCommand$Count ClientCommand$ReadRange ClientCommand$Truncate ClientCommand$WriteIf
         deployment: ClientCommand$GetTraces ClientCommand$StoreTrace ClientCommand$Traced
-        deployment: Clients$Counted Operation$Ended RangeStreamer$Finished
+        deployment: ClientCommand$Read ClientCommand$Write ClientCommand$WriteBatch
+        deployment: Operation$Ended RangeStreamer$Finished
         deployment: Node$CancelOperation Node$ChangeSchema Node$ForceRemoval Node$GetState Node$PeerRequest Node$Reconfigure
         deployment: Node$RecordLoaded Node$Resign Node$WrappedMembershipEvent Node$WrappedOperationEvent
         deployment: Node$WrappedRemovalEvent Node$WrappedRepairEvent Node$WrappedStreamEvent
         deployment: Membership$DiscoveryCompleted Membership$EndpointRemoved Membership$EndpointsChanged
+        workload: ClientCommand$Count ClientCommand$GetTraces ClientCommand$StoreTrace ClientCommand$Traced
+        workload: ClientCommand$Truncate
         streaming: RangeStreamer$Finished
         streaming.files: StreamStore$Discard StreamStore$Open StreamStore$Receive
         """;

@@ -107,6 +107,12 @@ final class PartitionReads {
         }
     }
 
+    Partition readUnpurged(Key key) throws IOException {
+        try (var snapshot = Snapshot.of(store)) {
+            return Partition.of(all(snapshot, key, List.of(Slice.ALL), false, Tracing.NONE));
+        }
+    }
+
     private Partition applyLimits(UnfilteredRows rows, PartitionQuery query, Tracing trace) throws ReadTooLarge {
         long now = nowSeconds(query);
         var limited = LimitedPartition.of(

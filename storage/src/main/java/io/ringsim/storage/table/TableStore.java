@@ -194,6 +194,12 @@ public final class TableStore {
         return availability.guarded(() -> reads.read(query, trace));
     }
 
+    /** Reads a whole partition past the row cache, including the tombstones that a query would omit. For inspections. */
+    public Partition readUnpurged(Key key) throws IOException {
+        availability.check();
+        return availability.guarded(() -> reads.readUnpurged(key));
+    }
+
     /** Reads one page of a token range, limited by the number of rows. */
     public RangePage read(RangeQuery query, Tracing trace) throws IOException {
         availability.check();

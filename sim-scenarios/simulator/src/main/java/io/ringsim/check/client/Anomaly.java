@@ -22,12 +22,4 @@ record Anomaly(Violation violation, Optional<Exemption> exemption, boolean isLos
         boolean isLostWrite = isLoss && violation.kind() == ViolationKind.STALE_READ;
         return new Anomaly(isLostWrite ? violation.withKind(ViolationKind.LOST_WRITE) : violation, exemption, isLoss);
     }
-
-    /** Returns whether a lost write can explain the anomaly. */
-    boolean isMiss() {
-        return switch (violation.kind()) {
-            case STALE_READ, LOST_WRITE, DELETED_VALUE_RETURNED, INCREMENT_MISSED, NOT_LINEARIZABLE -> true;
-            default -> false;
-        };
-    }
 }

@@ -16,7 +16,7 @@ public final class ClientChecks {
     private final boolean expectsLosses;
     private final List<WorkloadChecks> workloads = new ArrayList<>();
 
-    /** @param expectsLosses whether the scenario expects lost writes */
+    /** Creates the checks, which tolerate lost writes if the scenario expects them. */
     public ClientChecks(InvariantChecks invariants, boolean expectsLosses) {
         this.invariants = invariants;
         this.expectsLosses = expectsLosses;

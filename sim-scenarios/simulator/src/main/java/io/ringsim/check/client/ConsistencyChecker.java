@@ -99,4 +99,9 @@ final class ConsistencyChecker {
                 .map(Attempt::ref)
                 .toList();
     }
+
+    /** Returns whether a read has already shown a write to be lost. */
+    boolean isLost(Attempt write) {
+        return register(write).isLost(((Write) write.request()).version());
+    }
 }

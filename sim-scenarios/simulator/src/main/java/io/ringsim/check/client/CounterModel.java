@@ -1,5 +1,6 @@
 package io.ringsim.check.client;
 
+import io.ringsim.check.exemption.ReadRules;
 import io.ringsim.data.Partition;
 import io.ringsim.data.Row;
 import io.ringsim.verdict.Violation;
@@ -16,7 +17,7 @@ import java.util.function.ToLongFunction;
  */
 final class CounterModel {
     private final ToLongFunction<Partition> valueOf;
-    private final List<Duration> acknowledgements = new ArrayList<>();
+    private final List<ReadRules.Increment> acknowledgements = new ArrayList<>();
     private long counted;
     private long requested;
 
@@ -42,13 +43,13 @@ final class CounterModel {
         requested++;
     }
 
-    void hasCounted(Duration now) {
+    void hasCounted(Duration began, Duration now) {
         counted++;
-        acknowledgements.add(now);
+        acknowledgements.add(new ReadRules.Increment(began, now));
     }
 
-    /** Returns the times at which the increments were acknowledged. */
-    List<Duration> acknowledgements() {
+    /** Returns the acknowledged increments. */
+    List<ReadRules.Increment> acknowledgements() {
         return acknowledgements;
     }
 

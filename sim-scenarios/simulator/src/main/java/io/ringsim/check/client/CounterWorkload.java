@@ -109,10 +109,11 @@ final class CounterWorkload implements SideWorkload {
         int resumesBefore = resumes;
         var row = Row.of(COUNTER, Cell.live(COLUMN, 0, Bytes.ofLong(1)));
         var increment = Mutation.of(workload.table(), Partition.of(key, row));
+        var began = checks.now();
         counter.count();
         return new Ask(replyTo -> new ClientCommand.Count(increment, level, replyTo), written -> {
             if (resumes == resumesBefore) {
-                counter.hasCounted(checks.now());
+                counter.hasCounted(began, checks.now());
             }
             return Done.INSTANCE;
         });

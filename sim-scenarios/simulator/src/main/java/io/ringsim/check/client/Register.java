@@ -213,4 +213,9 @@ public final class Register {
     private boolean isOlder(@Nullable Version seen, Version version) {
         return seen == null ? deletions.ceiling(version) == null : seen.compareTo(version) < 0;
     }
+
+    /** Returns whether a read has already shown the version to be lost. */
+    boolean isLost(Version version) {
+        return lost.contains(version);
+    }
 }

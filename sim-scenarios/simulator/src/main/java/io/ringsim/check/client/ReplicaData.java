@@ -114,7 +114,10 @@ public final class ReplicaData {
         return lacking(
                 ViolationKind.WRITE_NOT_DELIVERED,
                 (write, replica) -> Optional.of(new Requirement(
-                        () -> write.replicas() + " acknowledged it" + expiry,
+                        () -> (write.replicas().isEmpty()
+                                        ? "only a hint had it"
+                                        : write.replicas() + " acknowledged it")
+                                + expiry,
                         () -> rules.mayHaveMissed(forRules.stored(write), replica))));
     }
 
@@ -381,8 +384,9 @@ public final class ReplicaData {
     }
 
     private String lack(NodeId replica, StoredData held, Attempt write) {
+        boolean hasValue = held.value() == write.request().number();
         return replica + " has " + describe(held.value()) + " for key "
-                + history.keys().get(write.request().key()) + " and lacks "
+                + history.keys().get(write.request().key()) + " and lacks " + (hasValue ? "the marker row of " : "")
                 + version(write) + ", which client " + write.client() + " wrote through " + write.coordinator() + " at "
                 + Amounts.timestamp(write.ended());
     }

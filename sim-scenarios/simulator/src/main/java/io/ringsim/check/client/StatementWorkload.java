@@ -211,9 +211,10 @@ final class StatementWorkload implements SideWorkload {
     }
 
     private Ask count() {
+        var began = checks.now();
         counter.count();
         var cql = "UPDATE " + quoted(counters) + " SET total = total + 1 WHERE key = " + literal(counterKey);
-        return ask(request(cql, COUNTER, counters, List.of(counterKey)), () -> counter.hasCounted(checks.now()));
+        return ask(request(cql, COUNTER, counters, List.of(counterKey)), () -> counter.hasCounted(began, checks.now()));
     }
 
     private static String describe(RequestRef read) {

@@ -3,11 +3,14 @@ package io.ringsim.check.client;
 import io.ringsim.check.CheckTally;
 import io.ringsim.check.DataLocator;
 import io.ringsim.check.InvariantChecks;
+import io.ringsim.check.exemption.AcknowledgedWrite;
 import io.ringsim.check.exemption.Exemption;
 import io.ringsim.check.exemption.ReadRules;
+import io.ringsim.client.ConsistencyLevel;
 import io.ringsim.coordinator.PartitionId;
 import io.ringsim.data.Amounts;
 import io.ringsim.data.Key;
+import io.ringsim.deployment.RingNode;
 import io.ringsim.deployment.RunningRing;
 import io.ringsim.history.RunHistory;
 import io.ringsim.host.HostSettings.Tuning;
@@ -26,6 +29,7 @@ import io.ringsim.workload.RunningWorkload;
 import io.ringsim.workload.SideWorkload;
 import io.ringsim.workload.TableRequests;
 import io.ringsim.workload.Workload;
+import io.ringsim.workload.WorkloadRequest.Write;
 import io.ringsim.workload.Workloads;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -34,6 +38,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
@@ -214,7 +219,7 @@ public final class WorkloadChecks implements AttemptObserver {
         }
         for (var anomaly : anomalies.subList(reportedAnomalies, anomalies.size())) {
             var exemption = anomaly.exemption();
-            if (exemption.isEmpty() && expectsLosses && anomaly.isMiss()) {
+            if (exemption.isEmpty() && expectsLosses && anomaly.isLoss()) {
                 exemption = Optional.of(ReadRules.EXPECTED_LOSS);
             }
             var tally = anomaly.violation().kind() == ViolationKind.NOT_LINEARIZABLE ? serial : reads;
@@ -235,7 +240,42 @@ public final class WorkloadChecks implements AttemptObserver {
                 lost.add(anomaly.violation().withMessage(anomaly.violation().message() + reason.orElse("")));
             }
         }
+        if (clients.isDone()) {
+            lost.addAll(lostAtAny());
+        }
         return lost;
+    }
+
+    /** No read has to see a write at ANY. The last one of each key is lost if neither a replica nor a hint has it. */
+    private List<Violation> lostAtAny() {
+        var last = new TreeMap<Integer, Attempt>();
+        for (var attempt : clients.history().attempts()) {
+            if (attempt.request().level() == ConsistencyLevel.ANY && attempt.result() instanceof Attempt.Acknowledged) {
+                last.put(attempt.request().key(), attempt);
+            }
+        }
+        var locator = new DataLocator(ring, history.rings().latest(), table.replication(), table.table());
+        var lost = new ArrayList<Violation>();
+        for (var attempt : last.values()) {
+            var version = ((Write) attempt.request()).version();
+            var write = writes.visible(version, attempt);
+            if (!replicas.anyHas(write.partition(), write.isIn()) && !isHinted(write) && !registers.isLost(attempt)) {
+                var key = DataLocation.name(write.partition().key());
+                var message = "no replica or hint has " + version + " of key " + key + ", which "
+                        + attempt.coordinator() + " acknowledged at ANY at " + Amounts.timestamp(attempt.ended());
+                lost.add(Violation.of(ViolationKind.LOST_WRITE, message, attempt.coordinator())
+                        .withRequests(List.of(attempt.ref()))
+                        .at(locator.of(write.partition().key())));
+            }
+        }
+        return lost;
+    }
+
+    private boolean isHinted(AcknowledgedWrite write) {
+        return ring.nodes().stream()
+                .filter(RingNode::isPresent)
+                .flatMap(node -> history.losses().hintsOn(node.id()).stream())
+                .anyMatch(write::isIn);
     }
 
     /** Checks that each request got a response, and that the final reads have ended. */

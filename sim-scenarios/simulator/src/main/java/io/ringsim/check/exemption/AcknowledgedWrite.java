@@ -62,7 +62,7 @@ public record AcknowledgedWrite(
     }
 
     /** Returns whether a hint carries this write. */
-    boolean isIn(StoredHint hint) {
+    public boolean isIn(StoredHint hint) {
         if (!hint.mutation().key().equals(partition.key())) {
             return false;
         }

@@ -56,13 +56,14 @@ final class GapRules {
     private void unsyncedWrite(Loss loss) {
         var copy = loss.copies().get(partition);
         boolean protectsPaxos = ring.settings().engine().protectsPaxosState();
-        if (copy == null && loss.hasLostPaxosState() && !protectsPaxos) {
+        if (copy == null && loss.lostPaxosState().contains(partition.key()) && !protectsPaxos) {
             var unchanged = Optional.of(Partition.empty(partition.key()));
             copy = new Loss.Copy(unchanged, unchanged, true);
         }
         if (copy != null) {
             found.add(new Gap(
                     ReplicaRules.unsyncedWrite(loss),
+                    loss.node(),
                     loss.at(),
                     loss.unsyncedSince(),
                     loss.at(),
@@ -79,7 +80,7 @@ final class GapRules {
                 rings.replicasSince(loss.at(), replication, partition.key()).get(0);
         if (replicas.contains(loss.node())) {
             var exemption = Rule.LOST_DISK.because(loss.toString());
-            add(exemption, loss.at(), loss.at(), without(replicas, loss.node()), streamsFromQuorums());
+            add(exemption, loss.node(), loss.at(), loss.at(), without(replicas, loss.node()), streamsFromQuorums());
         }
     }
 
@@ -93,17 +94,18 @@ final class GapRules {
         }
         var operation = cause.get();
         var kept = after.stream().filter(before::contains).toList();
+        var owner = operation.dead().orElse(operation.node());
         var evidence = operation.name() + " " + operation.node()
                 + " gave the key to a node that did not copy it from the displaced replica";
         if (operation.is(Bootstrap.class)) {
             // The joining node gets the later writes as a pending replica.
             var until = operation.progress().began().orElse(change.at());
-            add(Rule.INCONSISTENT_MOVEMENT.because(evidence), change.at(), until, kept, false);
+            add(Rule.INCONSISTENT_MOVEMENT.because(evidence), owner, change.at(), until, kept, false);
         } else if (!operation.has(Effect.STREAMS_GAINED_RANGES)) {
-            add(Rule.NOT_STREAMED.because(evidence), change.at(), change.at(), kept, false);
+            add(Rule.NOT_STREAMED.because(evidence), owner, change.at(), change.at(), kept, false);
         } else {
             var rule = streamsFromQuorums() ? Rule.DEAD_REPLICA : Rule.SINGLE_SOURCE;
-            add(rule.because(evidence), change.at(), change.at(), kept, streamsFromQuorums());
+            add(rule.because(evidence), owner, change.at(), change.at(), kept, streamsFromQuorums());
         }
     }
 
@@ -132,7 +134,13 @@ final class GapRules {
             var replicas = replicasIn(report.members());
             var kept =
                     report.dead().isPresent() ? without(replicas, report.dead().get()) : replicas;
-            add(ReplicaRules.reportedMissing(report), report.at(), report.at(), kept, false);
+            add(
+                    ReplicaRules.reportedMissing(report),
+                    report.dead().orElse(report.missing().replica()),
+                    report.at(),
+                    report.at(),
+                    kept,
+                    false);
         }
     }
 
@@ -145,7 +153,7 @@ final class GapRules {
         if (followsGain && replicas.contains(rebuild.node())) {
             var exemption =
                     Rule.NOT_STREAMED.because("rebuild " + rebuild.node() + " copies each range from only one replica");
-            add(exemption, rebuild.at(), rebuild.at(), without(replicas, rebuild.node()), false);
+            add(exemption, rebuild.node(), rebuild.at(), rebuild.at(), without(replicas, rebuild.node()), false);
         }
     }
 
@@ -154,11 +162,13 @@ final class GapRules {
      *
      * @param kept the replicas that keep their data
      */
-    private void add(Exemption exemption, Duration at, Duration until, List<NodeId> kept, boolean hasAllSources) {
+    private void add(
+            Exemption exemption, NodeId owner, Duration at, Duration until, List<NodeId> kept, boolean hasAllSources) {
         boolean sparesQuorums = hasAllSources && replication.replicationFactor(rings.latest()) > 1;
         boolean sparesPaxos = sparesQuorums && ring.settings().engine().protectsPaxosState();
         found.add(new Gap(
                 exemption,
+                owner,
                 at,
                 Duration.ZERO,
                 until,

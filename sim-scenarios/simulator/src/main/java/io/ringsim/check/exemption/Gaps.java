@@ -5,6 +5,7 @@ import io.ringsim.history.Loss;
 import io.ringsim.ring.NodeId;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -17,6 +18,7 @@ record Gaps(List<Gap> all) {
     /**
      * An event after which one replica of a partition may lack earlier writes.
      *
+     * @param owner the node whose copy is destroyed or left behind
      * @param from the time from which acknowledged writes are affected
      * @param until the time after which new writes are not affected
      * @param isSuspect tests whether a node's copy is destroyed, or no longer serves reads
@@ -26,6 +28,7 @@ record Gaps(List<Gap> all) {
      */
     record Gap(
             Exemption exemption,
+            NodeId owner,
             Duration at,
             Duration from,
             Duration until,
@@ -34,9 +37,12 @@ record Gaps(List<Gap> all) {
             boolean sparesQuorums,
             boolean sparesPaxos) {
 
-        boolean hitsReplicaOf(AcknowledgedWrite write) {
-            boolean isInPeriod = write.ended().compareTo(from) >= 0 && !write.isAfter(until);
-            return isInPeriod
+        private boolean isInPeriod(Duration began, Duration acknowledged) {
+            return acknowledged.compareTo(from) >= 0 && began.compareTo(until) <= 0;
+        }
+
+        private boolean hitsReplicaOf(AcknowledgedWrite write) {
+            return isInPeriod(write.began(), write.ended())
                     && (write.acknowledgedBy().isEmpty()
                             || write.acknowledgedBy().stream().anyMatch(isSuspect));
         }
@@ -66,7 +72,10 @@ record Gaps(List<Gap> all) {
             boolean isHit = !write.isAfter(gap.at()) && (restsOnOthers || gap.hitsReplicaOf(write));
             if (isHit && gap.hasDestroyed(write)) {
                 restsOnOthers |= gap.sparesQuorums();
-                if (!forQuorums || !gap.sparesQuorums()) {
+                // Streaming from a quorum spares only a write that is still on a quorum.
+                boolean isSpared = gap.sparesQuorums()
+                        && (affecting.isEmpty() || gap.copy().isPresent());
+                if (!forQuorums || !isSpared) {
                     affecting.add(gap);
                 }
             }
@@ -76,24 +85,28 @@ record Gaps(List<Gap> all) {
 
     /**
      * Returns the first gap by which a quorum may have lost a number of increments. A power loss counts only with the
-     * increments that it has destroyed, and that were acknowledged too recently to be fsynced.
+     * increments that it has destroyed, and that were too recent to be fsynced. Each increment counts once.
      */
-    Optional<Gap> losing(long increments, List<Duration> acknowledged, ToLongFunction<Partition> valueOf) {
+    Optional<Gap> losing(long missing, List<ReadRules.Increment> acknowledged, ToLongFunction<Partition> valueOf) {
         long destroyed = 0;
+        var atRisk = new BitSet();
         for (var gap : all) {
             if (gap.sparesQuorums()) {
                 continue;
             }
-            long recent = acknowledged.stream()
-                    .filter(at -> at.compareTo(gap.from()) >= 0)
-                    .count();
+            for (int i = 0; i < acknowledged.size(); i++) {
+                if (gap.isInPeriod(
+                        acknowledged.get(i).began(), acknowledged.get(i).ended())) {
+                    atRisk.set(i);
+                }
+            }
             var before = gap.copy().flatMap(Loss.Copy::before);
             long kept = gap.copy()
                     .flatMap(Loss.Copy::after)
                     .map(valueOf::applyAsLong)
                     .orElse(0L);
-            destroyed += before.isPresent() ? Math.min(recent, valueOf.applyAsLong(before.get()) - kept) : recent;
-            if (destroyed >= increments) {
+            destroyed += before.isPresent() ? valueOf.applyAsLong(before.get()) - kept : acknowledged.size();
+            if (Math.min(destroyed, atRisk.cardinality()) >= missing) {
                 return Optional.of(gap);
             }
         }

@@ -13,6 +13,7 @@ import io.ringsim.verdict.RequestRef;
 import io.ringsim.workload.Attempt;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -23,7 +24,7 @@ import java.util.function.ToLongFunction;
  * Decides whether a read may miss an acknowledged write. It is the only judge of that question, for registers, counters,
  * queues, conditional writes and CQL statements. Not thread-safe.
  *
- * <p>The levels of a write and a read guarantee that they have some replicas in common. Each {@linkplain GapRules gap} since the write
+ * <p>The levels of a write and a read guarantee that they have some replicas in common. A {@linkplain GapRules gap} since the write
  * takes the write from one of them, and the read may miss the write once none is left.
  */
 public final class ReadRules {
@@ -34,6 +35,9 @@ public final class ReadRules {
      * @param areQuorums whether both requests need a majority
      */
     public record Overlap(int replicas, boolean areQuorums) {}
+
+    /** The times at which an increment of a counter was sent and acknowledged. */
+    public record Increment(Duration began, Duration ended) {}
 
     /** A scenario that expects lost writes bounds their number itself. */
     public static final Exemption EXPECTED_LOSS =
@@ -65,10 +69,13 @@ public final class ReadRules {
         var open = gapsOf(write.partition(), write.replication())
                 .between(since, ended)
                 .affecting(write, overlap.areQuorums());
-        if (open.size() < overlap.replicas() || (open.size() == 1 && isRepaired(write, open.get(0), began))) {
+        var firstOfEachCopy = new LinkedHashMap<NodeId, Gaps.Gap>();
+        open.forEach(gap -> firstOfEachCopy.putIfAbsent(gap.owner(), gap));
+        int copies = firstOfEachCopy.size();
+        if (copies < overlap.replicas() || (copies == 1 && isRepaired(write, open.get(open.size() - 1), began))) {
             return Optional.empty();
         }
-        return Optional.of(open.get(open.size() - 1).exemption());
+        return Optional.of(List.copyOf(firstOfEachCopy.values()).get(copies - 1).exemption());
     }
 
     /** Returns whether a replica that had a write may no longer have it. */
@@ -83,7 +90,7 @@ public final class ReadRules {
      * gone.
      *
      * @param missing the number of acknowledged increments that a read has missed
-     * @param acknowledged the times at which the increments were acknowledged
+     * @param acknowledged the increments that have been acknowledged
      * @param valueOf returns the value of the counter in a copy of the partition
      */
     public Optional<Exemption> mayMissIncrements(
@@ -91,7 +98,7 @@ public final class ReadRules {
             ReplicationStrategy replication,
             Duration since,
             long missing,
-            List<Duration> acknowledged,
+            List<Increment> acknowledged,
             ToLongFunction<Partition> valueOf) {
         return gapsOf(partition, replication)
                 .between(since, ring.now())
@@ -136,7 +143,8 @@ public final class ReadRules {
         }
         var known = states.get(states.size() - 1).knowledge().view().ring();
         var used = NaiveReplicas.of(replication, known, key.token());
-        boolean isCurrent = rings.replicas(rings.latest(), replication, key).containsAll(used);
+        boolean isCurrent =
+                rings.replicasSince(read.sent(), replication, key).get(0).containsAll(used);
         return isCurrent ? Optional.empty() : Optional.of(staleView(read.coordinator()));
     }
 
@@ -156,7 +164,7 @@ public final class ReadRules {
                 : Optional.empty();
     }
 
-    /** A write of a quorum survives one gap on another replica, from which a repair of all members restores it. */
+    /** A write of a quorum survives the loss of one copy on another replica, from which a repair of all members restores it. */
     private boolean isRepaired(AcknowledgedWrite write, Gaps.Gap gap, Duration by) {
         var unrepaired = new TreeSet<>(rings.latest().nodes());
         for (var operation : history.operations()) {

@@ -72,7 +72,7 @@ public final class ReplicaRules {
 
     private Optional<Exemption> mayBeMissingAtSource(AcknowledgedWrite write, NodeId replica) {
         return lossAtSource(write)
-                .or(() -> deadReplica(write))
+                .or(() -> deadReplica(write, replica))
                 .or(() -> reportedMissing(write))
                 .or(() -> notStreamed(write, replica))
                 .or(() -> hintForFormerReplica(write, replica));
@@ -193,11 +193,11 @@ public final class ReplicaRules {
             if (write.isAfter(loss.at())) {
                 continue;
             }
-            if (wasInFlight(write, replica, loss)) {
-                return Optional.of(Rule.LOST_HINT.because(loss + ", before it had stored the hint"));
-            }
             if (wasDestroyedOnDisk(write, replica, loss)) {
                 return Optional.of(Rule.LOST_HINT.because(loss + ", and with it the hint"));
+            }
+            if (wasInFlight(write, replica, loss)) {
+                return Optional.of(Rule.LOST_HINT.because(loss + ", before it had stored the hint"));
             }
         }
         return Optional.empty();
@@ -320,12 +320,15 @@ public final class ReplicaRules {
     }
 
     /** A replacement streams from enough replicas to find each write of a quorum, and no more. */
-    private Optional<Exemption> deadReplica(AcknowledgedWrite write) {
-        for (var source : everReplicas(write)) {
+    private Optional<Exemption> deadReplica(AcknowledgedWrite write, NodeId replica) {
+        for (var dead : everReplicas(write)) {
+            // A node that replaces itself may have received the write after the acknowledgement, and so got no hint.
+            boolean mayHaveHad =
+                    write.acknowledgedBy().isEmpty() || write.acknowledgedBy().contains(dead) || dead.equals(replica);
             boolean isReplaced = !write.isAfter(lastEnd(
-                    operation -> operation.is(Replace.class) && operation.dead().equals(Optional.of(source))));
-            if (!write.isOnQuorum() && (isReplaced || lostDisk(write, source).isPresent())) {
-                return Optional.of(Rule.DEAD_REPLICA.because(source + " was replaced, and no quorum had the write"));
+                    operation -> operation.is(Replace.class) && operation.dead().equals(Optional.of(dead))));
+            if (!write.isOnQuorum() && mayHaveHad && isReplaced) {
+                return Optional.of(Rule.DEAD_REPLICA.because(dead + " was replaced, and no quorum had the write"));
             }
         }
         return Optional.empty();

@@ -4,6 +4,8 @@ import static io.ringsim.check.expectation.ExpectationKind.key;
 
 import io.ringsim.scenario.Expectation;
 import io.ringsim.scenario.Observations;
+import io.ringsim.scenario.syntax.Form;
+import io.ringsim.scenario.syntax.Key;
 import io.ringsim.scenario.syntax.KeyType;
 import java.time.Duration;
 import java.util.Optional;
@@ -11,15 +13,26 @@ import java.util.Optional;
 /**
  * Expects all operations to finish and the ring to settle within the given time after the last fault has ended and the
  * last step has started.
+ *
+ * @param afterStreaming whether each completed stream session restarts that time
  */
-record SettlesWithin(Duration time) implements Expectation {
+record SettlesWithin(Duration time, boolean afterStreaming) implements Expectation {
 
     static final ExpectationKind<SettlesWithin> KIND = new ExpectationKind<>(
-            SettlesWithin.class, key("settles_within", KeyType.TIME).map(SettlesWithin::new, SettlesWithin::time));
+            SettlesWithin.class,
+            Form.of(
+                    SettlesWithin::new,
+                    key("settles_within", KeyType.TIME).from(SettlesWithin::time),
+                    Key.optional("after_streaming", KeyType.FLAG, false).from(SettlesWithin::afterStreaming)));
 
     @Override
-    public Optional<Duration> settlesWithin() {
-        return Optional.of(time);
+    public Optional<Duration> settlesBy(Observations run) {
+        return start(run).map(time::plus);
+    }
+
+    private Optional<Duration> start(Observations run) {
+        var streamed = afterStreaming ? run.ring().streams().lastCompleted() : Duration.ZERO;
+        return run.faultFreeSince().map(since -> since.compareTo(streamed) > 0 ? since : streamed);
     }
 
     @Override
@@ -29,12 +42,13 @@ record SettlesWithin(Duration time) implements Expectation {
 
     @Override
     public Finding evaluate(Observations run) {
-        var name = "the ring settles" + TimeLimits.format(Optional.of(time)) + " of the last fault";
-        var faultFreeSince = run.faultFreeSince();
-        if (faultFreeSince.isEmpty()) {
+        var name = "the ring settles" + TimeLimits.format(Optional.of(time)) + " of the last fault"
+                + (afterStreaming ? " or completed stream session" : "");
+        var start = start(run);
+        if (start.isEmpty()) {
             return new Finding(name, false, true, "a fault is still active or a step is still pending");
         }
-        var elapsed = run.ring().now().minus(faultFreeSince.get());
+        var elapsed = run.ring().now().minus(start.get());
         boolean isLate = TimeLimits.isLate(elapsed, Optional.of(time));
         var unsettled = run.unsettled();
         var detail = unsettled.isEmpty() ? "took " + TimeLimits.format(elapsed) : String.join("; ", unsettled);

@@ -13,7 +13,7 @@ import java.util.TreeSet;
 public final class OperationOutcomes {
     private OperationOutcomes() {}
 
-    /** @param isExpected whether the operation may have this outcome */
+    /** Returns the result for one operation, which has a violation unless its outcome is expected. */
     public static CheckResult check(
             RunLog.RequestedOperation requested, Operation.Outcome outcome, boolean isExpected) {
         if (isExpected) {

@@ -8,6 +8,7 @@ import io.ringsim.check.exemption.AcknowledgedWrite;
 import io.ringsim.check.exemption.Exemption;
 import io.ringsim.check.exemption.ReadRules;
 import io.ringsim.check.exemption.ReplicaRules;
+import io.ringsim.client.ConsistencyLevel;
 import io.ringsim.data.Amounts;
 import io.ringsim.data.TableId;
 import io.ringsim.deployment.RingNode;
@@ -201,11 +202,13 @@ public final class StatementChecks {
         return tables;
     }
 
-    /** Steps read at QUORUM, and at last at ALL, for which the guarantee of a quorum suffices. */
+    /** Steps write at QUORUM, and read at QUORUM or ALL. */
     private Optional<Exemption> mayMiss(StatementAttempt mutation, StatementAttempt read) {
         var write = TableHistory.asWrite(mutation);
         int replicas = write.replication().replicationFactor(history.rings().latest());
-        var overlap = new ReadRules.Overlap(2 * (replicas / 2 + 1) - replicas, replicas > 1);
+        int quorum = replicas / 2 + 1;
+        int readers = read.level() == ConsistencyLevel.ALL ? replicas : quorum;
+        var overlap = new ReadRules.Overlap(quorum + readers - replicas, replicas > 1);
         return readRules.mayMiss(write, overlap, Duration.ZERO, read.start(), read.end());
     }
 }

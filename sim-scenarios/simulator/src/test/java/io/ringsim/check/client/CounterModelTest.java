@@ -13,7 +13,7 @@ class CounterModelTest {
     void aCounterLiesBetweenAcknowledgedAndRequestedIncrements() {
         number.count();
         number.count();
-        number.hasCounted(Duration.ZERO);
+        number.hasCounted(Duration.ZERO, Duration.ZERO);
 
         assertThat(number.foundCount(1, number.counted())).isEmpty();
         assertThat(number.foundCount(2, number.counted())).isEmpty();

@@ -15,11 +15,11 @@ import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Partitioner;
 import io.ringsim.ring.ReplicationStrategy;
 import java.time.Duration;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** A write at QUORUM begins at 10 s, and n1 and n2 acknowledge it at 11 s. */
@@ -54,6 +54,7 @@ class GapsTest {
         var copy = new Loss.Copy(Optional.of(before), Optional.of(after), sparesQuorums);
         return new Gaps.Gap(
                 Rule.UNSYNCED_WRITE.because(node),
+                new NodeId(node),
                 at,
                 at.minusSeconds(3),
                 at,
@@ -103,12 +104,31 @@ class GapsTest {
     @Test
     void aCounterMayLackOnlyTheDestroyedIncrementsThatWereNotFsynced() {
         var gaps = new Gaps(List.of(powerLoss("n1", 12_000, counter(9), counter(6), false)));
-        var fourRecent = Collections.nCopies(4, Duration.ofSeconds(11));
-        var twoRecent = List.of(Duration.ofSeconds(1), Duration.ofSeconds(10), Duration.ofSeconds(11));
+        var fourRecent = incrementsAt(10, 10, 11, 11);
+        var twoRecent = incrementsAt(1, 10, 11, 13);
 
         assertThat(gaps.losing(3, fourRecent, GapsTest::valueOf)).isPresent();
         assertThat(gaps.losing(4, fourRecent, GapsTest::valueOf)).isEmpty();
         assertThat(gaps.losing(2, twoRecent, GapsTest::valueOf)).isPresent();
         assertThat(gaps.losing(3, twoRecent, GapsTest::valueOf)).isEmpty();
+    }
+
+    private static List<ReadRules.Increment> incrementsAt(int... seconds) {
+        return IntStream.of(seconds)
+                .mapToObj(Duration::ofSeconds)
+                .map(at -> new ReadRules.Increment(at, at))
+                .toList();
+    }
+
+    @Test
+    void streamingFromAQuorumSparesOnlyAWriteThatIsStillOnAQuorum() {
+        var at = Duration.ofSeconds(20);
+        var n2 = new NodeId("n2");
+        var removal = new Gaps.Gap(
+                Rule.DEAD_REPLICA.because("n2"), n2, at, Duration.ZERO, at, n2::equals, Optional.empty(), true, true);
+
+        assertThat(affecting(removal)).isEmpty();
+        assertThat(affecting(powerLoss("n1", 12_000, WITH, WITHOUT, false), removal))
+                .hasSize(2);
     }
 }

@@ -10,6 +10,7 @@ import static io.ringsim.scenario.Statement.Kind.WRITE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringsim.check.exemption.Rule;
+import io.ringsim.client.ConsistencyLevel;
 import io.ringsim.data.Bytes;
 import io.ringsim.data.TableId;
 import io.ringsim.history.StatementAttempt;
@@ -48,6 +49,7 @@ class TableHistoryTest {
                 new StatementAttempt.Table(TABLE, Optional.empty()),
                 KEY,
                 Optional.empty(),
+                ConsistencyLevel.QUORUM,
                 new NodeId("n1"),
                 start,
                 start.plusSeconds(1),
