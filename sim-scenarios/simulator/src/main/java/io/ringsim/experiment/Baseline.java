@@ -2,7 +2,7 @@ package io.ringsim.experiment;
 
 import io.ringsim.data.Amounts;
 import io.ringsim.experiment.ScenarioResult.Status;
-import io.ringsim.metric.RunMetric;
+import io.ringsim.metric.Metric;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -83,7 +83,7 @@ public final class Baseline {
         }
         return result.metrics().entrySet().stream()
                 .map(mean -> new RunComparison.Change(
-                        RunMetric.ofColumn(mean.getKey()),
+                        Metric.ofColumn(mean.getKey()),
                         Optional.ofNullable(old.metrics().get(mean.getKey())),
                         Optional.of(mean.getValue())))
                 .flatMap(change -> tolerances.regression(change).stream())

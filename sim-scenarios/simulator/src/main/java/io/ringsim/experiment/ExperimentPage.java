@@ -5,7 +5,7 @@ import static io.ringsim.report.Markup.element;
 import io.ringsim.data.Amounts;
 import io.ringsim.history.RunResult;
 import io.ringsim.metric.MetricSelection;
-import io.ringsim.metric.RunMetric;
+import io.ringsim.metric.Metric;
 import io.ringsim.report.DataTable;
 import io.ringsim.report.FolderFiles;
 import io.ringsim.report.HtmlPage;
@@ -39,11 +39,11 @@ public final class ExperimentPage {
     private final Path directory;
     private final ExperimentResult result;
     private final List<String> keys;
-    private final List<RunMetric> shown;
-    private final List<RunMetric> metrics;
+    private final List<Metric> shown;
+    private final List<Metric> metrics;
 
     /** The input of the script. Metrics are referred to by their index, and the first {@code shown} are plotted initially. */
-    record Plots(List<KeyAxis> keys, List<RunMetric> metrics, int shown, List<PlottedVariant> variants) {}
+    record Plots(List<KeyAxis> keys, List<Metric> metrics, int shown, List<PlottedVariant> variants) {}
 
     record PlottedVariant(
             List<String> values,
@@ -218,7 +218,7 @@ public final class ExperimentPage {
     }
 
     private static <T, R> Map<Integer, R> byIndex(
-            List<RunMetric> order, Map<RunMetric, T> values, BiFunction<RunMetric, T, R> convert) {
+            List<Metric> order, Map<Metric, T> values, BiFunction<Metric, T, R> convert) {
         var indexed = new TreeMap<Integer, R>();
         for (int i = 0; i < order.size(); i++) {
             T value = values.get(order.get(i));
@@ -239,7 +239,7 @@ public final class ExperimentPage {
                 : Optional.empty();
     }
 
-    private static String mean(VariantResult variant, RunMetric metric) {
+    private static String mean(VariantResult variant, Metric metric) {
         return variant.format(metric).replace("+/-", "±");
     }
 

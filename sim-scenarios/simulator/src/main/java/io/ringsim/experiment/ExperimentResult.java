@@ -2,7 +2,7 @@ package io.ringsim.experiment;
 
 import io.ringsim.data.Amounts;
 import io.ringsim.history.RunResult;
-import io.ringsim.metric.RunMetric;
+import io.ringsim.metric.Metric;
 import io.ringsim.report.DataTable;
 import io.ringsim.report.RunJson;
 import java.util.ArrayList;
@@ -49,7 +49,7 @@ public record ExperimentResult(List<VariantResult> variants) {
     }
 
     /** Returns the metrics that at least one run has. */
-    public List<RunMetric> metrics() {
+    public List<Metric> metrics() {
         return variants.stream()
                 .flatMap(variant -> variant.means().keySet().stream())
                 .distinct()

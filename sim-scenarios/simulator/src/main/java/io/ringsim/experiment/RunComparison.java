@@ -2,7 +2,7 @@ package io.ringsim.experiment;
 
 import io.ringsim.input.Problems;
 import io.ringsim.input.Source;
-import io.ringsim.metric.RunMetric;
+import io.ringsim.metric.Metric;
 import io.ringsim.metric.RunMetrics;
 import io.ringsim.report.FolderFiles;
 import io.ringsim.report.StoredRun;
@@ -25,7 +25,7 @@ public record RunComparison(List<Setting> settings, List<Change> metrics) {
     public record Setting(String key, Optional<String> first, Optional<String> second) {}
 
     /** A metric, and its value in each run that has the metric. */
-    public record Change(RunMetric metric, Optional<Double> first, Optional<Double> second) {
+    public record Change(Metric metric, Optional<Double> first, Optional<Double> second) {
         /** Returns the second value minus the first, or empty if one is missing. */
         public Optional<Double> absolute() {
             return first.flatMap(from -> second.map(to ->
@@ -43,7 +43,7 @@ public record RunComparison(List<Setting> settings, List<Change> metrics) {
      *
      * @param select chooses among the metrics that at least one of the runs has
      */
-    public static RunComparison of(StoredRun first, StoredRun second, UnaryOperator<List<RunMetric>> select) {
+    public static RunComparison of(StoredRun first, StoredRun second, UnaryOperator<List<Metric>> select) {
         var before = settings(first);
         var after = settings(second);
         var from = RunMetrics.of(first.result());

@@ -3,7 +3,7 @@ package io.ringsim.experiment;
 import io.ringsim.data.Amounts;
 import io.ringsim.history.EarlyEnd;
 import io.ringsim.history.RunResult;
-import io.ringsim.metric.RunMetric;
+import io.ringsim.metric.Metric;
 import io.ringsim.sweep.FailureGroup;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -22,7 +22,7 @@ import java.util.TreeMap;
  * @param notRun how many of those were not started, or were interrupted
  * @param wallTime the sum over all runs
  * @param command the shell command that runs the variant, without a seed
- * @param metrics the mean of each metric, by its {@link RunMetric#column}
+ * @param metrics the mean of each metric, by its {@link Metric#column}
  * @param reports the report of each seed that has one, as a URI relative to the output directory
  */
 public record ScenarioResult(

@@ -2,7 +2,7 @@ package io.ringsim.experiment;
 
 import io.ringsim.input.BadInput;
 import io.ringsim.metric.MetricSelection;
-import io.ringsim.metric.RunMetric;
+import io.ringsim.metric.Metric;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -28,7 +28,7 @@ public final class Tolerances {
      *
      * @throws BadInput if a value is malformed, or names none of the known metrics
      */
-    public Tolerances(List<String> options, List<RunMetric> known) {
+    public Tolerances(List<String> options, List<Metric> known) {
         double general = DEFAULT_PERCENT;
         for (String option : options) {
             var parts = OPTION.matcher(option);
@@ -65,6 +65,6 @@ public final class Tolerances {
                 .map(rule -> metric.name() + " changed from "
                         + metric.format(change.first().orElseThrow()) + " to "
                         + metric.format(change.second().orElseThrow()) + ", by more than "
-                        + RunMetric.plain(rule.percent()) + "%");
+                        + Metric.plain(rule.percent()) + "%");
     }
 }

@@ -1,7 +1,7 @@
 package io.ringsim.experiment;
 
 import io.ringsim.history.RunResult;
-import io.ringsim.metric.RunMetric;
+import io.ringsim.metric.Metric;
 import io.ringsim.metric.RunMetrics;
 import io.ringsim.metric.SampleMean;
 import io.ringsim.report.FolderFiles;
@@ -20,7 +20,7 @@ public final class VariantResult {
     private final List<Long> seeds;
     private final LongFunction<RunResult> results;
     private final SweepResult totals = new SweepResult();
-    private final Map<RunMetric, SampleMean> means = new LinkedHashMap<>();
+    private final Map<Metric, SampleMean> means = new LinkedHashMap<>();
     private final RunWarnings warnings = new RunWarnings();
     private String digest = "";
 
@@ -34,7 +34,7 @@ public final class VariantResult {
         this.folder = folder;
         this.seeds = List.copyOf(seeds);
         this.results = results;
-        var samples = new LinkedHashMap<RunMetric, SummaryStatistics>();
+        var samples = new LinkedHashMap<Metric, SummaryStatistics>();
         runs().forEach(run -> {
             totals.add(run);
             warnings.add(run);
@@ -60,7 +60,7 @@ public final class VariantResult {
     }
 
     /** Returns the metrics of one of the runs. */
-    public Map<RunMetric, Double> metricsOf(RunResult run) {
+    public Map<Metric, Double> metricsOf(RunResult run) {
         return RunMetrics.of(run, folder.scenario());
     }
 
@@ -79,12 +79,12 @@ public final class VariantResult {
     }
 
     /** Returns the mean of each metric that at least one run has. */
-    public Map<RunMetric, SampleMean> means() {
+    public Map<Metric, SampleMean> means() {
         return Collections.unmodifiableMap(means);
     }
 
     /** Formats the mean of a metric, or returns a dash if no run has the metric. */
-    public String format(RunMetric metric) {
+    public String format(Metric metric) {
         var mean = means.get(metric);
         return mean == null ? "-" : mean.format(metric, seeds.size());
     }

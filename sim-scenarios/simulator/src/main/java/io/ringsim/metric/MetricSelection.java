@@ -23,7 +23,7 @@ public record MetricSelection(List<String> patterns) {
     }
 
     /** Returns the selected metrics in the order of the patterns, or by default all metrics. */
-    public List<RunMetric> orAll(List<RunMetric> metrics) {
+    public List<Metric> orAll(List<Metric> metrics) {
         return patterns.isEmpty()
                 ? metrics
                 : patterns.stream()
@@ -33,7 +33,7 @@ public record MetricSelection(List<String> patterns) {
     }
 
     /** Returns the selected metrics, or by default the few that fit a table. */
-    public List<RunMetric> orMain(List<RunMetric> metrics) {
+    public List<Metric> orMain(List<Metric> metrics) {
         if (!patterns.isEmpty()) {
             return orAll(metrics);
         }
@@ -48,7 +48,7 @@ public record MetricSelection(List<String> patterns) {
     }
 
     /** Returns latencies and error rates of the same period: of each step if there are few, and otherwise of the whole run. */
-    private static List<RunMetric> clients(List<RunMetric> metrics) {
+    private static List<Metric> clients(List<Metric> metrics) {
         var latencies = named("clients\\.during\\..*\\.p99", metrics);
         var errors = named("clients\\.during\\..*\\.error_rate", metrics);
         if (latencies.isEmpty() || latencies.size() > MAX_OF_A_KIND) {
@@ -59,12 +59,12 @@ public record MetricSelection(List<String> patterns) {
         return Stream.concat(latencies.stream(), errors.stream()).toList();
     }
 
-    private static List<RunMetric> named(String regex, List<RunMetric> metrics) {
+    private static List<Metric> named(String regex, List<Metric> metrics) {
         return metrics.stream().filter(metric -> metric.name().matches(regex)).toList();
     }
 
     /** Returns the selected metrics, or by default about a screenful. */
-    public List<RunMetric> orOverview(List<RunMetric> metrics) {
+    public List<Metric> orOverview(List<Metric> metrics) {
         return patterns.isEmpty()
                 ? named(
                         "[^.]+(\\.duration|\\.peak)?|clients\\.[^.]+|clients\\.(workload|level|during)\\..*\\.(p99|error_rate)",
@@ -77,11 +77,11 @@ public record MetricSelection(List<String> patterns) {
      *
      * @throws io.ringsim.input.BadInput otherwise
      */
-    public void requireAmong(List<RunMetric> metrics, String option) {
+    public void requireAmong(List<Metric> metrics, String option) {
         var problems = new Problems();
         String examples = new MetricSelection(List.of())
-                .orMain(metrics).stream().map(RunMetric::name).collect(Collectors.joining(", "));
-        var names = metrics.stream().map(RunMetric::name).toList();
+                .orMain(metrics).stream().map(Metric::name).collect(Collectors.joining(", "));
+        var names = metrics.stream().map(Metric::name).toList();
         unmatched(metrics)
                 .forEach(pattern -> problems.error(
                         Source.of(option, ""),
@@ -93,13 +93,13 @@ public record MetricSelection(List<String> patterns) {
     }
 
     /** Returns the patterns that match none of the metrics. */
-    public List<String> unmatched(List<RunMetric> metrics) {
+    public List<String> unmatched(List<Metric> metrics) {
         return patterns.stream()
                 .filter(pattern -> matching(pattern, metrics).isEmpty())
                 .toList();
     }
 
-    private static List<RunMetric> matching(String pattern, List<RunMetric> metrics) {
+    private static List<Metric> matching(String pattern, List<Metric> metrics) {
         var matches = Pattern.compile(
                         Stream.of(pattern.split("\\*+", -1)).map(Pattern::quote).collect(Collectors.joining(".*")))
                 .asMatchPredicate();

@@ -6,7 +6,7 @@ import io.ringsim.hardware.NodeResource;
 import io.ringsim.history.RequestGroup;
 import io.ringsim.history.RequestGroup.Dimension;
 import io.ringsim.history.RunResult;
-import io.ringsim.metric.RunMetric.Unit;
+import io.ringsim.metric.Metric.Unit;
 import io.ringsim.scenario.Expectation;
 import io.ringsim.scenario.Fault;
 import io.ringsim.scenario.OperatorAction;
@@ -29,22 +29,22 @@ import java.util.stream.Stream;
 public final class RunMetrics {
     private static final String CLIENTS = "clients";
 
-    private final Map<RunMetric, Double> values = new LinkedHashMap<>();
+    private final Map<Metric, Double> values = new LinkedHashMap<>();
 
     private RunMetrics() {}
 
     /** Returns the metrics that have a value in this run, in the order of reports. An interrupted run has none. */
-    public static Map<RunMetric, Double> of(RunResult run) {
+    public static Map<Metric, Double> of(RunResult run) {
         return of(run, label -> true);
     }
 
     /** Returns the metrics of one seed of a scenario. Random steps have no metrics, because each seed has other steps. */
-    public static Map<RunMetric, Double> of(RunResult run, Scenario scenario) {
+    public static Map<Metric, Double> of(RunResult run, Scenario scenario) {
         var written = scenario.timeline().stream().map(Step::label).toList();
         return isRandom(scenario) ? of(run, written::contains) : of(run);
     }
 
-    private static Map<RunMetric, Double> of(RunResult run, Predicate<String> isMeasuredStep) {
+    private static Map<Metric, Double> of(RunResult run, Predicate<String> isMeasuredStep) {
         var metrics = new RunMetrics();
         if (run.isPartial()) {
             return metrics.values;
@@ -69,7 +69,7 @@ public final class RunMetrics {
     }
 
     /** Returns the metrics that a run of the scenario can have, so that {@code --metric} is checked before anything runs. */
-    public static List<RunMetric> possibleIn(Scenario scenario) {
+    public static List<Metric> possibleIn(Scenario scenario) {
         var metrics = new RunMetrics();
         var operations = isRandom(scenario)
                 ? OperatorAction.NAMES.stream()
@@ -188,7 +188,12 @@ public final class RunMetrics {
     }
 
     private void add(String name, Unit unit, double value) {
-        values.put(new RunMetric(name, unit), value);
+        values.put(metric(name, unit), value);
+    }
+
+    static Metric metric(String name, Unit unit) {
+        boolean isGood = name.matches(".*\\.(availability|requests)");
+        return new Metric(name, unit, isGood ? Metric.Direction.HIGHER_IS_BETTER : Metric.Direction.LOWER_IS_BETTER, name);
     }
 
     private static String word(String label) {

@@ -16,7 +16,7 @@ import io.ringsim.experiment.Tolerances;
 import io.ringsim.history.RunResult;
 import io.ringsim.input.BadInput;
 import io.ringsim.metric.MetricSelection;
-import io.ringsim.metric.RunMetric;
+import io.ringsim.metric.Metric;
 import io.ringsim.report.DataTable;
 import io.ringsim.report.RunJson;
 import io.ringsim.report.StoredRun;
@@ -147,7 +147,7 @@ public final class CompareCommand implements Callable<Integer> {
         var known = later.scenarios().stream()
                 .flatMap(one -> one.metrics().keySet().stream())
                 .distinct()
-                .map(RunMetric::ofColumn)
+                .map(Metric::ofColumn)
                 .toList();
         var baseline = new Baseline(
                 earlier,
@@ -161,7 +161,7 @@ public final class CompareCommand implements Callable<Integer> {
         return suite.hasRegression() ? ExitCode.FAILED : suite.interrupted() ? ExitCode.UNDECIDED : ExitCode.OK;
     }
 
-    private List<RunMetric> select(List<RunMetric> available) {
+    private List<Metric> select(List<Metric> available) {
         var selection = new MetricSelection(metrics);
         selection.requireAmong(available, "--metric");
         return output.format() == Format.TEXT ? selection.orOverview(available) : selection.orAll(available);
@@ -231,6 +231,6 @@ public final class CompareCommand implements Callable<Integer> {
     }
 
     private static Optional<String> cell(Optional<?> value) {
-        return value.map(any -> any instanceof Double number ? RunMetric.plain(number) : any.toString());
+        return value.map(any -> any instanceof Double number ? Metric.plain(number) : any.toString());
     }
 }

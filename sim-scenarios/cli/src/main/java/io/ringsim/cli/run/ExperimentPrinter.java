@@ -9,7 +9,7 @@ import io.ringsim.experiment.SuiteResult;
 import io.ringsim.experiment.VariantResult;
 import io.ringsim.history.RunResult;
 import io.ringsim.metric.MetricSelection;
-import io.ringsim.metric.RunMetric;
+import io.ringsim.metric.Metric;
 import io.ringsim.metric.SampleMean;
 import io.ringsim.report.Csv;
 import io.ringsim.report.DataTable;
@@ -33,7 +33,7 @@ final class ExperimentPrinter {
     private final boolean isVerbose;
     private final ExperimentResult result;
     private final MetricSelection selection;
-    private final List<RunMetric> metrics;
+    private final List<Metric> metrics;
 
     ExperimentPrinter(
             Shell shell, Format format, boolean isVerbose, ExperimentResult result, MetricSelection selection) {
@@ -134,9 +134,9 @@ final class ExperimentPrinter {
         }
     }
 
-    private DataTable<RunMetric> rowPerMetric() {
+    private DataTable<Metric> rowPerMetric() {
         return DataTable.of(metrics)
-                .text("Metric", RunMetric::name)
+                .text("Metric", Metric::name)
                 .number("Mean", result.variants().get(0)::format);
     }
 
@@ -158,7 +158,7 @@ final class ExperimentPrinter {
         forEachRun((variant, run) -> shell.out().print(Csv.line(table, new Row(variant, run, variant.metricsOf(run)))));
     }
 
-    private record Row(VariantResult variant, RunResult run, Map<RunMetric, Double> values) {}
+    private record Row(VariantResult variant, RunResult run, Map<Metric, Double> values) {}
 
     private DataTable<Row> csvFields() {
         var table = DataTable.<Row>of(List.of())
@@ -176,7 +176,7 @@ final class ExperimentPrinter {
         for (var metric : metrics) {
             table = table.csv(
                     metric.column(),
-                    row -> Optional.ofNullable(row.values.get(metric)).map(RunMetric::plain));
+                    row -> Optional.ofNullable(row.values.get(metric)).map(Metric::plain));
         }
         return table;
     }
@@ -213,7 +213,7 @@ final class ExperimentPrinter {
         return object.substring(0, object.lastIndexOf('}')).stripTrailing();
     }
 
-    private <T> Map<String, T> byColumn(Map<RunMetric, T> values) {
+    private <T> Map<String, T> byColumn(Map<Metric, T> values) {
         var columns = new LinkedHashMap<String, T>();
         metrics.stream()
                 .filter(values::containsKey)

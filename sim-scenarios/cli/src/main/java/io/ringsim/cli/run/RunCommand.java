@@ -20,7 +20,7 @@ import io.ringsim.experiment.VariantResult;
 import io.ringsim.history.RunResult;
 import io.ringsim.input.BadInput;
 import io.ringsim.metric.MetricSelection;
-import io.ringsim.metric.RunMetric;
+import io.ringsim.metric.Metric;
 import io.ringsim.metric.RunMetrics;
 import io.ringsim.scenario.Scenario;
 import io.ringsim.scenario.generate.ConfigurationGenerator;
@@ -193,7 +193,7 @@ public final class RunCommand implements Callable<Integer> {
         }
     }
 
-    private static List<RunMetric> possibleMetrics(List<ScenarioOptions.Loaded> files) {
+    private static List<Metric> possibleMetrics(List<ScenarioOptions.Loaded> files) {
         return files.stream()
                 .flatMap(file -> file.variants().stream())
                 .flatMap(variant -> RunMetrics.possibleIn(variant.scenario()).stream())

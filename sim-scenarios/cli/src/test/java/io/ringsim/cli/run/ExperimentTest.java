@@ -10,7 +10,7 @@ import io.ringsim.history.RunListener;
 import io.ringsim.history.RunResult;
 import io.ringsim.input.Problems;
 import io.ringsim.input.Source;
-import io.ringsim.metric.RunMetric;
+import io.ringsim.metric.Metric;
 import io.ringsim.metric.RunMetrics;
 import io.ringsim.report.Browser;
 import io.ringsim.ring.NodeId;
@@ -147,7 +147,7 @@ class ExperimentTest {
         assertThat(run.at("/metrics/clients.p99_ms").asDouble())
                 .isEqualTo(Duration.parse(run.at("/clients/total/p99").asText()).toNanos() / 1e6);
         assertThat(RunMetrics.possibleIn(ScenarioReader.read(file)))
-                .map(RunMetric::column)
+                .map(Metric::column)
                 .containsAll(run.get("metrics")::fieldNames);
     }
 

@@ -11,7 +11,13 @@ import java.util.stream.Stream;
  *
  * @param name the dotted name, such as {@code bootstrap.duration}
  */
-public record RunMetric(String name, Unit unit) {
+public record Metric(String name, Unit unit, Direction direction, String description) {
+    /** The direction in which a value improves. */
+    public enum Direction {
+        LOWER_IS_BETTER,
+        HIGHER_IS_BETTER
+    }
+
     /** The unit of a metric's values. */
     public enum Unit {
         SECONDS("_s"),
@@ -33,12 +39,12 @@ public record RunMetric(String name, Unit unit) {
     }
 
     /** Returns the metric that has the given {@link #column}. */
-    public static RunMetric ofColumn(String column) {
+    public static Metric ofColumn(String column) {
         var unit = Stream.of(Unit.values())
                 .filter(any -> column.endsWith(any.suffix))
                 .findFirst()
                 .orElseThrow();
-        return new RunMetric(column.substring(0, column.length() - unit.suffix.length()), unit);
+        return RunMetrics.metric(column.substring(0, column.length() - unit.suffix.length()), unit);
     }
 
     /** Formats a value that is not negative, with its unit. */
