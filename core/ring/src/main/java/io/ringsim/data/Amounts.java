@@ -1,6 +1,8 @@
 package io.ringsim.data;
 
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
 import java.util.Locale;
 import org.apiguardian.api.API;
 
@@ -34,8 +36,8 @@ public final class Amounts {
     }
 
     /**
-     * Formats a duration with at most two units: {@code 300us}, {@code 250ms}, {@code 12.5s}, {@code 4m32s},
-     * {@code 2d3h}.
+     * Formats a duration or an elapsed time for a summary. It has three digits below a minute, and whole seconds from
+     * then on: {@code 300us}, {@code 250ms}, {@code 12.5s}, {@code 4m32s}, {@code 2d0h53m55s}.
      */
     public static String duration(Duration duration) {
         if (duration.isNegative()) {
@@ -54,20 +56,28 @@ public final class Amounts {
         if (seconds < 60) {
             return threeDigits(duration.toMillis() / 1e3) + "s";
         }
-        if (seconds < 3_600) {
-            return two(seconds / 60, "m", seconds % 60, "s");
-        }
-        return seconds < 86_400
-                ? two(seconds / 3_600, "h", seconds % 3_600 / 60, "m")
-                : two(seconds / 86_400, "d", seconds % 86_400 / 3_600, "h");
+        return timestamp(Duration.ofSeconds(seconds));
     }
 
-    /** Formats an elapsed time like a duration, but with millisecond precision: {@code 12.5s}, {@code 3m}, {@code 3h12m5.25s}. */
+    /** Formats a predicted duration like a measured one, but without seconds from an hour on: {@code 3h12m}. */
+    public static String estimate(Duration duration) {
+        return duration(duration.toHours() > 0 ? duration.truncatedTo(ChronoUnit.MINUTES) : duration);
+    }
+
+    /** Formats an elapsed time for a log or a trace, with milliseconds: {@code 0.25s}, {@code 3m}, {@code 3h12m5.25s}. */
     public static String timestamp(Duration at) {
-        long millis = at.toMillis() % 60_000;
-        String large = (at.toHours() == 0 ? "" : at.toHours() + "h")
-                + (at.toMinutesPart() == 0 ? "" : at.toMinutesPart() + "m");
-        return millis == 0 && !large.isEmpty() ? large : large + decimal(millis / 1e3, 3) + "s";
+        var text = new StringBuilder();
+        long millis = at.toMillis();
+        for (var unit : List.of(ChronoUnit.DAYS, ChronoUnit.HOURS, ChronoUnit.MINUTES)) {
+            long length = unit.getDuration().toMillis();
+            // No unit between the first and the last is skipped.
+            if (millis >= length || (millis > 0 && !text.isEmpty())) {
+                text.append(millis / length)
+                        .append(Character.toLowerCase(unit.name().charAt(0)));
+                millis %= length;
+            }
+        }
+        return millis == 0 && !text.isEmpty() ? text.toString() : text + decimal(millis / 1e3, 3) + "s";
     }
 
     /** Formats a fraction as a percentage: {@code 33.3%}. */
@@ -107,9 +117,5 @@ public final class Amounts {
 
     private static String threeDigits(double value) {
         return decimal(value, Math.abs(value) < 9.995 ? 2 : Math.abs(value) < 99.95 ? 1 : 0);
-    }
-
-    private static String two(long large, String largeUnit, long small, String smallUnit) {
-        return large + largeUnit + (small == 0 ? "" : small + smallUnit);
     }
 }

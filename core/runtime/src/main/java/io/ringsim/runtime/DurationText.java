@@ -13,14 +13,23 @@ import org.apiguardian.api.API;
 public final class DurationText {
     private DurationText() {}
 
-    /** Returns the exact duration: {@code 300us}, {@code 1.5ms}, {@code 5m}, {@code 15m33.438s} or {@code 2d3h}. */
+    /**
+     * Returns the exact duration: {@code 300us}, {@code 1.5ms}, {@code 5m}, {@code 15m33.438s} or {@code 2d3h}. No unit
+     * between the first and the last is skipped: {@code 11h0m21s}.
+     */
     public static String of(Duration duration) {
         if (duration.isNegative()) {
             return "-" + of(duration.negated());
         }
-        var large =
-                part(duration.toDays(), "d") + part(duration.toHoursPart(), "h") + part(duration.toMinutesPart(), "m");
         long nanos = duration.toSecondsPart() * 1_000_000_000L + duration.toNanosPart();
+        var large = duration.toDays() > 0 ? duration.toDays() + "d" : "";
+        boolean needsMinutes = nanos > 0 || duration.toMinutesPart() > 0;
+        if (duration.toHours() > 0 && (needsMinutes || duration.toHoursPart() > 0)) {
+            large += duration.toHoursPart() + "h";
+        }
+        if (duration.toMinutes() > 0 && needsMinutes) {
+            large += duration.toMinutesPart() + "m";
+        }
         if (nanos == 0) {
             return large.isEmpty() ? "0s" : large;
         }
@@ -28,9 +37,5 @@ public final class DurationText {
         return large
                 + BigDecimal.valueOf(nanos, scale).stripTrailingZeros().toPlainString()
                 + List.of("ns", "us", "ms", "s").get(scale / 3);
-    }
-
-    private static String part(long amount, String unit) {
-        return amount == 0 ? "" : amount + unit;
     }
 }

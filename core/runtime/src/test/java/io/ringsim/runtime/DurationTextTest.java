@@ -16,10 +16,12 @@ class DurationTextTest {
         "PT89S, 1m29s",
         "PT1M0.5S, 1m0.5s",
         "PT51H, 2d3h",
+        "PT11H21S, 11h0m21s",
+        "PT48H53M, 2d0h53m",
         "P200000D, 200000d",
         "-PT5S, -5s"
     })
-    void aDurationIsExactAndHasNoEmptyUnits(Duration duration, String text) {
+    void aDurationIsExactAndSkipsNoUnit(Duration duration, String text) {
         assertThat(DurationText.of(duration)).isEqualTo(text);
     }
 }

@@ -167,7 +167,7 @@ public final class Runbook {
         Request request = plan.operation();
         NodeId node = request.node();
 
-        String time = " (about " + Amounts.duration(plan.estimate().likely()) + ")";
+        String time = " (about " + Amounts.estimate(plan.estimate().likely()) + ")";
         String normal = status + " shows " + node + " as " + (isV06 ? "Up" : "UN") + " on every node"
                 + (request instanceof Join ? "" : time);
         String gone = status + " no longer lists " + node + time;

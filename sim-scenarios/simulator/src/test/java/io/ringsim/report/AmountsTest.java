@@ -36,18 +36,34 @@ class AmountsTest {
         "PT59.999S, 60s",
         "PT4M32S, 4m32s",
         "PT3H, 3h",
-        "PT3H12M59S, 3h12m",
+        "PT3H12M59S, 3h12m59s",
+        "PT11H21.442S, 11h0m21s",
+        "PT48H53M55.42S, 2d0h53m55s",
         "PT51H, 2d3h",
         "-PT5S, -5s"
     })
-    void durationsHaveTwoUnits(Duration duration, String text) {
+    void durationsHaveThreeDigitsOrWholeSeconds(Duration duration, String text) {
         assertThat(Amounts.duration(duration)).isEqualTo(text);
     }
 
     @ParameterizedTest
-    @CsvSource({"PT0S, 0s", "PT12.5S, 12.5s", "PT1M2.005S, 1m2.005s", "PT3H2M5.25S, 3h2m5.25s", "PT100H, 100h"})
+    @CsvSource({
+        "PT0S, 0s",
+        "PT12.5S, 12.5s",
+        "PT1M2.005S, 1m2.005s",
+        "PT3H2M5.25S, 3h2m5.25s",
+        "PT100H, 4d4h",
+        "PT11H21.442S, 11h0m21.442s",
+        "PT48H53M55.42S, 2d0h53m55.42s"
+    })
     void timestampsAreExactToTheMillisecond(Duration at, String text) {
         assertThat(Amounts.timestamp(at)).isEqualTo(text);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"PT4M32S, 4m32s", "PT3H12M59S, 3h12m", "PT48H53M55S, 2d0h53m"})
+    void longEstimatesHaveWholeMinutes(Duration duration, String text) {
+        assertThat(Amounts.estimate(duration)).isEqualTo(text);
     }
 
     @Test

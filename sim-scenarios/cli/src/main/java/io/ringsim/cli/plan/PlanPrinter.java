@@ -212,7 +212,7 @@ final class PlanPrinter {
                 .number(
                         "Time",
                         plan -> plan.verdict().works()
-                                ? Amounts.duration(plan.estimate().likely())
+                                ? Amounts.estimate(plan.estimate().likely())
                                 : "")
                 .text("Fullest disk", Plan::fullestDisk)
                 .number("Balance", plan -> ratio(plan.after().rackSkew()));
@@ -222,7 +222,7 @@ final class PlanPrinter {
 
     private String withTotal(DataTable<Plan> steps) {
         var time = forecast.verdict().works()
-                ? Amounts.duration(forecast.duration().likely())
+                ? Amounts.estimate(forecast.duration().likely())
                 : "";
         return new TextTable(steps)
                 .footer("total", Amounts.bytes(forecast.totalBytes()), time)
@@ -237,8 +237,8 @@ final class PlanPrinter {
                 "Duration",
                 total.high().isZero()
                         ? "not estimated"
-                        : Amounts.duration(total.low()) + " / " + Amounts.duration(total.likely()) + " / "
-                                + Amounts.duration(total.high()) + " (low / likely / high); limited by "
+                        : Amounts.estimate(total.low()) + " / " + Amounts.estimate(total.likely()) + " / "
+                                + Amounts.estimate(total.high()) + " (low / likely / high); limited by "
                                 + estimate.limitedBy());
         raise(slowest, profile).ifPresent(command -> {
             line(
@@ -264,7 +264,7 @@ final class PlanPrinter {
                                         + ", so this plan is one of " + samples.count()
                                         + " samples (lowest / median / highest):",
                                 samples.totalBytes().format(Amounts::bytes) + " in "
-                                        + samples.duration().format(Amounts::duration) + "; balance "
+                                        + samples.duration().format(Amounts::estimate) + "; balance "
                                         + samples.balance().format(PlanPrinter::ratio))));
         var cleanup = forecast.cleanup();
         if (!cleanup.isEmpty()) {
@@ -275,7 +275,7 @@ final class PlanPrinter {
                                     .mapToLong(Long::longValue)
                                     .sum()) + " on "
                             + Amounts.count(cleanup.size(), "node") + " in another "
-                            + Amounts.duration(forecast.cleanupTime())
+                            + Amounts.estimate(forecast.cleanupTime())
                             + cleanup.get(cleanup.size() - 1)
                                     .fullestDisk()
                                     .map(disk -> "; the fullest disk is then " + disk)

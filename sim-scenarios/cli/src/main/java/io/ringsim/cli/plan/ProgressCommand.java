@@ -158,7 +158,7 @@ public final class ProgressCommand implements Callable<Integer> {
             return peer.waiting() ? "waiting" : "stalled";
         }
         return peer.remaining()
-                .map(time -> time.isZero() ? "done" : Amounts.duration(time))
+                .map(time -> time.isZero() ? "done" : Amounts.estimate(time))
                 .orElse("-");
     }
 
@@ -168,7 +168,7 @@ public final class ProgressCommand implements Callable<Integer> {
         }
         if (progress.interval().isEmpty()) {
             return remaining
-                            .map(time -> "At least " + Amounts.duration(time) + " remaining, assuming "
+                            .map(time -> "At least " + Amounts.estimate(time) + " remaining, assuming "
                                     + Amounts.bytes(limit) + "/s per sender.\n")
                             .orElse("")
                     + "To measure the rate, provide two outputs, with the output of date before each or with --interval.";
@@ -176,7 +176,7 @@ public final class ProgressCommand implements Callable<Integer> {
         String measured = Amounts.duration(progress.interval().get());
         return remaining
                 .map(time ->
-                        "About " + Amounts.duration(time) + " remaining, at the rate of the last " + measured + ".")
+                        "About " + Amounts.estimate(time) + " remaining, at the rate of the last " + measured + ".")
                 .orElse("The time remaining is unknown: "
                         + Amounts.count(
                                 progress.peers().stream()

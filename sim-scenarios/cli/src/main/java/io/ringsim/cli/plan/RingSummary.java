@@ -192,8 +192,8 @@ record RingSummary(
         lines.add(node + (joins ? " receives " : " sends ") + Amounts.bytes(plan.totalBytes())
                 + (least.equals(most) ? "" : " (" + least + " to " + most + ")")
                 + (joins ? " from " : " to ") + Amounts.count(plan.peers().size(), "peer") + " in about "
-                + Amounts.duration(estimate.likely())
-                + " (" + Amounts.duration(estimate.low()) + " to " + Amounts.duration(estimate.high()) + ").");
+                + Amounts.estimate(estimate.likely())
+                + " (" + Amounts.estimate(estimate.low()) + " to " + Amounts.estimate(estimate.high()) + ").");
         lines.add("Bottleneck: " + estimate.limitedBy() + "."
                 + (raise.isEmpty() ? "" : " To raise it, on " + (joins ? "each peer:" : "that node:")));
         raise.ifPresent(command -> lines.add("  " + command));

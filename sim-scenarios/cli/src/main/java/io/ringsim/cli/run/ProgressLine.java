@@ -110,7 +110,7 @@ final class ProgressLine implements RunListener, AutoCloseable {
     private String remaining(double fraction, long now) {
         return fraction > 0.01 && now > phaseNanos
                 ? "; "
-                        + Amounts.duration(
+                        + Amounts.estimate(
                                 Duration.ofMillis(Math.round((now - phaseNanos) / 1e6 * (1 - fraction) / fraction)))
                         + " remaining"
                 : "";

@@ -99,9 +99,9 @@ final class RunPrinter {
                 .append(shell.terminal().paint(color(operation), RunJson.word(operation.outcome())))
                 .append(isAsExpected(operation) ? " as expected" : "");
         text.append(", ")
-                .append(Amounts.timestamp(operation.started()))
+                .append(Amounts.duration(operation.started()))
                 .append(" to ")
-                .append(Amounts.timestamp(operation.ended()));
+                .append(Amounts.duration(operation.ended()));
         if (!operation.reason().isEmpty()) {
             text.append(": ").append(operation.reason());
         }

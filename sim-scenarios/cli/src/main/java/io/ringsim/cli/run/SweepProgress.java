@@ -64,7 +64,7 @@ final class SweepProgress implements AutoCloseable {
         long left = (long) Math.ceil(seconds * (total - done) / Math.max(done, jobs));
         return name + ": " + done * 100 / total + "%, " + done + " of " + total + " runs, "
                 + Amounts.decimal(done / seconds, done < seconds ? 2 : 1) + "/s"
-                + (left == 0 ? "" : ", ETA " + Amounts.duration(Duration.ofSeconds(left)));
+                + (left == 0 ? "" : ", ETA " + Amounts.estimate(Duration.ofSeconds(left)));
     }
 
     private void draw(String line) {

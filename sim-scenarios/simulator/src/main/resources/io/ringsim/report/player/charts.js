@@ -1,4 +1,4 @@
-import { escape, list, timestamp } from './format.js';
+import { duration, escape, list, timestamp } from './format.js';
 import { faultLabel } from './faults.js';
 import { groupFaults } from './timeline.js';
 import { LINES_MAX, RESOURCES, backlogCharts, clientCharts, heatMap, peakOf, resourceChart, ringCharts } from './series.js';
@@ -37,7 +37,7 @@ function offer(select, options) {
 function offerRanges() {
   const { steps, end } = view.run;
   const around = (from, to, margin = Math.max(10000, (to - from) / 10)) => [Math.max(0, from - margin), Math.min(end, to + margin)];
-  const ranges = [[null, 'Whole run'], ...steps.map(([label, from, to]) => [around(from, to), `${label}, ${timestamp(from)}`])];
+  const ranges = [[null, 'Whole run'], ...steps.map(([label, from, to]) => [around(from, to), `${label}, ${duration(from)}`])];
   if (zoomed) ranges.push([zoomed, zoomed.map(t => timestamp(t - t % 100)).join(' to ')]);
   for (const select of document.querySelectorAll('.zoom')) {
     offer(select, ranges.map(([range, text]) => [JSON.stringify(range), text]));

@@ -20,24 +20,22 @@ export function size(bytes) {
 
 const decimal = (value, digits) => Math.round(value * 10 ** digits) / 10 ** digits;
 const threeDigits = value => decimal(value, value < 9.995 ? 2 : value < 99.95 ? 1 : 0);
-const twoUnits = (large, largeUnit, small, smallUnit) => `${large}${largeUnit}${small ? small + smallUnit : ''}`;
 
-/** Formats a length of time as Amounts.duration does in Java: 300us, 250ms, 12.5s, 15m33s, 2d3h. */
+/** Formats a time for a summary, as Amounts.duration does in Java: 300us, 250ms, 12.5s, 15m33s, 2d0h53m55s. */
 export function duration(ms) {
   const s = Math.floor(ms / 1000);
   const micros = Math.floor(ms * 1000);
   if (!micros) return '0s';
   if (!s) return micros < 1000 ? `${micros}us` : `${threeDigits(micros / 1000)}ms`;
   if (s < 60) return `${threeDigits(Math.floor(ms) / 1000)}s`;
-  if (s < 3600) return twoUnits(Math.floor(s / 60), 'm', s % 60, 's');
-  if (s < 86400) return twoUnits(Math.floor(s / 3600), 'h', Math.floor(s % 3600 / 60), 'm');
-  return twoUnits(Math.floor(s / 86400), 'd', Math.floor(s % 86400 / 3600), 'h');
+  return timestamp(s * 1000);
 }
 
 /** Formats a point in time, to the millisecond, as Amounts.timestamp does in Java: 12.5s, 3m, 3h12m5.25s. */
 export function timestamp(ms) {
-  const parts = [[Math.floor(ms / 3600000), 'h'], [Math.floor(ms / 60000) % 60, 'm'], [Math.floor(ms) % 60000 / 1000, 's']];
-  return parts.filter(([amount]) => amount).flat().join('') || '0s';
+  const parts = [[Math.floor(ms / 86400000), 'd'], [Math.floor(ms / 3600000) % 24, 'h'], [Math.floor(ms / 60000) % 60, 'm'], [Math.floor(ms) % 60000 / 1000, 's']];
+  const isUsed = ([amount]) => amount > 0;
+  return parts.slice(parts.findIndex(isUsed), parts.findLastIndex(isUsed) + 1).flat().join('') || '0s';
 }
 
 /** Capitalizes the first letter, unless the text starts with a node name. */

@@ -50,9 +50,9 @@ function read() {
   milestones = milestonesOf(run);
   axis = axisOf(run, milestones);
   fill($('timeline'), milestones.map((milestone, k) => `<li${milestone.fault ? ' class="fault"' : ''}><button type="button" data-milestone="${k}">`
-    + `<span>${timestamp(milestone.t)}</span><span>${escape(milestone.title)}</span></button></li>`).join(''));
-  $('timeline').style.setProperty('--time', `${Math.max(...milestones.map(milestone => timestamp(milestone.t).length)) * .6 + .4}em`);
-  const pairs = run.sessions.map((s, i) => `<option value="s${i}">${escape(`${s.from} → ${s.to}, ${timestamp(s.start)}`)}</option>`);
+    + `<span>${duration(milestone.t)}</span><span>${escape(milestone.title)}</span></button></li>`).join(''));
+  $('timeline').style.setProperty('--time', `${Math.max(...milestones.map(milestone => duration(milestone.t).length)) * .6 + .4}em`);
+  const pairs = run.sessions.map((s, i) => `<option value="s${i}">${escape(`${s.from} → ${s.to}, ${duration(s.start)}`)}</option>`);
   const nodes = run.involved.filter(id => run.sessions.some(s => s.from === id || s.to === id));
   fill($('choice'), pairs.join('') + nodes.map(id => `<option value="n${escape(id)}">all of ${escape(id)}</option>`).join(''));
   $('choice').hidden = !run.sessions.length;
