@@ -18,8 +18,9 @@ public final class InlineYaml {
         return put(key, YamlText.quoted(text));
     }
 
-    List<String> entries() {
-        return entries;
+    /** Returns each entry as {@code key: value}, in the order in which they were added. */
+    public List<String> entries() {
+        return List.copyOf(entries);
     }
 
     @Override

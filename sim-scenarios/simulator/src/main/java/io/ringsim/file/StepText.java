@@ -1,6 +1,7 @@
 package io.ringsim.file;
 
 import io.ringsim.input.Units;
+import io.ringsim.ring.NodeId;
 import io.ringsim.scenario.ClientStep;
 import io.ringsim.scenario.Fault;
 import io.ringsim.scenario.OperatorAction;
@@ -10,6 +11,9 @@ import io.ringsim.scenario.Statement;
 import io.ringsim.scenario.Step;
 import io.ringsim.scenario.fault.Faults;
 import io.ringsim.yaml.InlineYaml;
+import io.ringsim.yaml.YamlText;
+import java.time.Duration;
+import java.util.ArrayList;
 
 /** Formats a step as an item of {@code timeline:}, in YAML flow style. */
 public final class StepText {
@@ -37,6 +41,44 @@ public final class StepText {
         if (step.start() instanceof Step.When when && !when.delay().isZero()) {
             yaml.put("wait", Units.formatDuration(when.delay()));
         }
+        writeAction(step, yaml);
+        if (step.ifPresent()) {
+            yaml.put("if_present", "true");
+        }
+        return yaml.toString();
+    }
+
+    /** Returns a step in words: {@code crash n2 (restart_after: 20s) at 40s}. A name that adds nothing is omitted. */
+    public String describe(Step step) {
+        var keys = new InlineYaml();
+        writeAction(step, keys);
+        var details = new ArrayList<>(keys.entries());
+        details.remove(0); // do: or fault:, which names the action
+        var action = step.action().name();
+        var name = step.name().filter(given -> !given.equals(action)).map(given -> given + ": ");
+        var node = step.node().map(NodeId::value).orElse("");
+        boolean hasNodeKey = details.remove("node: " + YamlText.quoted(node));
+        var rest = details.isEmpty() ? "" : " (" + String.join(", ", details) + ")";
+        return name.orElse("") + action + (hasNodeKey ? " " + node : "") + rest + describe(step.start());
+    }
+
+    private static String describe(Step.Start start) {
+        if (start instanceof Step.At at) {
+            return " at " + Units.formatDuration(at.time());
+        }
+        var guard = start.guard().map(condition -> " when " + condition.text()).orElse("");
+        if (start instanceof Step.Relative relative) {
+            var other = relative.step().equals(Step.PREVIOUS) ? "the previous step" : relative.step();
+            return (relative instanceof Step.After ? " after " : " with ") + other + delay(relative.delay()) + guard;
+        }
+        return guard + delay(((Step.When) start).delay());
+    }
+
+    private static String delay(Duration delay) {
+        return delay.isZero() ? "" : " plus " + Units.formatDuration(delay);
+    }
+
+    private void writeAction(Step step, InlineYaml yaml) {
         if (step.action() instanceof OperatorAction operation) {
             yaml.put("do", operation.name()).text("node", operation.node().value());
             operation.write(yaml, ring);
@@ -51,9 +93,5 @@ public final class StepText {
         } else {
             Faults.write((Fault) step.action(), yaml);
         }
-        if (step.ifPresent()) {
-            yaml.put("if_present", "true");
-        }
-        return yaml.toString();
     }
 }

@@ -37,8 +37,8 @@ final class DryRun {
         this.format = format;
     }
 
-    /** A timeline step as written in the scenario file, with its plan if the step is an operation. */
-    private record PlannedStep(String step, Optional<Plan> result) {
+    /** A step with its plan if the step is an operation. The label is for people; CSV and JSON have its keys. */
+    private record PlannedStep(String step, String label, Optional<Plan> result) {
         Optional<Plan> plan() {
             return result.filter(plan -> plan.verdict() != PlanVerdict.REFUSED);
         }
@@ -52,7 +52,7 @@ final class DryRun {
         }
 
         String duration() {
-            return plan().map(plan -> Amounts.duration(plan.estimate().likely()))
+            return plan().map(plan -> Amounts.estimate(plan.estimate().likely()))
                     .orElse("");
         }
 
@@ -121,7 +121,7 @@ final class DryRun {
     private List<PlannedStep> plan(Scenario scenario, long seed) {
         return scenario.ring().hosting().isFounding()
                 ? scenario.timeline().stream()
-                        .map(step -> new PlannedStep(text(scenario, step), Optional.empty()))
+                        .map(step -> planned(scenario, step, Optional.empty()))
                         .toList()
                 : lines(scenario, TimelinePlan.of(scenario, seed));
     }
@@ -167,14 +167,14 @@ final class DryRun {
 
     private static List<String> warnings(List<PlannedStep> lines) {
         return lines.stream()
-                .flatMap(line -> line.risks().stream().map(risk -> "! " + line.step + ": " + risk + "\n"))
+                .flatMap(line -> line.risks().stream().map(risk -> "! " + line.label + ": " + risk + "\n"))
                 .toList();
     }
 
     private static String text(Variant variant, long seed, List<PlannedStep> lines, List<String> omitted) {
         Scenario scenario = variant.scenario();
         var table = DataTable.of(lines)
-                .text("Step", PlannedStep::step)
+                .text("Step", PlannedStep::label)
                 .number("Streams", PlannedStep::bytes)
                 .number("Duration", PlannedStep::duration)
                 .text("Limited by", PlannedStep::limitedBy);
@@ -193,13 +193,14 @@ final class DryRun {
         timeline.steps().forEach(step -> plans.put(step.index(), step.plan()));
         return IntStream.range(0, scenario.timeline().size())
                 .filter(index -> !timeline.skipped().contains(index))
-                .mapToObj(index -> new PlannedStep(
-                        text(scenario, scenario.timeline().get(index)), Optional.ofNullable(plans.get(index))))
+                .mapToObj(index ->
+                        planned(scenario, scenario.timeline().get(index), Optional.ofNullable(plans.get(index))))
                 .toList();
     }
 
-    private static String text(Scenario scenario, Step step) {
-        String text = new StepText(scenario.ring()).of(step);
-        return text.substring(2, text.length() - 2);
+    private static PlannedStep planned(Scenario scenario, Step step, Optional<Plan> plan) {
+        var text = new StepText(scenario.ring());
+        String yaml = text.of(step);
+        return new PlannedStep(yaml.substring(2, yaml.length() - 2), text.describe(step), plan);
     }
 }

@@ -225,8 +225,8 @@ class RunCommandTest {
 
         assertThat(text.exitCode()).isZero();
         assertThat(text.out())
-                .contains("do: bootstrap, node: n7")
-                .contains("do: decommission, node: n1")
+                .contains("bootstrap n7")
+                .contains("decommission n1")
                 .contains("GiB");
         assertThat(json.json().get("steps")).hasSize(3);
         assertThat(json.json().get("steps").get(0).get("totalBytes").asLong()).isPositive();
@@ -246,8 +246,28 @@ class RunCommandTest {
                 """);
 
         assertThat(run(file.toString(), "--dry-run").out())
-                .contains("cleanup, node: n3")
-                .doesNotContain("cleanup, node: n2", "refused");
+                .contains("cleanup n3")
+                .doesNotContain("cleanup n2", "refused");
+    }
+
+    @Test
+    void aDryRunDescribesEachStepInWords() throws IOException {
+        Path file = Files.writeString(folder.resolve("words.yaml"), """
+            ringsim: 1
+            ring: { datacenters: { dc1: { nodes: 5, num_tokens: 1 } } }
+            keyspaces: { shop: { replication: { class: SimpleStrategy, replication_factor: 2 }, tables: {} } }
+            timeline:
+              - { at: 10s, do: decommission, count: 2 }
+              - { name: outage, when: n4 is LEFT, fault: crash, node: n2, restart_after: 20s }
+              - { with: outage, wait: 5s, do: flush, node: n1 }
+            """);
+
+        assertThat(run(file.toString(), "--dry-run").out())
+                .contains(
+                        "\ndecommission n5 at 10s ",
+                        "\ndecommission n4 after the previous step ",
+                        "\noutage: crash n2 (restart_after: 20s) when n4 is LEFT",
+                        "\nflush n1 with outage plus 5s");
     }
 
     @Test
