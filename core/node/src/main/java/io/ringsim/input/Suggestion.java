@@ -101,9 +101,10 @@ public final class Suggestion {
                 .orElseGet(() -> known.isEmpty() ? "none are defined" : "expected one of " + String.join(", ", known));
     }
 
+    /** Allows one edit in three characters of the shorter word. More than three edits make another word, not a typo. */
     private static int tolerance(String given, String word) {
-        int length = Math.max(given.length(), word.length());
-        return length <= 2 ? 0 : Math.max(1, length / 3);
+        int edits = Math.min(3, Math.min(given.length(), word.length()) / 3);
+        return Math.max(given.length(), word.length()) <= 2 ? 0 : Math.max(1, edits);
     }
 
     /** Returns the edit distance, counting a transposition of adjacent characters as one edit. */

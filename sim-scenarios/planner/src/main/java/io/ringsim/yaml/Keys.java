@@ -5,6 +5,7 @@ import io.ringsim.input.Problems;
 import io.ringsim.input.SourceSpan;
 import io.ringsim.input.Suggestion;
 import io.ringsim.input.Units;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -175,10 +176,23 @@ public final class Keys {
         unread().forEach(key -> reportUnknown(key, requested));
     }
 
-    /** Reports a key that is not one of the valid keys. */
+    /**
+     * Reports a key that is not one of the valid keys. Never suggests a key that the mapping already has, unless that
+     * key is from another source: an option or an extending file may mean to override it.
+     */
     public void reportUnknown(String key, Collection<String> valid) {
-        Suggestion.closest(key, valid).ifPresent(suggestion -> problems.retract(place(), missing(suggestion)));
-        error(problems, placeOf(key), key + ": unknown key" + inPath(), Suggestion.remedy(key, valid));
+        var source = placeOf(key).source();
+        var usable = new ArrayList<>(valid);
+        usable.removeIf(
+                other -> peek(other).isPresent() && placeOf(other).source().equals(source));
+        var meant = Suggestion.closest(key, usable);
+        meant.ifPresent(suggestion -> problems.retract(place(), missing(suggestion)));
+        var remedy = meant.isPresent()
+                ? Suggestion.remedy(key, usable)
+                : Suggestion.closest(key, valid)
+                        .map(present -> "remove it, because " + present + " is already set")
+                        .orElseGet(() -> Suggestion.remedy(key, valid));
+        error(problems, placeOf(key), key + ": unknown key" + inPath(), remedy);
     }
 
     /** Returns the first key that has not been requested, and probably stands for one of the given keys. */

@@ -66,6 +66,17 @@ class FormerSpellingsTest {
         assertOneError("timeline: [{ at: 0s, fault: crash, node: n1 }, { at: 1s, " + keys + " }]", remedy);
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            operation: flush n1, outcome: completed, duration: 5m         | did you mean within?
+            operation: flush n1, outcome: completed, operaton: flush n2   | remove it, because operation is already set
+            operation: flush n1, outcome: completed, result: failed       | remove it, because outcome is already set
+            operation: flush n1, outcome: completed, relation: x          | expected one of
+            """)
+    void aKeyThatIsPresentOrFarIsNotSuggested(String keys, String remedy) {
+        assertOneError("expect: [{ " + keys + " }]\ntimeline: [{ at: 1s, do: flush, node: n1 }]", remedy);
+    }
+
     private static void assertOneError(String line, String remedy) {
         var source = Source.of("old.yaml", RING + line);
 
