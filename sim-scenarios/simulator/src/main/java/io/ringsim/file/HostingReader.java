@@ -32,8 +32,9 @@ final class HostingReader {
     /** The keys of {@code ringsim.host} that no other part of a scenario decides. */
     private static final List<String> HOST_KEYS = List.of("bootstrap-retry", "cluster-name");
 
-    /** The settings of Akka Cluster, except the sections in which users choose the keys. */
-    private static final Pattern CLOSED_SECTION = Pattern.compile("akka\\.cluster\\.(?!role\\.).*");
+    /** The sections in which users choose the keys, and {@code ringsim.host}, which has its own check. */
+    private static final Pattern OPEN_SECTION = Pattern.compile("(ringsim\\.host|akka\\.(cluster\\.role|serialization"
+            + "|coordinated-shutdown\\.phases|actor\\.(deployment|serializ[\\w-]+|[\\w-]+-dispatcher)))\\..*");
 
     /** The words that Akka accepts in place of a number. */
     private static final List<String> SWITCHES = List.of("on", "off", "infinite", "auto", "unlimited");
@@ -153,19 +154,12 @@ final class HostingReader {
     /** Akka reads a setting only while a host starts, where a wrong value would look like a host that keeps failing. */
     private static void checkAkka(Config written, Config resolved) {
         var defaults = LibraryConfig.DEFAULTS;
-        var keys = written.entrySet().stream()
-                .map(Map.Entry::getKey)
-                .filter(key -> key.startsWith("akka."))
-                .sorted();
-        for (var key : keys.toList()) {
-            if (!defaults.hasPath(key) && CLOSED_SECTION.matcher(key).matches()) {
-                var known = defaults.entrySet().stream()
-                        .map(Map.Entry::getKey)
-                        .filter(CLOSED_SECTION.asMatchPredicate())
-                        .sorted();
+        for (var key : keysOf(written)) {
+            if (!defaults.hasPathOrNull(key) && !OPEN_SECTION.matcher(key).matches()) {
                 throw new MalformedText(
                         "Akka has no setting " + key,
-                        Suggestion.closest(key, known.toList())
+                        Suggestion.closest(key, keysOf(defaults))
+                                .or(() -> Suggestion.sameWord("akka." + key, keysOf(defaults)))
                                 .map(close -> "did you mean " + close + "?")
                                 .orElse("correct or remove it"));
             }
@@ -177,6 +171,10 @@ final class HostingReader {
                         key + " has an invalid value", "use a value such as " + defaults.getString(key));
             }
         }
+    }
+
+    private static List<String> keysOf(Config config) {
+        return config.entrySet().stream().map(Map.Entry::getKey).sorted().toList();
     }
 
     /** Returns whether a setting is a number, with or without a unit. */

@@ -104,6 +104,10 @@ class HostingReaderTest {
             host_config: "a { b"                                 | invalid HOCON
             host_config: akka.cluster.seed-node-timeout = banana | use a value such as 5s
             host_config: akka.cluster.gossip-intervall = 2s      | did you mean akka.cluster.gossip-interval?
+            host_config: cluster.gossip-interval = 2s            | did you mean akka.cluster.gossip-interval?
+            host_config: akka.clutser.gossip-interval = 2s       | did you mean akka.cluster.gossip-interval?
+            host_config: akka.remote.nonsense = 2s               | correct or remove it
+            host_config: nonsense = 1                            | Akka has no setting nonsense
             """)
     void anInvalidKeyOfTheRingIsRejectedWithItsPlace(String key, String error) {
         assertOneError(ringWith(key) + "\nmembership: akka-cluster", "hosts.yaml:5:", error);
