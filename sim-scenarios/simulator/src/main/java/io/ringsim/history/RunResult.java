@@ -526,7 +526,7 @@ public record RunResult(
 
         /** Returns the violation of an expectation that has failed. Its evidence says best what happened. */
         public Violation violation() {
-            return evidence.map(found -> found.withMessage(name + ": " + detail))
+            return evidence.map(found -> found.withMessage("expectation '" + name + "' failed: " + detail))
                     .orElseGet(() -> Violation.of(ViolationKind.EXPECTATION_NOT_MET, detail)
                             .withSubject(name));
         }

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -16,6 +17,8 @@ import java.util.stream.Stream;
 public final class Checks {
     private static final List<Status> ORDER =
             List.of(Status.FAILED, Status.SKIPPED, Status.PASSED, Status.NOT_APPLICABLE);
+
+    private static final String SEE_HEADER = " (details at the top of the page)";
 
     /** An expectation or an invariant. */
     public record Row(
@@ -81,11 +84,11 @@ public final class Checks {
     /** Returns the expectations, and then the invariants. */
     public static Stream<Row> rows(RunResult run) {
         return Stream.concat(
-                run.expectations().stream().map(Checks::row),
-                run.invariants().stream().map(Checks::row));
+                run.expectations().stream().map(one -> row(one, run)),
+                run.invariants().stream().map(check -> row(check, run)));
     }
 
-    /** Returns a table of checks. Text shows the first violation of a check, and HTML shows all. */
+    /** Returns a table of checks. Text shows the first violation of a check, and HTML all that its header lacks. */
     public static DataTable<Row> table(List<Row> rows, Function<Row, String> result) {
         return DataTable.of(rows)
                 .text("Check", Row::name)
@@ -98,17 +101,22 @@ public final class Checks {
                         element("td").text(row.violations().isEmpty() ? text : String.join("; ", row.violations())));
     }
 
-    private static Row row(RunResult.ExpectationRun one) {
-        return new Row(one.name(), one.status(), one.failsRun(), one.status().toString(), one.detail(), List.of());
+    private static Row row(RunResult.ExpectationRun one, RunResult run) {
+        var shown = new ArrayList<String>();
+        if (one.passed()) { // the evidence is an expected violation, whose message is in the row of its invariant
+            one.evidence().ifPresent(found -> shown.add(found.headline()));
+        } else if (one.evidence().isPresent() && run.failure().equals(Optional.of(one.violation()))) {
+            shown.add(one.violation().headline() + SEE_HEADER);
+        }
+        return new Row(one.name(), one.status(), one.failsRun(), one.status().toString(), one.detail(), shown);
     }
 
-    private static Row row(RunResult.InvariantRun one) {
+    private static Row row(RunResult.InvariantRun one, RunResult run) {
+        var violations = new ArrayList<>(one.violations());
+        if (run.failedCheck().equals(Optional.of(one))) {
+            violations.set(0, one.findings().get(0).headline() + SEE_HEADER);
+        }
         return new Row(
-                one.name(),
-                one.status(),
-                one.failsRun(),
-                CheckText.status(one),
-                CheckText.detail(one),
-                one.violations());
+                one.name(), one.status(), one.failsRun(), CheckText.status(one), CheckText.detail(one), violations);
     }
 }

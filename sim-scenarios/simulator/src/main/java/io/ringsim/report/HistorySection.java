@@ -6,7 +6,10 @@ import io.ringsim.data.Amounts;
 import io.ringsim.explain.KeyHistory;
 import io.ringsim.explain.KeyHistory.Entry;
 import io.ringsim.explain.KeyHistory.Kind;
+import io.ringsim.history.RunResult;
 import io.ringsim.report.Markup.Element;
+import io.ringsim.verdict.Violation;
+import java.util.ArrayList;
 import java.util.List;
 
 /** The section of the report that explains a failed data check: the failure, a chart of the replicas, and the events. */
@@ -18,10 +21,9 @@ public final class HistorySection {
     /**
      * Returns the content of the section.
      *
-     * @param isExpected whether the run passed, because the scenario expects the failure
      * @param command the shell command that prints the same history
      */
-    static List<Element> of(KeyHistory history, boolean isExpected, String command) {
+    static List<Element> of(KeyHistory history, RunResult run, String command) {
         var events = history.events();
         var failure =
                 events.stream().filter(event -> event.event() == Kind.FAILED).findFirst();
@@ -31,8 +33,8 @@ public final class HistorySection {
                 + " before the failure";
         return List.of(
                 element("p", "bad")
-                        .text(isExpected ? "Fails as expected: " : "")
-                        .text(failure.map(Entry::detail).orElseGet(history.location()::describe)),
+                        .text(run.outcome() == RunResult.Verdict.PASSED ? "Fails as expected: " : "")
+                        .text(headline(history, run)),
                 element("div", "wide").add(HistoryChart.of(history)),
                 HistoryChart.legend(),
                 table(
@@ -47,6 +49,18 @@ public final class HistorySection {
                 element("p", "replay")
                         .text("All " + Amounts.count(events.size(), "event") + " as text: ")
                         .add(element("code").text(command + " --all")));
+    }
+
+    /** Returns what went wrong with the data. The header or the table of checks has the whole message. */
+    private static String headline(KeyHistory history, RunResult run) {
+        var findings = new ArrayList<>(run.failure().stream().toList());
+        run.invariants().forEach(check -> findings.addAll(check.findings()));
+        return findings.stream()
+                .filter(found ->
+                        found.location().filter(history.location()::hasSameData).isPresent())
+                .map(Violation::headline)
+                .findFirst()
+                .orElseGet(history.location()::describe);
     }
 
     private static Element table(String caption, List<Entry> events) {
@@ -76,6 +90,7 @@ public final class HistorySection {
                 .csv("holds")
                 .text("Detail", Entry::detail)
                 .csv("detail")
+                .html((event, detail) -> element("td").text(event.event() == Kind.FAILED ? "the check fails" : detail))
                 .csv("until", Entry::until)
                 .csv("focus", Entry::focus);
     }

@@ -97,8 +97,7 @@ final class HtmlReport {
                 "history",
                 "History of "
                         + history.location().key().map(key -> "key " + key).orElse("a range"),
-                HistorySection.of(
-                        history, run.outcome() == RunResult.Verdict.PASSED, StoredRun.explain(stored.folder())))));
+                HistorySection.of(history, run, StoredRun.explain(stored.folder())))));
         if (hasPlayer) {
             body.add(element("main")
                     .add(new Markup.Verbatim(Player.HTML), element("div").add(sections)));
@@ -136,8 +135,15 @@ final class HtmlReport {
         var table = DataTable.of(stored.events())
                 .timestamp("Time", RunEvent::at)
                 .text("Node", RunEvent::subject)
-                .text("Event", LogLine::describe);
+                .text("Event", HtmlReport::describe);
         return List.of(HtmlTable.first(stored.events().size(), stored.eventCount(), "event", "events.ndjson", table));
+    }
+
+    /** A violation has only its headline here, because the header or the table of checks has its message. */
+    private static String describe(RunEvent event) {
+        return event instanceof RunEvent.InvariantViolated found
+                ? "check failed: " + found.invariant() + ": " + found.headline()
+                : LogLine.describe(event);
     }
 
     private static Element footer() {

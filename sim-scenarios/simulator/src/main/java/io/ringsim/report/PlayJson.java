@@ -17,6 +17,7 @@ import io.ringsim.ring.Token;
 import io.ringsim.scenario.Expectation.Outcome;
 import io.ringsim.scenario.Impact;
 import io.ringsim.verdict.CheckResult;
+import io.ringsim.verdict.Violation;
 import io.ringsim.verdict.ViolationKind;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -210,7 +211,7 @@ final class PlayJson {
                 run.scenario(),
                 recording.description(),
                 run.outcome(),
-                run.summary(),
+                live.isPresent() ? run.summary() : run.headline().orElse(run.reason()),
                 end,
                 failedAt(),
                 replication(),
@@ -221,7 +222,7 @@ final class PlayJson {
                 map(recording.operations(), this::played),
                 map(recording.sessions(), this::played),
                 map(recording.faults(), this::played),
-                map(recording.violations(), PlayJson::played),
+                map(recording.violations(), found -> played(found, live.isPresent())),
                 unmet(),
                 beliefs(),
                 recording.livenessChanges().size() > MAX_LIVENESS_CHANGES,
@@ -239,14 +240,17 @@ final class PlayJson {
                 NodeGrid.ofBacklogs(recording.backlogs(), end));
     }
 
-    /** The last item has the node of the operation whose outcome the violation restates, if it does. */
-    private static List<?> played(RunEvent.InvariantViolated found) {
+    /**
+     * The last item has the node of the operation whose outcome the violation restates, if it does. Only a live page
+     * needs the message, because a report has it in its header or its table of checks.
+     */
+    private static List<?> played(RunEvent.InvariantViolated found, boolean isLive) {
         boolean isOfOperation =
                 found.problem() == ViolationKind.OPERATION_OUTCOME || found.problem() == ViolationKind.OPERATION_HUNG;
         return List.of(
                 found.at().toMillis(),
                 found.invariant(),
-                found.detail(),
+                isLive ? found.detail() : "",
                 found.headline(),
                 isOfOperation ? found.nodes() : List.of());
     }
@@ -430,8 +434,10 @@ final class PlayJson {
         return run.expectations().stream()
                 .filter(expectation ->
                         !expectation.passed() && expectation.decided().isPresent())
-                .<List<?>>map(
-                        failed -> List.of(failed.decided().orElseThrow().toMillis(), failed.name(), failed.detail()))
+                .<List<?>>map(failed -> List.of(
+                        failed.decided().orElseThrow().toMillis(),
+                        failed.name(),
+                        failed.evidence().map(Violation::headline).orElse(failed.detail())))
                 .toList();
     }
 

@@ -109,7 +109,9 @@ public record Violation(
 
     /** Returns the headline, the message, and the name of the check that found the violation, if a check did. */
     public String describe(Optional<String> check) {
-        return headline() + ": " + message
+        boolean messageHasHeadline = kind == ViolationKind.OPERATION_OUTCOME; // bootstrap n5 failed: ...
+        return (messageHasHeadline ? "" : headline() + ": ")
+                + message
                 + check.map(name -> " (check: " + name + ")").orElse("");
     }
 

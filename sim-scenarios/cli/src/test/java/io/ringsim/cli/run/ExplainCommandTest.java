@@ -3,9 +3,11 @@ package io.ringsim.cli.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringsim.cli.CommandResult;
+import io.ringsim.report.RunFolder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -47,6 +49,20 @@ class ExplainCommandTest {
         assertThat(printed).contains("./ringsim explain " + run());
         assertThat(Files.readString(run().resolve("report.html")))
                 .containsSubsequence("History of key k", "Fails as expected", "<svg", "tombstone", "id=\"player\"");
+    }
+
+    @Test
+    void aReportHasTheMessageOfAViolationOnce(@TempDir Path other) throws IOException {
+        Path file = Files.writeString(other.resolve("returns.yaml"), SCENARIO.replaceAll("expect:.*", ""));
+        CommandResult.with("run", file.toString(), "--out", other.toString());
+
+        for (var folder : List.of(run(), other.resolve("returns").resolve("42"))) {
+            var failed =
+                    RunFolder.read(folder).result().invariants().stream().flatMap(check -> check.violations().stream());
+            assertThat(Files.readString(folder.resolve("report.html")))
+                    .contains("a deleted value returned")
+                    .containsOnlyOnce(failed.findFirst().orElseThrow());
+        }
     }
 
     @Test

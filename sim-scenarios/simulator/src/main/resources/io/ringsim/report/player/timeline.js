@@ -95,7 +95,7 @@ function addViolations(run, add) {
     const [[t, , detail, headline], ...others] = all.filter(([, invariant]) => invariant === name);
     const title = capitalized(headline) + (run.checks.expected.includes(name) ? ', as expected' : '');
     const further = others.length ? ` Further violations: ${others.length}` : '';
-    add(t, 9.5, title, `${sentence(detail)} Invariant violated: “${name}”.${further}`, { fault: true, failure: true });
+    add(t, 9.5, title, `${sentence(detail)} Invariant violated: “${name}”.${further}`.trim(), { fault: true, failure: true });
   }
 }
 
@@ -195,7 +195,7 @@ function addEnd(run, add) {
   const { held, all, expected } = run.checks;
   const title = run.outcome === 'passed' ? `${expected.length ? `${expected.length} failed as expected, ` : ''}${all} checks passed`
     : run.outcome === 'failed' ? all > held ? `${all - held} of ${all} checks failed` : 'The run failed' : 'The run ends without a verdict';
-  add(run.end, 10, title, run.reason, { fault: run.outcome !== 'passed', last: true });
+  add(run.end, 10, title, capitalized(run.reason), { fault: run.outcome !== 'passed', last: true });
 }
 
 function merged(entries) {
