@@ -6,13 +6,17 @@
   };
   const { capitalized, duration, list, size, timestamp } = $format;
   check('sizes have three digits', [0, 1023, 1536, 2 ** 30 * 12.34, 2 ** 40 * 512].map(size), ['0 B', '1023 B', '1.50 KiB', '12.3 GiB', '512 TiB']);
-  check('durations match Amounts.duration', [0, .3, 250, 12500, 65000, 933438, 3600000, 7361774, 183600000].map(duration),
-    ['0s', '300us', '250ms', '12.5s', '1m5s', '15m33s', '1h', '2h2m', '2d3h']);
-  check('timestamps match Amounts.timestamp', [0, 250, 12500, 60000, 933438, 3600000, 11525250].map(timestamp),
-    ['0s', '0.25s', '12.5s', '1m', '15m33.438s', '1h', '3h12m5.25s']);
+  check('durations match Amounts.duration', [0, .3, 250, 12500, 65000, 933438, 3600000, 7361774, 183600000, 39621442, 176035420].map(duration),
+    ['0s', '300us', '250ms', '12.5s', '1m5s', '15m33s', '1h', '2h2m41s', '2d3h', '11h0m21s', '2d0h53m55s']);
+  check('timestamps match Amounts.timestamp', [0, 250, 12500, 60000, 933438, 3600000, 11525250, 39621442, 176035420].map(timestamp),
+    ['0s', '0.25s', '12.5s', '1m', '15m33.438s', '1h', '3h12m5.25s', '11h0m21.442s', '2d0h53m55.42s']);
   check('a long list of names becomes a count', [list(['a']), list(['a', 'b', 'c']), list(['a', 'b', 'c', 'd', 'e'])], ['a', 'a, b and c', '5 nodes']);
 
   check('a node name is not capitalized', ['n4 is down', '', 'no room'].map(capitalized), ['n4 is down', '', 'No room']);
+
+  check('a shortened label keeps its names and numbers',
+    ['decommission n11', 'cassandra-1 → cassandra-12', 'move database-east', 'crash n1, n2, n3 and n4', 'move n1'].map(text => $lanes.fitted(text, 14, shown => shown.length)),
+    ['decommiss… n11', 'cas…1 → cas…12', 'move data…east', '…n2, n3 and n4', 'move n1']);
 
   const curve = [10, 0, 20, 100, 40, 100];
   check('a curve is interpolated linearly', [0, 15, 20, 30, 99].map(t => $run.interpolate(curve, t)), [0, 50, 100, 100, 100]);

@@ -25,7 +25,8 @@ export const STEPS = [1, 2, 5, 10, 20, 30, 60, 120, 300, 600, 1200, 1800, 3600, 
 /** Returns the lanes for the given page width, with the offset (left) and the width (span) of the plot area. */
 export function lanesOf(run, axis, paint, width) {
   const narrow = width < 720;
-  const left = narrow ? 0 : 128;
+  const names = [...run.operations.map(o => `${o.name} ${o.node}`), ...run.sessions.map(pairOf)];
+  const left = narrow ? 0 : Math.ceil(clamp([...new Set(names)].reduce((most, text) => Math.max(most, widthOf(text)), 0) + 12, 128, width / 4));
   const lanes = { run, axis, paint, width, narrow, left, span: width - left - 2, y: 20, out: [] };
   lanes.x = t => lanes.left + axis.x(t) * lanes.span;
   const bands = placeFaults(lanes);
@@ -52,10 +53,20 @@ function name(lanes, text, height) {
   }
 }
 
-/** Truncates a text with an ellipsis so that it fits the given width. */
+/** A word, and the end that tells it from similar words: its last part, as in db-east, or its number. */
+const STEM_AND_END = /^(.*?)((?<=[-._:])[^-._:]+|\d*)$/;
+
+/** Shortens a text to the given width. The longest stems lose letters first, so that names and numbers remain: decommis… n11. */
 export function fitted(text, room, measure = widthOf) {
+  const words = text.split(' ').map(word => STEM_AND_END.exec(word) ?? [word, word, '']).map(([, stem, end]) => ({ stem, end, kept: stem.length }));
   let shown = text;
-  while (shown.length > 2 && measure(shown) > room) shown = `${shown.replace(/…$/, '').slice(0, -1)}…`;
+  while (measure(shown) > room) {
+    const longest = words.reduce((a, b) => b.kept > a.kept ? b : a);
+    if (longest.kept <= 3) break;
+    longest.kept--;
+    shown = words.map(({ stem, end, kept }) => (kept < stem.length - 1 ? `${stem.slice(0, kept)}…` : stem) + end).join(' ');
+  }
+  while (shown.length > 2 && measure(shown) > room) shown = `…${shown.slice(2)}`;
   return shown;
 }
 
@@ -98,7 +109,7 @@ function placeFaults(lanes) {
 
 const shade = (band, lanes) => `<rect x="${band.x}" y="${band.top}" width="${band.w}" height="${lanes.y - band.top}" fill="${lanes.paint.fault}" opacity=".05"/>`;
 
-const nameOf = (band, paint) => `<g class="bar" data-t="${band.fault.start}"><title>${escape(`${band.text}: ${band.fault.detail}`)}</title>`
+const nameOf = (band, paint) => `<g class="bar" data-t="${band.fault.start}"><title>${escape(`${faultLabel(band.fault)}: ${band.fault.detail}`)}</title>`
   + `<rect x="${band.x}" y="${band.y}" width="${band.w}" height="17" fill="${paint.fault}" opacity=".22"/>`
   + `<rect x="${band.x}" y="${band.y}" width="2.5" height="17" fill="${paint.fault}"/>`
   + `<text class="faulty halo" x="${band.start + 7}" y="${band.y + 13}">${escape(band.text)}</text></g>`;
