@@ -1,6 +1,7 @@
 package io.ringsim.history;
 
 import io.ringsim.deployment.RingNode;
+import io.ringsim.node.Mode;
 import io.ringsim.ring.Endpoint;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Status;
@@ -48,9 +49,31 @@ final class GossipLog {
                     node,
                     List.of(),
                     markedUp.peers().stream().filter(known::remove).toList());
+        } else if (event instanceof Membership.EndpointRemoved removed && unaware.containsKey(removed.node())) {
+            unaware.remove(removed.node());
+            count(now);
         } else if (event instanceof Membership.EndpointsChanged changed) {
             changed.endpoints().forEach(endpoint -> onEndpoint(now, node, endpoint));
         }
+    }
+
+    /** Stops waiting for the nodes that have stopped, been drained or left the ring. */
+    void onNodeChanged(Duration now) {
+        boolean hasChanged = false;
+        for (var others : unaware.values()) {
+            for (var node : nodes.get()) {
+                hasChanged |= !receivesChanges(node) && others.remove(node.id());
+            }
+        }
+        if (hasChanged) {
+            unaware.values().removeIf(TreeSet::isEmpty);
+            count(now);
+        }
+    }
+
+    /** The process of a decommissioned or drained node keeps running, but takes no part in membership. */
+    private static boolean receivesChanges(RingNode node) {
+        return node.isRunning() && node.isPresent() && node.mode() != Mode.DRAINED;
     }
 
     private void report(Duration now, NodeId node, List<NodeId> nowDown, List<NodeId> nowUp) {
@@ -68,7 +91,7 @@ final class GossipLog {
         if (isLater && endpoint.status() != (last == null ? Status.NORMAL : last.status())) {
             var others = new TreeSet<NodeId>();
             nodes.get().stream()
-                    .filter(RingNode::isRunning)
+                    .filter(GossipLog::receivesChanges)
                     .map(RingNode::id)
                     .filter(other -> !other.equals(node))
                     .forEach(others::add);
@@ -89,10 +112,8 @@ final class GossipLog {
 
     private void count(Duration now) {
         countedAt = now;
-        long behind = nodes.get().stream()
-                .filter(RingNode::isRunning)
-                .filter(node -> unaware.values().stream().anyMatch(others -> others.contains(node.id())))
-                .count();
+        long behind =
+                unaware.values().stream().flatMap(TreeSet::stream).distinct().count();
         events.accept(new RunEvent.GossipSpread(now, behind));
     }
 }

@@ -425,7 +425,7 @@ public sealed interface RunEvent {
     /**
      * A ring change is spreading through gossip.
      *
-     * @param unaware the number of running nodes that have not received the change yet
+     * @param unaware the number of nodes that have not received the change yet, without stopped, drained and former members
      */
     @JsonTypeName("gossip")
     record GossipSpread(Duration at, long unaware) implements RunEvent {

@@ -117,6 +117,7 @@ public final class RunLog implements RingObserver {
             modes.computeIfAbsent(changed.node(), any -> new ArrayList<>())
                     .add(new Observations.ModeSince(changed.at(), changed.state()));
             events.accept(withPosition(changed));
+            gossip.onNodeChanged(changed.at());
             hasChanges = true;
         } else if (event instanceof RunEvent.StepReached) {
             events.accept(event);
@@ -149,6 +150,7 @@ public final class RunLog implements RingObserver {
         if (!node.isRunning() || !node.isPaused()) {
             faults.notPaused(node.id());
         }
+        gossip.onNodeChanged(now);
     }
 
     public void statementEnded(RunEvent.StatementEnded statement) {
@@ -207,6 +209,7 @@ public final class RunLog implements RingObserver {
     public void ended(Duration now, RequestedOperation entry, Outcome outcome) {
         open.remove(entry);
         events.accept(endOf(entry, now, outcome));
+        gossip.onNodeChanged(now);
     }
 
     private RunEvent endOf(RequestedOperation entry, Duration at, Outcome outcome) {
