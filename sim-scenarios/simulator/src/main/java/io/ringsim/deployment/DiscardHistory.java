@@ -7,6 +7,8 @@ import io.ringsim.storage.sized.SizedStore;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.NavigableSet;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /** The ranges that a node's store was asked to discard, in all its generations. The checks treat them like a cleanup. */
@@ -15,6 +17,21 @@ public final class DiscardHistory {
     private record Entry(Duration time, String keyspace, Coverage ranges, boolean hadBytes) {}
 
     private final List<Entry> entries = new ArrayList<>();
+
+    /** The times at which the store resumed serving its discarded ranges. */
+    private final NavigableSet<Duration> served = new TreeSet<>();
+
+    void served(Duration time) {
+        served.add(time);
+    }
+
+    /** Returns whether the store has rejected requests for a range of the keyspace at or after a time. */
+    public boolean rejectedSince(Duration time, String keyspace) {
+        var lastServed = served.lower(time);
+        return entries.stream()
+                .filter(entry -> entry.keyspace().equals(keyspace))
+                .anyMatch(entry -> lastServed == null || entry.time().compareTo(lastServed) >= 0);
+    }
 
     void add(Duration time, Maintenance.Discard discard, SizedStore store) {
         for (var each : discard.ranges()) {

@@ -30,6 +30,7 @@ import io.ringsim.ring.NodeSet;
 import io.ringsim.ring.Token;
 import io.ringsim.setup.RingSettings;
 import io.ringsim.spi.LocalStore;
+import io.ringsim.spi.Maintenance;
 import io.ringsim.spi.Membership;
 import io.ringsim.spi.StartupLog;
 import io.ringsim.storage.sized.SizedDisk;
@@ -443,8 +444,13 @@ public final class RingNode {
 
     /** Returns the store of a new process, behind this node's CPU. */
     Behavior<LocalStore.Command> running(Behavior<LocalStore.Command> store) {
-        return cpu.running(
-                store, discard -> discards.add(ring.now(), discard, sizedDisk().store()));
+        return cpu.running(store, command -> {
+            if (command instanceof Maintenance.Discard discard) {
+                discards.add(ring.now(), discard, sizedDisk().store());
+            } else if (command instanceof Maintenance.ServeDiscarded) {
+                discards.served(ring.now());
+            }
+        });
     }
 
     public DiscardHistory discards() {

@@ -12,7 +12,9 @@ import io.ringsim.operation.Request;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Status;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -128,6 +130,17 @@ public final class RingOperation {
     /** {@return whether this is a completed repair of all the node's data} */
     public boolean hasRepaired() {
         return isCompleted() && isFor(new Repair(node, RepairOptions.ALL));
+    }
+
+    /** {@return whether this is a completed repair of the node's ranges or primary ranges of a keyspace, on all replicas} */
+    public boolean hasRepaired(String keyspace) {
+        var options = request(Repair.class).map(Repair::options).orElse(null);
+        return options != null
+                && isCompleted()
+                && !options.isPreview()
+                && (options.keyspaces().isEmpty() || options.keyspaces().contains(keyspace))
+                && Stream.of(options.datacenters(), options.hosts(), options.start())
+                        .allMatch(List::isEmpty);
     }
 
     /** {@return whether the operation's node has the given status once the operation has completed} */

@@ -4,8 +4,8 @@ import static io.ringsim.report.Markup.element;
 
 import io.ringsim.data.Amounts;
 import io.ringsim.history.RunResult;
-import io.ringsim.metric.MetricSelection;
 import io.ringsim.metric.Metric;
+import io.ringsim.metric.MetricSelection;
 import io.ringsim.report.DataTable;
 import io.ringsim.report.FolderFiles;
 import io.ringsim.report.HtmlPage;

@@ -1,8 +1,8 @@
 package io.ringsim.experiment;
 
 import io.ringsim.input.BadInput;
-import io.ringsim.metric.MetricSelection;
 import io.ringsim.metric.Metric;
+import io.ringsim.metric.MetricSelection;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -6,13 +6,14 @@ import io.ringsim.input.MalformedText;
 import io.ringsim.input.Suggestion;
 import io.ringsim.scenario.ClientStep;
 import io.ringsim.scenario.ScenarioSymbols;
+import io.ringsim.workload.Workload;
 import io.ringsim.yaml.Keys;
 import io.ringsim.yaml.MappingSchema;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Reads the steps {@code read}, {@code write} and {@code wait}. */
+/** Reads the steps {@code read}, {@code write}, {@code wait} and {@code move-clients}. */
 final class ClientStepReader {
     private static final int TEXT_MAX = 200;
 
@@ -21,6 +22,9 @@ final class ClientStepReader {
     static MappingSchema shape(String name) {
         if (name.equals("wait")) {
             return MappingSchema.EMPTY;
+        }
+        if (name.equals(ClientStep.Move.NAME)) {
+            return MappingSchema.EMPTY.requiredKey("dc", "word").optionalKey("workload", "word");
         }
         var text = "{ \"type\": [ \"string\", \"number\" ] }";
         var shape = MappingSchema.EMPTY
@@ -38,6 +42,9 @@ final class ClientStepReader {
         if (name.equals("wait")) {
             return Optional.of(new ClientStep.Wait());
         }
+        if (name.equals(ClientStep.Move.NAME)) {
+            return move(step, known);
+        }
         step.require("node", "name the coordinator, such as node: n1");
         var node = step.value("node").flatMap(value -> known.node(value, "node"));
         var key = text(step, "key");
@@ -47,6 +54,25 @@ final class ClientStepReader {
         return node.isPresent() && key.isPresent() && table.isPresent()
                 ? Optional.of(new ClientStep.Send(node.get(), table.get(), key.get(), value, level))
                 : Optional.empty();
+    }
+
+    private static Optional<ClientStep> move(Keys step, ScenarioSymbols known) {
+        step.require("dc", "name the datacenter to move to, such as dc: dc2");
+        var datacenter = step.read("dc", known::datacenter);
+        var move = new ClientStep.Move(step.text("workload"), datacenter.orElse(""));
+        var names = known.workloads().stream().map(Workload::name).toList();
+        var moved = known.workloads().stream().filter(move::moves).toList();
+        if (!known.hasClients()) {
+            step.error("do", "the scenario has no clients to move", "add workload: { dc: dc1 }");
+        } else if (moved.isEmpty() && !names.isEmpty()) {
+            var name = move.workload().orElseThrow();
+            step.error("workload", "unknown workload " + name, Suggestion.remedy(name, names));
+        } else if (moved.stream().anyMatch(any -> !any.policy().coordinators().isEmpty())) {
+            step.error("do", "clients with fixed coordinators cannot move", "use dc in place of coordinators");
+        }
+        // Resolving the datacenter reports it if no node is ever in it.
+        datacenter.ifPresent(name -> known.target(step.value("dc").orElseThrow(), "dc"));
+        return datacenter.map(name -> move);
     }
 
     private static Optional<String> text(Keys step, String key) {

@@ -74,7 +74,7 @@ final class DrawnReader {
                         && Stream.of(key, ModelReader.FOR_KEYSPACE, ModelReader.FOR_REPLICAS)
                                 .allMatch(name -> lacks(model.stream(), name));
             case REPLICATION -> keyspaces.isPresent() && lacks(keyspaces.stream(), "*." + key);
-            case CONSISTENCY -> lacks(workloads.stream(), key);
+            case CONSISTENCY, ConfigurationGenerator.CLOCK_SKEW -> lacks(workloads.stream(), key);
             case REQUESTS -> true;
             default -> lacks(model.stream(), key);
         };

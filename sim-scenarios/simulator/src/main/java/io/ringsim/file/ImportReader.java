@@ -45,6 +45,7 @@ public final class ImportReader {
         Optional<String> ring = keys.text("nodetool_ring");
         Optional<String> described = keys.text("describering");
         Optional<String> status = keys.text("nodetool_status");
+        keys.has("datacenters"); // RingReader adds them to the imported ring
         keys.finish();
         Optional<String> withTokens = ring.or(() -> described);
         if ((ring.isPresent() && described.isPresent())

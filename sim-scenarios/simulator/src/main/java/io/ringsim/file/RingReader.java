@@ -50,11 +50,7 @@ final class RingReader {
         nodesPerHost = hosting.nodesPerHost();
         var datacenters = new ArrayList<RingSpec.Datacenter>();
         if (keys.require("datacenters", "use datacenters: { dc1: { nodes: 6 } }")) {
-            keys.map("datacenters")
-                    .ifPresent(map -> map.forEach((name, value) -> Keys.of(
-                                    value, map.path() + "." + name, known.problems())
-                            .filter(any -> Names.LOCATION.check(name, map.placeOf(name), known.problems()))
-                            .ifPresent(datacenter -> datacenters.add(datacenter(name, datacenter, partitioner)))));
+            keys.map("datacenters").ifPresent(map -> datacenters.addAll(datacenters(map, partitioner)));
         }
         keys.finish();
         var ring = new RingSpec(partitioner, datacenters, hosting);
@@ -65,6 +61,29 @@ final class RingReader {
         if (!known.problems().hasErrors()) {
             HostingReader.checkHostsAreFull(keys, known);
         }
+    }
+
+    /** Adds the datacenters that an imported ring is yet to get. */
+    void addEmpty(Keys map) {
+        var all = new ArrayList<>(known.ring().datacenters());
+        for (var added : datacenters(map, known.ring().partitioner())) {
+            if (known.datacenters().contains(added.name()) || !added.nodes().isEmpty()) {
+                map.error(
+                        added.name(),
+                        "an import can add only a new datacenter without nodes",
+                        "use an unused name, and nodes: 0");
+            }
+            all.add(added);
+        }
+        known.ring(known.ring().withDatacenters(all));
+    }
+
+    private List<RingSpec.Datacenter> datacenters(Keys map, Partitioner partitioner) {
+        var datacenters = new ArrayList<RingSpec.Datacenter>();
+        map.forEach((name, value) -> Keys.of(value, map.path() + "." + name, known.problems())
+                .filter(any -> Names.LOCATION.check(name, map.placeOf(name), known.problems()))
+                .ifPresent(keys -> datacenters.add(datacenter(name, keys, partitioner))));
+        return datacenters;
     }
 
     private RingSpec.Datacenter datacenter(String name, Keys keys, Partitioner partitioner) {

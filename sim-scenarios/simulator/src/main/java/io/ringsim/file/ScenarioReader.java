@@ -186,7 +186,6 @@ public final class ScenarioReader {
                         .map(node -> node.location().datacenter())
                         .distinct()
                         .count());
-        keys.peek("timeline").ifPresent(steps -> NewDatacenters.declare(steps, known));
         List<KeyspaceSpec> keyspaces = keyspaces(keys, imported, profile);
 
         Optional<Keys> modelKeys = keys.map("model");
@@ -228,7 +227,7 @@ public final class ScenarioReader {
         checkCapacity(keys, keyspaces, model);
         modelKeys.ifPresent(
                 map -> ModelReader.checkAllocator(map, model, known.ring().partitioner()));
-        timelineReader.check(timeline, workloads);
+        timelineReader.check(timeline);
         timelineReader.checkTimes(limits.virtual());
         timelineReader.checkNeeds(
                 membership, !(keys.value("profile").orElse(null) instanceof Yaml.Sequence) || keys.has("membership"));
@@ -284,6 +283,7 @@ public final class ScenarioReader {
         imported.ifPresent(ring -> {
             ring.nodes().forEach(node -> known.addNode(node.node(), keys.placeOf("import")));
             known.ring(ImportReader.ring(ring));
+            keys.map("import").flatMap(map -> map.map("datacenters")).ifPresent(rings::addEmpty);
         });
         keys.map("ring").ifPresent(rings::read);
         return imported;

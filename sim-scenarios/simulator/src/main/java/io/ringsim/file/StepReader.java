@@ -6,7 +6,6 @@ import io.ringsim.scenario.RingSpec;
 import io.ringsim.scenario.Scenario;
 import io.ringsim.scenario.ScenarioSymbols;
 import io.ringsim.scenario.Step;
-import io.ringsim.workload.Workload;
 import io.ringsim.yaml.Keys;
 import io.ringsim.yaml.Yaml;
 import java.util.ArrayList;
@@ -49,15 +48,6 @@ public final class StepReader {
         reader.checkNeeds(scenario.membership(), true);
         requireValid(keys, problems);
         return steps.stream().map(Step::action).toList();
-    }
-
-    /** Throws an {@link IllegalStateException} if a step alters the keyspace of a workload. */
-    public static void requireCompatible(List<Step> steps, List<Workload> workloads) {
-        if (steps.stream().anyMatch(step -> TimelineReader.altersWorkloadKeyspace(step, workloads))) {
-            throw new IllegalStateException(
-                    "the clients' keyspace cannot be altered, because reads are checked against its"
-                            + " initial replication; alter another keyspace, or start no clients");
-        }
     }
 
     private static RingSpec withNodes(RingSpec ring, List<RingSpec.Node> nodes) {

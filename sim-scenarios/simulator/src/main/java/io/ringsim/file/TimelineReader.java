@@ -3,9 +3,7 @@ package io.ringsim.file;
 import io.ringsim.data.Amounts;
 import io.ringsim.input.MalformedText;
 import io.ringsim.input.SourceSpan;
-import io.ringsim.input.Suggestion;
 import io.ringsim.input.Units;
-import io.ringsim.operation.Alter;
 import io.ringsim.operation.FormValues;
 import io.ringsim.operation.RequestForm;
 import io.ringsim.operation.RequestForms;
@@ -26,7 +24,6 @@ import io.ringsim.scenario.condition.Conditions;
 import io.ringsim.scenario.fault.Faults;
 import io.ringsim.scenario.fault.Start;
 import io.ringsim.setup.MembershipKind;
-import io.ringsim.workload.Workload;
 import io.ringsim.yaml.Keys;
 import io.ringsim.yaml.Yaml;
 import java.time.Duration;
@@ -335,9 +332,7 @@ final class TimelineReader {
                 .findFirst();
         if (datacenter.isEmpty()) {
             step.error(
-                    "dc",
-                    "unknown datacenter " + dc.orElseThrow(),
-                    Suggestion.remedy(dc.orElseThrow(), known.datacenters()));
+                    "dc", "unknown datacenter " + dc.orElseThrow(), known.ring().remedyForDatacenter(dc.orElseThrow()));
             return Optional.empty();
         }
         List<String> racks = datacenter.get().racks();
@@ -479,7 +474,10 @@ final class TimelineReader {
                 isValid &= step.require(field.name(), "use " + field.name() + ": " + field.example());
             }
             boolean isGiven = step.value(field.name()).isPresent();
-            Optional<String> value = step.read(field.name(), text -> formValues.validate(field, text));
+            Optional<String> value = step.read(
+                    field.name(),
+                    text -> formValues.validate(
+                            field, field.kind() == RequestForm.Kind.DATACENTER ? known.datacenter(text) : text));
             value.filter(text -> field.kind() != RequestForm.Kind.FLAG || text.equals("true"))
                     .ifPresent(text -> values.put(field.name(), text));
             isValid &= value.isPresent() == isGiven;
@@ -504,11 +502,8 @@ final class TimelineReader {
         return known.targets(subject, "when").map(condition);
     }
 
-    /**
-     * Reports an error for each step that waits for a state that no other step causes, or that alters the workload's
-     * keyspace.
-     */
-    void check(List<Step> timeline, List<Workload> workloads) {
+    /** Reports an error for each step that waits for a state that no other step causes. */
+    void check(List<Step> timeline) {
         checkNewHosts();
         for (var item : entries.entrySet()) {
             Step step = item.getValue().get(0);
@@ -520,13 +515,6 @@ final class TimelineReader {
                             step.action() instanceof Statement
                                     ? "correct the table name, or add a step with do: create"
                                     : "correct the node name, or add the missing step"));
-            if (altersWorkloadKeyspace(step, workloads)) {
-                Keys.error(
-                        known.problems(),
-                        item.getKey(),
-                        "the workload's keyspace cannot be altered, because reads are checked against its initial replication",
-                        "alter another keyspace, or remove the workload");
-            }
         }
     }
 
@@ -610,15 +598,6 @@ final class TimelineReader {
                                 "use an earlier time, or raise limits.virtual");
             }
         });
-    }
-
-    static boolean altersWorkloadKeyspace(Step step, List<Workload> workloads) {
-        return step.action() instanceof OperatorAction.Requested readRequest
-                && readRequest.request() instanceof Alter alter
-                && workloads.stream()
-                        .anyMatch(workload -> alter.keyspace()
-                                .map(workload.table().keyspace()::equals)
-                                .orElse(true));
     }
 
     private static Optional<String> problem(Step step, List<Step> timeline) {

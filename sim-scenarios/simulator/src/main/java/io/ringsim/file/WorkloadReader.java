@@ -66,18 +66,16 @@ final class WorkloadReader {
             plugin -> PluginSyntax.write((ConfiguredPlugin<?>) plugin).toString());
     private static final KeyType<Duration> TIMEOUT =
             KeyType.TIME.where(time -> !time.isZero(), "the timeout must be greater than zero", "use 10s");
+    private static final KeyType<Duration> SKEW = KeyType.TIME.where(
+            time -> time.compareTo(Workload.CLOCK_SKEW_MAX) <= 0, "the clock skew must be at most 1d", "use 2s");
     private static final KeyType<Integer> VALUE =
             KeyType.of("size", WorkloadReader::valueBytes, Units::formatSize).map(Long::intValue, Integer::longValue);
     private static final KeyType<Long> REQUESTS =
             KeyType.count(1, Integer.MAX_VALUE).map(Integer::longValue, Long::intValue);
     private static final KeyType<Arrivals> ARRIVALS = words("arrival process", Arrivals.values());
     private static final KeyType<Transport> TRANSPORT = words("transport", Transport.values());
-    private static final KeyType<String> DATACENTER = new KeyType<>(
-            "word",
-            (keys, key, known) -> KeyType.oneOf("datacenter", known.datacenters(), name -> name)
-                    .reader()
-                    .read(keys, key, known),
-            YamlText::quoted);
+    private static final KeyType<String> DATACENTER =
+            new KeyType<>("word", (keys, key, known) -> keys.read(key, known::datacenter), YamlText::quoted);
 
     static final Form<Workload> FORM = form();
 
@@ -141,6 +139,7 @@ final class WorkloadReader {
         var ties = form.addIf(
                 workload -> workload.generator().isEmpty(),
                 field("equal_timestamps", KeyType.SHARE, Workload::equalTimestamps));
+        var skew = form.add(field("clock_skew", SKEW, Workload::clockSkew));
         var value = form.add(field("value", VALUE, Workload::valueBytes));
         var duration = form.add(Key.optional("for", KeyType.TIME).from(workload -> Optional.of(workload.duration())));
         var requests =
@@ -164,6 +163,7 @@ final class WorkloadReader {
                     timeout.get(keys, known),
                     policy.get(keys, known),
                     ties.get(keys, known),
+                    skew.get(keys, known),
                     value.get(keys, known),
                     duration.get(keys, known).orElse(Collections.max(List.of(DEFAULTS.duration(), pace.length()))),
                     requests.get(keys, known),

@@ -13,7 +13,6 @@ import io.ringsim.runtime.Randomness;
 import io.ringsim.setup.ServiceCosts;
 import io.ringsim.spi.LocalStore;
 import io.ringsim.spi.LocalStore.Command;
-import io.ringsim.spi.Maintenance;
 import io.ringsim.storage.StreamStore;
 import java.time.Duration;
 import java.util.HashMap;
@@ -70,22 +69,22 @@ public final class NodeCpu {
         readFactor = ServiceCosts.readCpuFactor(sstables);
     }
 
-    /** Returns the store of a new process, behind this CPU. Reports each discard before the store receives it. */
-    public Behavior<Command> running(Behavior<Command> store, Consumer<Maintenance.Discard> onDiscard) {
+    /** Returns the store of a new process, behind this CPU. Reports each command before the store receives it. */
+    public Behavior<Command> running(Behavior<Command> store, Consumer<Command> observer) {
         queue.clear(clock.nanos());
         busy = new BusyTime();
-        return Behaviors.intercept(() -> new Admission(onDiscard), store);
+        return Behaviors.intercept(() -> new Admission(observer), store);
     }
 
     private final class Admission extends BehaviorInterceptor<Command, Command> {
         /** For each stream, the time at which its thread has processed the previous chunk. */
         private final Map<Object, Long> streams = new HashMap<>();
 
-        private final Consumer<Maintenance.Discard> onDiscard;
+        private final Consumer<Command> observer;
 
-        Admission(Consumer<Maintenance.Discard> onDiscard) {
+        Admission(Consumer<Command> observer) {
             super(Command.class);
-            this.onDiscard = onDiscard;
+            this.observer = observer;
         }
 
         @Override
@@ -93,9 +92,8 @@ public final class NodeCpu {
                 TypedActorContext<Command> context, Command command, ReceiveTarget<Command> store) {
             if (command instanceof Ready ready) {
                 return store.apply(context, ready.command());
-            } else if (command instanceof Maintenance.Discard discard) {
-                onDiscard.accept(discard);
             }
+            observer.accept(command);
             long now = clock.nanos();
             long readyAt = readyAt(command, now);
             if (readyAt <= now) {

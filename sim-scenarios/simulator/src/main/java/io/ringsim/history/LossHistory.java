@@ -1,7 +1,5 @@
 package io.ringsim.history;
 
-import static java.util.Objects.requireNonNull;
-
 import io.ringsim.coordinator.PartitionId;
 import io.ringsim.coordinator.StoredHint;
 import io.ringsim.data.Key;
@@ -12,7 +10,6 @@ import io.ringsim.deployment.Shutdown;
 import io.ringsim.hardware.NodeData;
 import io.ringsim.hardware.RowsNodeDisk;
 import io.ringsim.ring.NodeId;
-import io.ringsim.ring.ReplicationStrategy;
 import io.ringsim.storage.engine.SyncMode;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -20,7 +17,7 @@ import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
@@ -30,8 +27,8 @@ public final class LossHistory {
     private final RingHistory rings;
     private final List<Loss> losses = new ArrayList<>();
 
-    /** The partitions that clients write, with the replication of their keyspaces. */
-    private final SortedMap<PartitionId, ReplicationStrategy> partitions = new TreeMap<>();
+    /** The partitions that clients write. */
+    private final SortedSet<PartitionId> partitions = new TreeSet<>();
 
     LossHistory(RunningRing ring, RingHistory rings) {
         this.ring = ring;
@@ -39,8 +36,8 @@ public final class LossHistory {
     }
 
     /** Includes a partition in all later losses. Its table is identified by name. */
-    public void track(PartitionId partition, ReplicationStrategy replication) {
-        partitions.put(partition, replication);
+    public void track(PartitionId partition) {
+        partitions.add(partition);
     }
 
     /** Returns an unmodifiable view of the losses, oldest first. */
@@ -71,17 +68,12 @@ public final class LossHistory {
         }
         var blockedSince = blockedSince(disk);
         if (shutdown == Shutdown.POWER_LOSS && ring.settings().engine().sync() instanceof SyncMode.Periodic periodic) {
-            var before = disk.contents(partitions.keySet());
+            var before = disk.contents(partitions);
             // A periodic fsync is late by at most half a period.
             var syncTime = periodic.period().plus(periodic.period().dividedBy(2));
             var unsyncedSince = ring.now().minus(disk.faultHistory().oldestUnsynced(syncTime));
-            return () -> record(
-                    node,
-                    Loss.Kind.POWER_LOSS,
-                    blockedSince,
-                    unsyncedSince,
-                    before,
-                    disk.contents(partitions.keySet()));
+            return () ->
+                    record(node, Loss.Kind.POWER_LOSS, blockedSince, unsyncedSince, before, disk.contents(partitions));
         }
         var before = disk.contents(List.of());
         boolean mayLoseHints =
@@ -145,8 +137,7 @@ public final class LossHistory {
 
     /** Returns whether the other replicas are a quorum in other processes, and each has everything that a node had. */
     private boolean isOnAllOthers(RingNode node, PartitionId partition, Partition own) {
-        var others = new ArrayList<>(
-                rings.replicas(rings.latest(), requireNonNull(partitions.get(partition)), partition.key()));
+        var others = new ArrayList<>(rings.replicas(partition));
         others.remove(node.id());
         int inDatacenter = 0;
         for (var id : others) {

@@ -1,5 +1,6 @@
 package io.ringsim.history;
 
+import io.ringsim.coordinator.PartitionId;
 import io.ringsim.data.Key;
 import io.ringsim.deployment.NodeRole;
 import io.ringsim.deployment.RingNode;
@@ -55,6 +56,7 @@ public final class RingHistory implements RingViews {
     private final List<Report> reports = new ArrayList<>();
     private final List<Refill> refills = new ArrayList<>();
     private final NodeTimelines timelines = new NodeTimelines();
+    private final ReplicationHistory replications;
     private final SortedMap<NodeId, Seen> current = new TreeMap<>();
     private final SortedMap<NodeId, Duration> lastLearned = new TreeMap<>();
 
@@ -63,6 +65,7 @@ public final class RingHistory implements RingViews {
 
     RingHistory(RunningRing ring) {
         this.ring = ring;
+        this.replications = new ReplicationHistory(ring.design().keyspaces());
         this.initial = new Seen(RingView.of(ring.design().ring()), 0);
     }
 
@@ -80,7 +83,9 @@ public final class RingHistory implements RingViews {
 
     private void record(Duration at, Node.State state) {
         timelines.record(at, state);
-        if (NodeRole.of(state.mode()) == NodeRole.SERVING) {
+        boolean isServing = NodeRole.of(state.mode()) == NodeRole.SERVING;
+        replications.record(at, state.node(), isServing ? state.keyspaces() : List.of());
+        if (isServing) {
             record(at, state.node(), state.knowledge().view());
         }
     }
@@ -92,6 +97,7 @@ public final class RingHistory implements RingViews {
     void onProcessChanged(RingNode node) {
         if (ring.peek(node).isEmpty()) {
             timelines.stopped(ring.now(), node.id());
+            replications.record(ring.now(), node.id(), List.of());
         }
     }
 
@@ -147,6 +153,15 @@ public final class RingHistory implements RingViews {
         return current.getOrDefault(node, initial).changes();
     }
 
+    @Override
+    public ReplicationStrategy replicationOn(NodeId node, String keyspace) {
+        return replications.on(node, keyspace);
+    }
+
+    public ReplicationHistory replications() {
+        return replications;
+    }
+
     /** Returns the time at which a node last learned of a change. */
     public Duration lastLearned(NodeId node) {
         return lastLearned.getOrDefault(node, Duration.ZERO);
@@ -178,15 +193,34 @@ public final class RingHistory implements RingViews {
                 : placements.computeIfAbsent(members, NaiveReplicas::in).of(replication, key.token());
     }
 
-    /** Returns the replicas of a key in each ring from a time until now, oldest first. */
-    public List<List<NodeId>> replicasSince(Duration time, ReplicationStrategy replication, Key key) {
+    /** Returns the replicas of a partition in the latest ring, under the latest replication. */
+    public List<NodeId> replicas(PartitionId partition) {
+        return replicas(latest(), replications.latest(partition.table().keyspace()), partition.key());
+    }
+
+    /** Returns the replicas that a partition had at a time. */
+    public List<NodeId> replicasAt(Duration time, PartitionId partition) {
+        return replicas(
+                ringsSince(time).get(0), replications.at(partition.table().keyspace(), time), partition.key());
+    }
+
+    /** Returns the replicas of a partition in each ring, and under each replication, from a time until now. */
+    public List<List<NodeId>> replicasSince(Duration time, PartitionId partition) {
         var all = new ArrayList<List<NodeId>>();
+        for (var replication : replications.since(partition.table().keyspace(), time)) {
+            ringsSince(time).forEach(members -> all.add(replicas(members, replication, partition.key())));
+        }
+        return all;
+    }
+
+    private List<TokenRing> ringsSince(Duration time) {
+        var all = new ArrayList<TokenRing>();
         for (var change : changes) {
             if (change.at().compareTo(time) >= 0) {
-                all.add(replicas(change.before(), replication, key));
+                all.add(change.before());
             }
         }
-        all.add(replicas(latest(), replication, key));
+        all.add(latest());
         return all;
     }
 }

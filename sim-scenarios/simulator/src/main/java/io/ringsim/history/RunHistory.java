@@ -69,8 +69,7 @@ public final class RunHistory implements RingObserver {
     /** Adds a workload that has just started. */
     public void add(RunningWorkload workload) {
         workloads.add(workload);
-        workload.partitions()
-                .forEach(partition -> losses.track(partition, workload.table().replication()));
+        workload.partitions().forEach(losses::track);
     }
 
     /** Returns an unmodifiable view of the attempts of the timeline's CQL steps, in the order of their ends. */

@@ -193,7 +193,8 @@ public final class RunMetrics {
 
     static Metric metric(String name, Unit unit) {
         boolean isGood = name.matches(".*\\.(availability|requests)");
-        return new Metric(name, unit, isGood ? Metric.Direction.HIGHER_IS_BETTER : Metric.Direction.LOWER_IS_BETTER, name);
+        return new Metric(
+                name, unit, isGood ? Metric.Direction.HIGHER_IS_BETTER : Metric.Direction.LOWER_IS_BETTER, name);
     }
 
     private static String word(String label) {

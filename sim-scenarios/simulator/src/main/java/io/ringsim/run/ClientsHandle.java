@@ -2,10 +2,12 @@ package io.ringsim.run;
 
 import io.ringsim.check.client.WorkloadChecks;
 import io.ringsim.data.Amounts;
+import io.ringsim.scenario.ClientStep;
 import io.ringsim.sim.RingClients;
 import io.ringsim.verdict.Violation;
 import io.ringsim.workload.History;
 import io.ringsim.workload.Workload;
+import io.ringsim.yaml.YamlText;
 import java.util.List;
 import java.util.Optional;
 
@@ -14,6 +16,14 @@ record ClientsHandle(RingHandle ring, WorkloadChecks checks) implements RingClie
     @Override
     public Workload workload() {
         return checks.clients().workload();
+    }
+
+    @Override
+    public void moveTo(String datacenter) {
+        ring.control()
+                .script("move the clients")
+                .inject("do: " + ClientStep.Move.NAME + ", workload: "
+                        + YamlText.quoted(workload().name()) + ", dc: " + YamlText.quoted(datacenter));
     }
 
     @Override

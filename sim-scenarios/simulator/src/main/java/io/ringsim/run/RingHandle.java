@@ -111,9 +111,8 @@ final class RingHandle implements SimulatedRing {
     public SimulatedNode add(String name, String datacenter, String rack) {
         var run = control().script("add a node");
         var names = datacenters().stream().map(RingSpec.Datacenter::name).toList();
-        requireKnown("datacenter", datacenter, names);
-        var spec = datacenters().get(names.indexOf(datacenter));
-        requireKnown("rack", rack, spec.racks());
+        var spec = run.datacenter(datacenter);
+        requireRack(rack, spec);
         if (ring.find(new NodeId(name)).isPresent()
                 || names.contains(name)
                 || spec.racks().contains(name)) {
@@ -122,15 +121,18 @@ final class RingHandle implements SimulatedRing {
         return new NodeHandle(this, run.add(new NodeId(name), spec, rack));
     }
 
-    private static void requireKnown(String kind, String name, List<String> known) {
-        if (!known.contains(name)) {
-            throw new IllegalArgumentException("unknown " + kind + " " + name + "; " + Suggestion.remedy(name, known));
+    private static void requireRack(String rack, RingSpec.Datacenter datacenter) {
+        if (!datacenter.racks().contains(rack)) {
+            throw new IllegalArgumentException(
+                    "unknown rack " + rack + "; " + Suggestion.remedy(rack, datacenter.racks()));
         }
     }
 
     @Override
     public SimulatedNode add(NodeId id, Location location, List<Token> tokens) {
-        return new NodeHandle(this, control().script("add a node").add(id, location, tokens));
+        var run = control().script("add a node");
+        requireRack(location.rack(), run.datacenter(location.datacenter()));
+        return new NodeHandle(this, run.add(id, location, tokens));
     }
 
     @Override

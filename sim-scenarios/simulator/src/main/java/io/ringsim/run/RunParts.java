@@ -206,6 +206,11 @@ final class RunParts {
         if (step.action() instanceof SettingChange change) {
             return changeSettings(change);
         }
+        if (step.action() instanceof ClientStep.Move move) {
+            history.workloads().stream()
+                    .filter(running -> move.moves(running.workload()))
+                    .forEach(running -> running.moveTo(move.datacenter()));
+        }
         if (step.action() instanceof ClientStep client) {
             return stepClient.start(client);
         }

@@ -35,6 +35,7 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /**
  * A run whose steps come from Java code. Each call on {@link #ring} becomes a step of a {@link RingRun}, so the checks,
@@ -253,6 +254,16 @@ public final class ScriptedRun implements RingControl, AutoCloseable {
         return add(node, location, tokens);
     }
 
+    /** Returns a datacenter of the scenario. The saved scenario could not be read if it named any other. */
+    RingSpec.Datacenter datacenter(String name) {
+        var spec = scenario().ring();
+        return spec.datacenters().stream()
+                .filter(declared -> declared.name().equals(name))
+                .findFirst()
+                .orElseThrow(() -> new IllegalArgumentException(
+                        "unknown datacenter " + name + "; " + spec.remedyForDatacenter(name)));
+    }
+
     RingNode add(NodeId node, Location location, List<Token> tokens) {
         beforeStep();
         return ring.add(node, location, tokens);
@@ -260,8 +271,12 @@ public final class ScriptedRun implements RingControl, AutoCloseable {
 
     RingOperation operate(RingNode node, Request request) {
         var action = RequestSteps.of(request, node.id(), scenario());
-        StepReader.requireCompatible(
-                List.of(new Step(new Step.At(ring.now()), action)), scenario().workloads());
+        if (action instanceof OperatorAction.Requested requested) {
+            Stream.of("dc", "from")
+                    .flatMap(key -> Stream.ofNullable(requested.values().get(key)))
+                    .flatMap(names -> Stream.of(names.split(",", -1)))
+                    .forEach(this::datacenter);
+        }
         beforeStep();
         var operation = node.operate(request);
         run.started(action, operation);
@@ -282,7 +297,7 @@ public final class ScriptedRun implements RingControl, AutoCloseable {
                 throw new IllegalStateException(conflict + "; give each workload its own name and keys");
             });
         }
-        StepReader.requireCompatible(scenario().timeline(), List.of(workload));
+        workload.datacenter().ifPresent(this::datacenter);
         return run.startClients(workload, joining);
     }
 

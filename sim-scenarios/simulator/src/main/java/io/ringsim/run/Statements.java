@@ -170,6 +170,7 @@ final class Statements {
                     ring.now(),
                     retries,
                     call.response().errorKind(),
+                    Optional.empty(),
                     Optional.empty()));
             ended.run();
         });
@@ -199,7 +200,7 @@ final class Statements {
         var row = kind.changesRows()
                 ? Optional.of(row(table.id(), key, via, timestamp))
                 : Optional.<StatementAttempt.Row>empty();
-        row.ifPresent(written -> history.losses().track(written.partition(), written.replication()));
+        row.ifPresent(written -> history.losses().track(written.partition()));
         var call =
                 new StatementAttempt(++sent, kind, table, key, row, level, via, ring.now(), ring.now(), CqlReply.DONE);
         var isRequired = availability.get().requirement(via, request(call));

@@ -3,13 +3,14 @@ package io.ringsim.scenario;
 import io.ringsim.client.ConsistencyLevel;
 import io.ringsim.data.TableId;
 import io.ringsim.ring.NodeId;
+import io.ringsim.workload.Workload;
 import io.ringsim.yaml.InlineYaml;
 import java.util.List;
 import java.util.Optional;
 
-/** A step that changes neither the topology nor the health of the ring: a single request, or a wait. */
+/** A step that changes neither the topology nor the health of the ring: a single request, a move of clients, or a wait. */
 public sealed interface ClientStep extends Step.Action {
-    List<String> NAMES = List.of("read", "write", "wait");
+    List<String> NAMES = List.of("read", "write", "wait", Move.NAME);
 
     /** Writes the keys that follow {@code do}. */
     default void write(InlineYaml step) {}
@@ -41,6 +42,30 @@ public sealed interface ClientStep extends Step.Action {
         /** Returns a text such as {@code write alice = 1 at QUORUM}. */
         public String text() {
             return name() + " " + key + value.map(text -> " = " + text).orElse("") + " at " + level;
+        }
+    }
+
+    /**
+     * Makes clients send their next requests to the nodes of a datacenter.
+     *
+     * @param workload the name of the workload that moves, or empty for all
+     */
+    record Move(Optional<String> workload, String datacenter) implements ClientStep {
+        public static final String NAME = "move-clients";
+
+        @Override
+        public String name() {
+            return NAME;
+        }
+
+        @Override
+        public void write(InlineYaml step) {
+            workload.ifPresent(name -> step.text("workload", name));
+            step.text("dc", datacenter);
+        }
+
+        public boolean moves(Workload other) {
+            return workload.map(other.name()::equals).orElse(true);
         }
     }
 

@@ -1,5 +1,6 @@
 package io.ringsim.scenario;
 
+import io.ringsim.input.Suggestion;
 import io.ringsim.ring.Location;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Partitioner;
@@ -54,6 +55,12 @@ public record RingSpec(Partitioner partitioner, List<Datacenter> datacenters, Ho
                 .mapToInt(Datacenter::numTokens)
                 .findFirst()
                 .orElse(0);
+    }
+
+    /** Returns the remedy for a datacenter that is not declared. */
+    public String remedyForDatacenter(String name) {
+        var names = datacenters.stream().map(Datacenter::name).toList();
+        return Suggestion.remedy(name, names) + " (if it is new, add " + name + ": { nodes: 0 } to datacenters)";
     }
 
     public RingSpec withDatacenters(List<Datacenter> others) {

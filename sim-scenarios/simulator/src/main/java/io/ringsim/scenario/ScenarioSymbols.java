@@ -2,6 +2,7 @@ package io.ringsim.scenario;
 
 import io.ringsim.data.TableId;
 import io.ringsim.host.Profile;
+import io.ringsim.input.MalformedText;
 import io.ringsim.input.Problems;
 import io.ringsim.input.SourceSpan;
 import io.ringsim.input.Suggestion;
@@ -185,6 +186,18 @@ public final class ScenarioSymbols {
 
     public List<String> datacenters() {
         return ring.datacenters().stream().map(RingSpec.Datacenter::name).toList();
+    }
+
+    /**
+     * Returns the name of a declared datacenter.
+     *
+     * @throws MalformedText if no datacenter has that name
+     */
+    public String datacenter(String name) {
+        if (!datacenters().contains(name)) {
+            throw new MalformedText("unknown datacenter " + name, ring.remedyForDatacenter(name));
+        }
+        return name;
     }
 
     public boolean isKeyspace(String name) {

@@ -12,6 +12,14 @@ public interface RingClients {
     /** {@return the workload that the clients run} */
     Workload workload();
 
+    /**
+     * Makes the clients send their next requests to the nodes of a datacenter, as the step {@code move-clients} does.
+     * Returns immediately.
+     *
+     * @throws IllegalArgumentException if the datacenter is unknown or has no nodes, or the clients have fixed coordinators
+     */
+    void moveTo(String datacenter);
+
     /** Stops the clients from sending new requests. Returns immediately; run the ring until {@link #isStopped} is true. */
     void stop();
 

@@ -64,7 +64,8 @@ public interface SimulatedRing extends AutoCloseable {
     SimulatedNode add(String name);
 
     /**
-     * Adds and starts a node in the given rack, as {@link #add(String)} does.
+     * Adds and starts a node in the given rack, as {@link #add(String)} does. A new datacenter must have been declared,
+     * as with {@code set("ring.datacenters.dc2", "{ nodes: 0, racks: [r1] }")}.
      *
      * @throws IllegalArgumentException if the name is already in use, or the ring has no such datacenter or rack
      */
@@ -74,7 +75,7 @@ public interface SimulatedRing extends AutoCloseable {
      * Adds and starts a node with the given tokens, as {@link #add(String)} does.
      *
      * @param tokens the tokens that it will bootstrap with
-     * @throws IllegalArgumentException if the name is already in use
+     * @throws IllegalArgumentException if the name is already in use, or the ring has no such datacenter or rack
      */
     SimulatedNode add(NodeId id, Location location, List<Token> tokens);
 

@@ -23,7 +23,7 @@ final class ClientSession {
 
     private final Clients.Setup setup;
     private final ClientPolicy policy;
-    private final Optional<String> localDatacenter;
+    private final boolean isForFinalReads;
     private final Randomness firstNode;
     private final Randomness otherNodes;
     private final Map<NodeId, Integer> inFlight = new HashMap<>();
@@ -31,12 +31,12 @@ final class ClientSession {
     ClientSession(Clients.Setup setup, boolean isForFinalReads, Randomness random) {
         this.setup = setup;
         this.policy = isForFinalReads ? FINAL_READS : setup.workload().policy();
-        this.localDatacenter = setup.workload().datacenter().filter(any -> !isForFinalReads);
+        this.isForFinalReads = isForFinalReads;
         this.firstNode = random;
         this.otherNodes = random.fork("query plans");
     }
 
-    private Map<NodeId, Contact> connected() {
+    private Map<NodeId, Contact> connected(Optional<String> localDatacenter) {
         var connected = new LinkedHashMap<NodeId, Contact>();
         for (var contact : setup.handle().contacts()) {
             if (contact.isConnected()
@@ -53,7 +53,8 @@ final class ClientSession {
      * connected. Equal keys give equal routes, so a write can take its timestamp from the clock of its coordinator.
      */
     Function<Optional<Key>, Optional<Route>> router() {
-        var connected = connected();
+        var connected =
+                connected(isForFinalReads ? Optional.empty() : setup.handle().datacenter());
         if (connected.isEmpty()) {
             return key -> Optional.empty();
         }
@@ -61,10 +62,10 @@ final class ClientSession {
         // The caller's random numbers advance by one, whatever the size of the ring.
         Collections.swap(shuffled, 0, firstNode.nextInt(shuffled.size()));
         otherNodes.shuffle(shuffled.subList(1, shuffled.size()));
-        var ring = connected.values().iterator().next().view().ring();
+        var control = connected.values().iterator().next();
         return key -> {
-            var replicas =
-                    key.map(Key::token).map(token -> setup.table().replication().replicas(ring, token));
+            var replicas = key.map(Key::token)
+                    .map(token -> control.replication().replicas(control.view().ring(), token));
             return route(QueryPlan.of(policy, shuffled, replicas.orElse(List.of()), inFlight), connected);
         };
     }
@@ -72,7 +73,7 @@ final class ClientSession {
     /** Returns the route of the attempt after a response, or empty if the request is not retried. */
     Optional<Route> retry(Route last, RequestListener.Outcome outcome, RequestType type) {
         boolean isIdempotent = type != RequestType.COUNTER && type != RequestType.CONDITIONAL;
-        return last.plan().after(outcome, isIdempotent).flatMap(next -> route(next, connected()));
+        return last.plan().after(outcome, isIdempotent).flatMap(next -> route(next, connected(Optional.empty())));
     }
 
     private static Optional<Route> route(QueryPlan plan, Map<NodeId, Contact> connected) {

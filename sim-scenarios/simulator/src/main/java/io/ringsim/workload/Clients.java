@@ -48,9 +48,7 @@ public final class Clients extends AbstractBehavior<Clients.Command> {
 
         /** Returns the datacenter under which a request is counted. */
         String datacenter(Optional<Contact> coordinator) {
-            return workload.datacenter()
-                    .or(() -> coordinator.map(Contact::datacenter))
-                    .orElse("none");
+            return coordinator.map(Contact::datacenter).or(handle::datacenter).orElse("none");
         }
     }
 

@@ -3,6 +3,7 @@ package io.ringsim.workload;
 import akka.actor.typed.ActorRef;
 import io.ringsim.node.Node;
 import io.ringsim.ring.NodeId;
+import io.ringsim.ring.ReplicationStrategy;
 import io.ringsim.ring.RingView;
 import java.time.Duration;
 import java.util.List;
@@ -11,6 +12,7 @@ import java.util.List;
  * A node that clients can use as a coordinator.
  *
  * @param view the node's ring view
+ * @param replication the replication of the clients' keyspace, as the node knows it
  * @param changes the number of topology changes that the view includes; 0 if a stale view is no excuse
  * @param members the actual current members, running or not, and the nodes that will resume a bootstrap; empty if a
  *     stale view is no excuse
@@ -22,6 +24,7 @@ public record Contact(
         String datacenter,
         ActorRef<Node.Command> actor,
         RingView view,
+        ReplicationStrategy replication,
         int changes,
         List<NodeId> members,
         Duration clockAhead,

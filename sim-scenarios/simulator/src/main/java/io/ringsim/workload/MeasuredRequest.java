@@ -10,12 +10,15 @@ import java.util.Optional;
  * computed from these. Immutable.
  *
  * @param workload the name of the workload
- * @param datacenter the workload's home datacenter, or else that of the last coordinator, or else {@code none}
+ * @param datacenter the datacenter of the last coordinator, or else the workload's home datacenter, or else {@code none}
  * @param arrival the virtual time at which the request was due, which may be before it was sent
  * @param ended the virtual time of the final outcome
  * @param retries the number of attempts after the first
  * @param error the kind of the last attempt's error, such as {@code timeout}; empty if the request succeeded
  * @param content the key and version; empty for counter, conditional, queue and CQL requests
+ * @param staleness present for a successful read with a {@code content} that returned an older value than a write or
+ *     deletion that was acknowledged before the read was sent: the time from the first such acknowledgement until the
+ *     read was sent. Writes are ordered by when their clients issued them, whatever their timestamps and levels.
  */
 public record MeasuredRequest(
         String workload,
@@ -26,7 +29,8 @@ public record MeasuredRequest(
         Duration ended,
         int retries,
         String error,
-        Optional<WorkloadRequest> content) {
+        Optional<WorkloadRequest> content,
+        Optional<Duration> staleness) {
     /** The error of a request on which the client gave up before it had a response. */
     public static final String CLIENT_TIMEOUT = "client-timeout";
 

@@ -19,13 +19,10 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Generates one client's random requests according to the workload. Every second client uses the coordinator's clock
- * for write timestamps. The others use their own slightly skewed clocks, so a later write does not always have a later
- * timestamp.
+ * for write timestamps. The others use their own clocks, which are exact unless the workload has a
+ * {@linkplain Workload#clockSkew skew}.
  */
 final class RandomRequests implements RequestSource, RequestGenerator.Client {
-    /** The maximum skew of a client's clock. */
-    private static final long MAX_SKEW_MICROS = 2_000_000;
-
     private final Workload workload;
     private final double[] keys;
     private final Randomness random;
@@ -52,7 +49,8 @@ final class RandomRequests implements RequestSource, RequestGenerator.Client {
         this.random = random;
         this.clock = clock;
         this.number = client;
-        this.skewMicros = random.fork("clock").nextLong(-MAX_SKEW_MICROS, MAX_SKEW_MICROS);
+        long skewMax = TimeUnit.MICROSECONDS.convert(workload.clockSkew());
+        this.skewMicros = skewMax == 0 ? 0 : random.fork("clock").nextLong(-skewMax, skewMax);
         this.hasClock = client % 2 == 1;
         this.maxRequests = workload.requests();
         this.client = client;

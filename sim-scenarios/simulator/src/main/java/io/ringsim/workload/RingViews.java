@@ -1,6 +1,7 @@
 package io.ringsim.workload;
 
 import io.ringsim.ring.NodeId;
+import io.ringsim.ring.ReplicationStrategy;
 import io.ringsim.ring.RingView;
 import io.ringsim.ring.TokenRing;
 
@@ -14,4 +15,7 @@ public interface RingViews {
 
     /** Returns the number of changes of the token ring that {@link #viewOf} includes. */
     int changesSeenBy(NodeId node);
+
+    /** Returns the replication of a keyspace that goes with {@link #viewOf}. */
+    ReplicationStrategy replicationOn(NodeId node, String keyspace);
 }

@@ -33,6 +33,8 @@ public final class RunningWorkload {
     private final List<Attempt> attempts = new ArrayList<>();
     private final List<MeasuredRequest> requests = new ArrayList<>();
     private final List<String> unread = new ArrayList<>();
+    private final Staleness staleness = new Staleness();
+    private Optional<String> datacenter;
     private RequestObserver observer = RequestObserver.NONE;
     private Consumer<Clients.Event> listener = event -> {};
     private @Nullable ActorRef<Clients.Command> actor;
@@ -48,6 +50,7 @@ public final class RunningWorkload {
         this.workload = workload;
         this.table = table;
         this.random = random;
+        this.datacenter = workload.datacenter();
     }
 
     /**
@@ -87,7 +90,21 @@ public final class RunningWorkload {
 
     /** Returns the coordinators that are available now. */
     public List<Contact> contacts() {
-        return workloads.contacts(workload.transport());
+        return workloads.contacts(workload);
+    }
+
+    /** Makes the clients send their next requests to the nodes of a datacenter. Open requests keep their coordinators. */
+    public void moveTo(String other) {
+        datacenter = Optional.of(other);
+    }
+
+    /** Returns the datacenter whose nodes the clients use now; empty if they use all nodes. */
+    Optional<String> datacenter() {
+        return datacenter;
+    }
+
+    Staleness staleness() {
+        return staleness;
     }
 
     /** Stops the clients from sending new requests. Returns immediately; run the ring until {@link #isStopped}. */

@@ -221,6 +221,7 @@ final class SideClients extends AbstractBehavior<SideClients.Command> {
                 ended,
                 active.retries(),
                 error,
+                Optional.empty(),
                 Optional.empty());
         schedules.get(active.client() - 1).completed(measured);
         counter.tell(new Clients.Completed(measured));

@@ -21,7 +21,6 @@ import io.ringsim.data.TableId;
 import io.ringsim.node.ClientCommand;
 import io.ringsim.node.Node;
 import io.ringsim.ring.Partitioner;
-import io.ringsim.ring.ReplicationStrategy;
 import io.ringsim.ring.Token;
 import io.ringsim.ring.TokenRange;
 import io.ringsim.runtime.Randomness;
@@ -51,7 +50,7 @@ import java.util.stream.Stream;
  * <p>Each write also adds a marker: a separate row that no client reads or overwrites. A later write or a read repair
  * therefore cannot hide that a replica missed a write.
  */
-public record TableRequests(TableId table, ReplicationStrategy replication, List<Key> keys, int valueBytes) {
+public record TableRequests(TableId table, List<Key> keys, int valueBytes) {
     public static final List<Bytes> NAMES = List.of(Bytes.utf8("a"), Bytes.utf8("b"), Bytes.utf8("c"));
     private static final Slice ALL_NAMES =
             new Slice(Position.before(NAMES.get(0)), Position.after(NAMES.get(NAMES.size() - 1)));
@@ -73,15 +72,9 @@ public record TableRequests(TableId table, ReplicationStrategy replication, List
      *
      * @param tokens the node tokens on which keys may lie
      */
-    static TableRequests of(
-            Workload workload,
-            ReplicationStrategy replication,
-            Partitioner partitioner,
-            List<Token> tokens,
-            Randomness random) {
+    static TableRequests of(Workload workload, Partitioner partitioner, List<Token> tokens, Randomness random) {
         return new TableRequests(
                 workload.table(),
-                replication,
                 workload.keys().keys(workload.keyPrefix(), partitioner, tokens, random.fork("keys")),
                 workload.valueBytes());
     }
@@ -169,8 +162,8 @@ public record TableRequests(TableId table, ReplicationStrategy replication, List
         return new KnownReplicas(
                 contact.changes(),
                 request instanceof Write
-                        ? contact.view().writeTargets(replication, token)
-                        : replication.replicas(contact.view().ring(), token),
+                        ? contact.view().writeTargets(contact.replication(), token)
+                        : contact.replication().replicas(contact.view().ring(), token),
                 contact.unknownMembers());
     }
 

@@ -28,6 +28,8 @@ import org.immutables.value.Value;
  * @param policy how the clients choose coordinators and retry failed requests
  * @param equalTimestamps the probability that a write reuses the key and timestamp of the client's previous write, from
  *     0 to 1
+ * @param clockSkew the greatest offset of a client's clock, from 0 to {@link #CLOCK_SKEW_MAX}. Every second client takes
+ *     timestamps from its own clock, which is ahead or behind by a random part of this; the others use the coordinator's.
  * @param valueBytes the size of each value, in bytes; at least {@link #VALUE_BYTES_MIN}
  * @param duration the minimum virtual time for which a scenario runs the clients
  * @param requests the maximum total number of requests, after which the clients stop; at least 1
@@ -51,6 +53,7 @@ public record Workload(
         Duration timeout,
         ClientPolicy policy,
         double equalTimestamps,
+        Duration clockSkew,
         int valueBytes,
         Duration duration,
         long requests,
@@ -64,6 +67,9 @@ public record Workload(
 
     /** The value of {@link #requests} with which the clients run until they are stopped. */
     public static final long UNLIMITED = Integer.MAX_VALUE;
+
+    /** The greatest {@link #clockSkew}. */
+    public static final Duration CLOCK_SKEW_MAX = Duration.ofDays(1);
 
     /** The types of the requests of {@link Mix#statements} to rows. A type is repeated to make it more frequent. */
     @API(status = API.Status.INTERNAL)
@@ -167,6 +173,9 @@ public record Workload(
             throw new IllegalArgumentException("invalid workload: " + clients + " clients, values of " + valueBytes
                     + " bytes, " + requests + " requests");
         }
+        if (clockSkew.isNegative() || clockSkew.compareTo(CLOCK_SKEW_MAX) > 0) {
+            throw new IllegalArgumentException("the clock skew must be from 0 to one day, but is " + clockSkew);
+        }
         if (transport == Transport.CQL && generator.isPresent()) {
             throw new IllegalArgumentException("the CQL transport carries no generated requests");
         }
@@ -178,7 +187,7 @@ public record Workload(
 
     /**
      * Returns the default workload: 5 clients that send a total of 20 requests per second at QUORUM, with
-     * {@link Mix#DEFAULTS} and {@link KeyChoice#DEFAULTS}. It uses a 12 s timeout, {@link ClientPolicy#DEFAULTS}, 1% equal timestamps and
+     * {@link Mix#DEFAULTS} and {@link KeyChoice#DEFAULTS}. It uses a 12 s timeout, {@link ClientPolicy#DEFAULTS}, exact clocks and
      * 100-byte values, lasts at least 30 s, and sends requests at a fixed rate.
      */
     public static Workload on(String keyspace, String table) {
@@ -198,7 +207,8 @@ public record Workload(
                 List.of(ConsistencyLevel.QUORUM),
                 DEFAULT_TIMEOUT,
                 ClientPolicy.DEFAULTS,
-                0.01,
+                0,
+                Duration.ZERO,
                 100,
                 Duration.ofSeconds(30),
                 UNLIMITED,
@@ -291,6 +301,16 @@ public record Workload(
      */
     public Workload in(String home) {
         return copy().datacenter(Optional.of(home)).build();
+    }
+
+    /**
+     * {@return a copy in which the clocks of every second client are skewed}
+     *
+     * @param greatest the greatest offset of a clock, in either direction; zero for exact clocks
+     * @throws IllegalArgumentException if the offset is negative or above {@link #CLOCK_SKEW_MAX}
+     */
+    public Workload withClockSkew(Duration greatest) {
+        return copy().clockSkew(greatest).build();
     }
 
     /** {@return a copy with the given arrival process} */

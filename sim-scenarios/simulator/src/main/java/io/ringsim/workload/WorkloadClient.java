@@ -97,6 +97,7 @@ final class WorkloadClient extends AbstractBehavior<WorkloadClient.Command> {
     private final TableRequests table;
     private final ArrivalSchedule schedule;
     private final ClientSession session;
+    private final Staleness staleness;
     private final Clock clock;
     private final TimerScheduler<Command> timers;
     private final int openMax;
@@ -115,6 +116,7 @@ final class WorkloadClient extends AbstractBehavior<WorkloadClient.Command> {
         this.table = setup.shared().table();
         this.schedule = setup.schedule();
         this.session = new ClientSession(setup.shared(), isFinal(), setup.random());
+        this.staleness = setup.shared().handle().staleness();
         this.clock = Clock.of(context.getSystem());
         this.timers = timers;
         this.openMax = Math.max(1, Math.min(OPEN_MAX, OPEN_BYTES_MAX / workload.valueBytes()) / workload.clients());
@@ -154,7 +156,8 @@ final class WorkloadClient extends AbstractBehavior<WorkloadClient.Command> {
                             late,
                             Optional.empty(),
                             late.arrival().plus(workload.timeout()),
-                            MeasuredRequest.CLIENT_TIMEOUT));
+                            MeasuredRequest.CLIENT_TIMEOUT,
+                            Optional.empty()));
         }
         while (schedule.isDue(now) && sent.size() + backingOff.size() < openMax) {
             var router = session.router();
@@ -176,6 +179,7 @@ final class WorkloadClient extends AbstractBehavior<WorkloadClient.Command> {
         if (request.isEmpty()) {
             schedule.endAt(arrival);
         }
+        request.ifPresent(next -> staleness.issued(next, now()));
         return request.map(next -> new Active(next, arrival, 0, 0));
     }
 
@@ -210,6 +214,7 @@ final class WorkloadClient extends AbstractBehavior<WorkloadClient.Command> {
                 now,
                 now,
                 Open.INSTANCE);
+        staleness.began(attempt);
         setup.clients().tell(new Clients.Began(attempt));
         return attempt;
     }
@@ -294,10 +299,14 @@ final class WorkloadClient extends AbstractBehavior<WorkloadClient.Command> {
     private void ended(Sent open, RequestListener.Outcome outcome) {
         var active = open.active();
         var request = active.request();
-        report(open, table.result(request, outcome, clock.instant().getEpochSecond()));
+        var result = table.result(request, outcome, clock.instant().getEpochSecond());
+        report(open, result);
         var retry = session.retry(open.route(), outcome, RequestType.of(request));
         if (retry.isPresent()) {
             attempt(new Active(request, active.arrival(), active.retries() + 1, active.failures()), retry);
+        } else if (result.isSuccess()) {
+            var age = staleness.of(open.attempts().get(0), result);
+            complete(active, Optional.of(open.route().coordinator()), now(), "", age);
         } else {
             retryOrComplete(active, Optional.of(open.route().coordinator()), MeasuredRequest.errorOf(outcome));
         }
@@ -305,21 +314,23 @@ final class WorkloadClient extends AbstractBehavior<WorkloadClient.Command> {
 
     private void report(Sent open, Attempt.Result result) {
         var view = open.route().coordinator().view();
-        open.attempts().forEach(attempt -> setup.clients().tell(new Clients.Ended(attempt.ended(now(), result), view)));
+        for (var attempt : open.attempts()) {
+            var ended = attempt.ended(now(), result);
+            staleness.ended(ended);
+            setup.clients().tell(new Clients.Ended(ended, view));
+        }
     }
 
-    /** Completes a request that the driver has finished, unless it has failed and the application sends it again. */
+    /** Completes a request that has failed in the driver, unless the application sends it again. */
     private void retryOrComplete(Active active, Optional<Contact> coordinator, String error) {
         int failures = active.failures() + 1;
-        var retry = error.isEmpty()
-                ? Optional.<WorkloadRequest>empty()
-                : setup.requests().retry(active.request(), failures);
+        var retry = setup.requests().retry(active.request(), failures);
         if (retry.isPresent()) {
             backingOff.put(
                     retry.get().number(), new Active(retry.get(), active.arrival(), active.retries() + 1, failures));
             timers.startSingleTimer(new Retry(retry.get().number()), ArrivalSchedule.BACKOFF);
         } else {
-            complete(active, coordinator, now(), error);
+            complete(active, coordinator, now(), error, Optional.empty());
         }
     }
 
@@ -329,7 +340,8 @@ final class WorkloadClient extends AbstractBehavior<WorkloadClient.Command> {
         return startDue();
     }
 
-    private void complete(Active active, Optional<Contact> coordinator, Duration ended, String error) {
+    private void complete(
+            Active active, Optional<Contact> coordinator, Duration ended, String error, Optional<Duration> age) {
         var request = active.request();
         var measured = new MeasuredRequest(
                 workload.name(),
@@ -340,7 +352,8 @@ final class WorkloadClient extends AbstractBehavior<WorkloadClient.Command> {
                 ended,
                 active.retries(),
                 error,
-                Optional.of(request));
+                Optional.of(request),
+                age);
         schedule.completed(measured);
         setup.clients().tell(new Clients.Completed(measured));
     }

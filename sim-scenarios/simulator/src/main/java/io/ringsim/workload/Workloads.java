@@ -62,11 +62,11 @@ public final class Workloads implements RingObserver {
                 throw new IllegalArgumentException("the workload's datacenter " + home + " has no node");
             }
         });
-        var replication = ring.design().replicationOf(table.keyspace());
+
         var tokens = new ArrayList<>(joining);
         ring.nodes().forEach(node -> tokens.addAll(node.tokens()));
         var random = ring.simulation().randomness().fork("clients of " + table + " " + running.size());
-        var requests = TableRequests.of(workload, replication, ring.design().partitioner(), tokens, random);
+        var requests = TableRequests.of(workload, ring.design().partitioner(), tokens, random);
         return new RunningWorkload(ring, this, workload, requests, random);
     }
 
@@ -108,7 +108,7 @@ public final class Workloads implements RingObserver {
     }
 
     /** Returns the running members that clients can use as coordinators. */
-    List<Contact> contacts(Workload.Transport transport) {
+    List<Contact> contacts(Workload workload) {
         var serving = ring.nodes().stream().filter(RingNode::isServing).toList();
         var members = new TreeSet<>(views.latest().nodes());
         serving.forEach(node -> members.add(node.id()));
@@ -116,7 +116,7 @@ public final class Workloads implements RingObserver {
         var all = List.copyOf(members);
         return serving.stream()
                 .filter(RingNode::acceptsClients)
-                .map(node -> contact(node, transport, all))
+                .map(node -> contact(node, workload, all))
                 .toList();
     }
 
@@ -128,14 +128,15 @@ public final class Workloads implements RingObserver {
         return operation.is(Bootstrap.class) && operation.isBegun() && operation.isDone() && !operation.isCompleted();
     }
 
-    private Contact contact(RingNode node, Workload.Transport transport, List<NodeId> members) {
+    private Contact contact(RingNode node, Workload workload, List<NodeId> members) {
         // Replicas correct a coordinator whose ring comes from the metadata log, so its view never excuses a response.
         boolean mayBeStale = !ring.settings().operations().isTopologyLogged();
         return new Contact(
                 node.id(),
                 node.location().datacenter(),
-                transport == Workload.Transport.CQL ? cqlTransport.to(node) : node.process(),
+                workload.transport() == Workload.Transport.CQL ? cqlTransport.to(node) : node.process(),
                 views.viewOf(node.id()),
+                views.replicationOn(node.id(), workload.table().keyspace()),
                 mayBeStale ? views.changesSeenBy(node.id()) : 0,
                 mayBeStale ? members : List.of(),
                 node.clockAhead(),

@@ -90,8 +90,6 @@ final class AnyScenario {
         RingSpec ring = ring();
         List<KeyspaceSpec> keyspaces = keyspaces(ring);
         List<Step> timeline = timeline(ring);
-        boolean isAltered =
-                timeline.stream().anyMatch(step -> step.action().name().equals("alter"));
         var name = "any-" + random.nextInt(100);
         var description = random.pick(List.of("", "grows: and shrinks", "\"quoted\" \\ text\tand more"));
         boolean needsModel = nodes.stream().anyMatch(node -> !node.value().matches("[\\w.-]+\\d"))
@@ -110,7 +108,7 @@ final class AnyScenario {
                 ring,
                 keyspaces,
                 model(profile, membership != MembershipKind.AKKA_CLUSTER),
-                isAltered ? List.of() : workload(keyspaces, ring),
+                workload(keyspaces, ring),
                 timeline,
                 Optional.empty(),
                 Optional.empty(),
@@ -276,6 +274,7 @@ final class AnyScenario {
                 time(),
                 policy(ring),
                 random.nextInt(8) / 16.0,
+                Duration.ofMillis(random.nextInt(3) * 1500L),
                 8 + random.nextInt(9999),
                 time(),
                 1 + random.nextInt(1 << 30),

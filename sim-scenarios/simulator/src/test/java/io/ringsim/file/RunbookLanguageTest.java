@@ -16,6 +16,8 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class RunbookLanguageTest {
     private final Problems problems = new Problems();
@@ -73,16 +75,52 @@ class RunbookLanguageTest {
               - { at: 1s, do: bootstrap, count: 2 }
               - { after: previous, do: decommission, node: n6 }
               - { after: previous, do: decommission, count: 2 }
-              - { after: previous, do: bootstrap, dc: cd1, count: 1 }
             """);
 
         assertThat(scenario.timeline())
                 .map(step -> step.node().orElseThrow().value())
-                .containsExactly("n5", "n6", "n6", "n5", "n4", "n7");
+                .containsExactly("n5", "n6", "n6", "n5", "n4");
         assertThat(scenario.bootstraps())
                 .map(join -> join.location().toString())
-                .containsExactly("dc1:r2", "dc1:r3", "cd1:rack1");
-        assertThat(problems.warnings()).singleElement().asString().contains("did you mean dc1?");
+                .containsExactly("dc1:r2", "dc1:r3");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "do: bootstrap, node: n7, dc: dc01",
+                "do: alter, node: n1, dc: dc01, replication_factor: 1",
+                "do: rebuild, node: n1, from: dc01",
+                "do: repair, node: n1, dc: dc01",
+                "do: move-clients, dc: dc01"
+            })
+    void aStepCannotNameAnUndeclaredDatacenter(String step) {
+        var line = "timeline: [{ at: 1s, " + step + " }]";
+
+        assertThatThrownBy(() -> read(line))
+                .hasMessageContaining("s.yaml:2:" + (line.indexOf("dc01") + 1) + ": ")
+                .hasMessageContaining("unknown datacenter dc01; did you mean dc1?")
+                .hasMessageContaining("dc01: { nodes: 0 }");
+    }
+
+    @Test
+    void anImportedRingCanDeclareANewDatacenter() {
+        var text = """
+            ringsim: 1
+            import: { nodetool_ring: three-node-ring.txt, datacenters: { west: { nodes: 0, racks: [a] } } }
+            keyspaces: {}
+            timeline: [{ at: 1s, do: bootstrap, node: new, dc: west }]
+            """;
+        var samples = Path.of(System.getProperty("ringsim.root"), "examples/cluster");
+
+        var scenario = ScenarioReader.read(Source.of("s.yaml", text), samples, List.of(), problems);
+
+        assertThat(scenario.bootstraps())
+                .map(join -> join.location().toString())
+                .containsExactly("west:a");
+        assertThatThrownBy(() -> ScenarioReader.read(
+                        Source.of("s.yaml", text.replace("nodes: 0", "nodes: 1")), samples, List.of(), problems))
+                .hasMessageContaining("only a new datacenter without nodes");
     }
 
     @Test
@@ -95,6 +133,7 @@ class RunbookLanguageTest {
     @Test
     void aRunbookWithANewDatacenterRuns() {
         var scenario = read("""
+            ring: { datacenters: { dc2: { nodes: 0, num_tokens: 4 } } }
             timeline:
               - { at: 1s, do: decommission, node: dc1, count: 1 }
               - { when: n4 has sent 50%, do: wait }

@@ -25,6 +25,7 @@ class RequestGroupTest {
                         Duration.ofMillis(200L * i + 1),
                         0,
                         fails.test(i) ? "unavailable" : "",
+                        Optional.empty(),
                         Optional.empty()))
                 .toList();
         return RequestGroup.of(requests, List.of()).stream()

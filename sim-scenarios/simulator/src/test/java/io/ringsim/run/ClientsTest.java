@@ -38,7 +38,7 @@ class ClientsTest {
     void noAcknowledgedWriteIsLostWhileTheRingChangesAndNodesFail(long seed) {
         var run = run("""
             model: { commitlog_sync: batch, ring_delay: 5s }
-            workload: { keys: { spread: on-tokens }, equal_timestamps: 5% }
+            workload: { keys: { spread: on-tokens }, equal_timestamps: 5%, clock_skew: 2s }
             timeline:
               - { at: 5s, do: bootstrap, node: n6 }
               - { when: "n6 is NORMAL", fault: crash, node: n2, restart_after: 15s }

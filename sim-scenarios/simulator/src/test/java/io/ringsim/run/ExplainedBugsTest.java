@@ -27,7 +27,7 @@ class ExplainedBugsTest {
             ring: { datacenters: { dc1: { nodes: 3, num_tokens: 1, tokens: even } } }
             keyspaces:
               shop: { replication: { class: SimpleStrategy, replication_factor: 3 }, tables: { orders: { rows: 3, row: 20B } } }
-            workload: { clients: 3, rate: 30/s, mix: { %s }, keys: { count: 1 }, for: 20s }
+            workload: { clients: 3, rate: 30/s, mix: { %s }, keys: { count: 1 }, for: 20s, equal_timestamps: 1%%, clock_skew: 2s }
             """;
 
     @ParameterizedTest

@@ -115,19 +115,19 @@ class GarbledViolationsTest {
             return switch (name) {
                 case "deleted value" -> decisions(new RingRunner(), read("""
                         model: { max_hint_window: 0s, storage: { gc_grace: 1s } }
-                        workload: { clients: 1, rate: 2/s, mix: { writes: 30%, deletes: 30% }, keys: { count: 30 }, for: 2m }
+                        workload: { clients: 1, rate: 2/s, mix: { writes: 30%, deletes: 30% }, keys: { count: 30 }, for: 2m, equal_timestamps: 1%, clock_skew: 2s }
                         timeline: [{ at: 40s, fault: crash, node: n3, restart_after: 50s }]
                         """), false);
                 case "undelivered write" -> decisions(new RingRunner(), read("""
                         model: { commitlog_sync: batch, max_hint_window: 1s, ring_delay: 5s }
-                        workload: { clients: 1, rate: 1/s, mix: { writes: 100% }, keys: { count: 1 }, for: 30s }
+                        workload: { clients: 1, rate: 1/s, mix: { writes: 100% }, keys: { count: 1 }, for: 30s, equal_timestamps: 1%, clock_skew: 2s }
                         timeline: [{ at: 1s, fault: crash, node: n3, restart_after: 29s }]
                         """), true);
                 case "counter" -> decisions(buggy(Bug.LOSES_INCREMENTS), read("""
-                        workload: { clients: 1, rate: 8/s, mix: { statements: 100% }, keys: { count: 1 }, for: 20s }
+                        workload: { clients: 1, rate: 8/s, mix: { statements: 100% }, keys: { count: 1 }, for: 20s, equal_timestamps: 1%, clock_skew: 2s }
                         """), false);
                 case "conditional write" -> decisions(buggy(Bug.FORGETS_ITS_PROMISES), read("""
-                        workload: { clients: 3, rate: 30/s, mix: { writes: 10%, adds: 100% }, keys: { count: 1 }, for: 10s }
+                        workload: { clients: 3, rate: 30/s, mix: { writes: 10%, adds: 100% }, keys: { count: 1 }, for: 10s, equal_timestamps: 1%, clock_skew: 2s }
                         """), false);
                 case "metadata" ->
                     decisions(

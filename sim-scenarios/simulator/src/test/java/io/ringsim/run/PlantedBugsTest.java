@@ -62,7 +62,7 @@ class PlantedBugsTest {
         model:
           commitlog_sync: batch
           storage: { memtable: 1KiB, commitlog_segment: 8KiB, min_threshold: 2, gc_grace: 10s }
-        workload: { clients: 3, rate: 15/s, mix: { writes: 50%%, deletes: 35%% }, keys: { count: 200 }, value: 20B, routing: random }
+        workload: { clients: 3, rate: 15/s, mix: { writes: 50%%, deletes: 35%% }, keys: { count: 200 }, value: 20B, routing: random, equal_timestamps: 1%%, clock_skew: 2s }
         timeline:
           - { at: 20s, fault: loss, message: METADATA_COMMIT, to: %2$s, for: 15s }
           - { at: 20s, fault: loss, message: METADATA_FETCH, from: %2$s, for: 15s }

@@ -50,7 +50,7 @@ class PlantedLossesTest {
 
     /** n4 coordinates all writes, and n3 gets neither them nor their hints until n4 has left. */
     private static final String HINTS = RING.formatted(4, 3) + """
-        workload: { clients: 2, rate: 5/s, mix: { writes: 100% }, keys: { count: 20 }, coordinators: [n4], requests: 50 }
+        workload: { clients: 2, rate: 5/s, mix: { writes: 100% }, keys: { count: 20 }, coordinators: [n4], requests: 50, equal_timestamps: 1%, clock_skew: 2s }
         timeline:
           - { at: 0s, fault: loss, message: MUTATION, to: n3, for: 2m }
         """;
@@ -64,7 +64,7 @@ class PlantedLossesTest {
         """;
 
     private static final String COUNTER = RING.formatted(1, 1) + """
-        workload: { clients: 1, rate: 1/s, mix: { adds: 100% }, keys: { count: 1 }, for: 1m }
+        workload: { clients: 1, rate: 1/s, mix: { adds: 100% }, keys: { count: 1 }, for: 1m, equal_timestamps: 1%, clock_skew: 2s }
         timeline:
           - { at: 37s, fault: crash, node: n1, restart_after: 2s }
         """;

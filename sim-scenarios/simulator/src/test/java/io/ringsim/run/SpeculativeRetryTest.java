@@ -25,7 +25,7 @@ class SpeculativeRetryTest {
           shop:
             replication: { class: NetworkTopologyStrategy, dc1: 3 }
             tables: { probe: { rows: 20, row: 100B } }
-        workload: { rate: 10/s, mix: { writes: 50% }, keys: { count: 20 }, consistency: QUORUM, retries: 0, for: 40s }
+        workload: { rate: 10/s, mix: { writes: 50% }, keys: { count: 20 }, consistency: QUORUM, retries: 0, for: 40s, equal_timestamps: 1% }
         """;
 
     /** n3 responds to no read, but is never marked down. */

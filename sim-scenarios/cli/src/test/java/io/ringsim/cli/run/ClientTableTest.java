@@ -65,6 +65,7 @@ class ClientTableTest {
                         Duration.ofMillis(isSuccess ? 2 : 5000),
                         0,
                         isSuccess ? "" : "timeout",
+                        Optional.empty(),
                         Optional.empty()));
             }
         }

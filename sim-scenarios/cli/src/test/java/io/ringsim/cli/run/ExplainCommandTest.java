@@ -21,7 +21,7 @@ class ExplainCommandTest {
             keyspaces:
               shop: { replication: { class: SimpleStrategy, replication_factor: 3 }, tables: { orders: { rows: 3, row: 20B } } }
             model: { commitlog_sync: batch, max_hint_window: 0s, storage: { gc_grace: 1s } }
-            workload: { clients: 1, rate: 6/s, mix: { writes: 50%, deletes: 50% }, keys: { count: 10 }, for: 8s }
+            workload: { clients: 1, rate: 6/s, mix: { writes: 50%, deletes: 50% }, keys: { count: 10 }, for: 8s, equal_timestamps: 1%, clock_skew: 2s }
             timeline: [{ at: 4s, fault: crash, node: n3, restart_after: 8s }]
             expect: [{ violated: client reads are consistent with writes }]
             """;

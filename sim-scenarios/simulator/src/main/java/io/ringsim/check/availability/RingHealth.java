@@ -128,6 +128,12 @@ public final class RingHealth implements RingObserver {
         });
     }
 
+    /** Returns whether the node has been discarding ranges of an altered keyspace at or after the given time. */
+    boolean isDiscardingAfterAlter(NodeId node, String keyspace, Duration since) {
+        return rings.replications().all(keyspace).size() > 1
+                && ring.node(node).discards().rejectedSince(since, keyspace);
+    }
+
     /** Returns whether a fault has affected either direction of a link at or after the given time. */
     boolean isAffected(NodeId one, NodeId other, Duration since) {
         if (faults.areRequestsDisturbed(one, other, since) || faults.areRequestsDisturbed(other, one, since)) {

@@ -2,6 +2,7 @@ package io.ringsim.check.client;
 
 import static java.util.Objects.requireNonNull;
 
+import io.ringsim.check.exemption.ReplicaOverlap;
 import io.ringsim.ring.NodeId;
 import io.ringsim.verdict.RequestRef;
 import io.ringsim.verdict.Violation;
@@ -17,6 +18,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** Finds the reads of a workload's main keys that contradict earlier acknowledged writes or reads. */
@@ -30,7 +32,7 @@ final class ConsistencyChecker {
     /** The guarantees at the start of each open read. */
     private final Map<Long, List<Register.Guaranteed>> floors = new TreeMap<>();
 
-    ConsistencyChecker(List<String> keys, ReplicaOverlap overlap, Register.Losses losses) {
+    ConsistencyChecker(List<String> keys, Supplier<ReplicaOverlap> overlap, Register.Losses losses) {
         this.keys = List.copyOf(keys);
         keys.forEach(key -> registers.add(new Register(overlap, losses)));
     }

@@ -2,9 +2,10 @@ package io.ringsim.check.client;
 
 import static java.util.Objects.requireNonNull;
 
-import io.ringsim.check.client.ReplicaOverlap.Reach;
 import io.ringsim.check.exemption.Exemption;
 import io.ringsim.check.exemption.ReadRules;
+import io.ringsim.check.exemption.ReplicaOverlap;
+import io.ringsim.check.exemption.ReplicaOverlap.Reach;
 import io.ringsim.verdict.ViolationKind;
 import io.ringsim.workload.Attempt;
 import io.ringsim.workload.Attempt.Acknowledged;
@@ -24,6 +25,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -47,7 +49,7 @@ public final class Register {
         boolean mayHaveLostCopy(Guaranteed known);
 
         /** Returns why a read that has just ended may miss the version. */
-        Optional<Exemption> mayMiss(Guaranteed known, Attempt read, ReadRules.Overlap overlap);
+        Optional<Exemption> mayMiss(Guaranteed known, Attempt read);
 
         /** Returns whether any replica has the version, or a greater one, now. */
         boolean isOnAnyReplica(Guaranteed known);
@@ -102,11 +104,11 @@ public final class Register {
     private final Map<Reach, Guaranteed> guaranteed = new LinkedHashMap<>();
     private final Set<Miss> reported = new HashSet<>();
     private final Set<Version> lost = new HashSet<>();
-    private final ReplicaOverlap overlap;
+    private final Supplier<ReplicaOverlap> latestOverlap;
     private final Losses losses;
 
-    Register(ReplicaOverlap overlap, Losses losses) {
-        this.overlap = overlap;
+    Register(Supplier<ReplicaOverlap> latestOverlap, Losses losses) {
+        this.latestOverlap = latestOverlap;
         this.losses = losses;
     }
 
@@ -133,13 +135,14 @@ public final class Register {
         }
     }
 
-    private static Reach reach(Attempt attempt) {
+    static Reach reach(Attempt attempt) {
         return new Reach(attempt.request().level(), attempt.datacenter());
     }
 
     /** Returns the versions that are guaranteed for a read that starts now. */
     List<Guaranteed> floor(Attempt read) {
         var floor = new ArrayList<Guaranteed>();
+        var overlap = latestOverlap.get();
         guaranteed.forEach((reach, known) -> {
             if (overlap.of(reach, reach(read)) > 0) {
                 floor.add(known);
@@ -191,7 +194,7 @@ public final class Register {
         var write = requireNonNull(written.get(known.version().number())).attempt;
         return ReadRules.staleView(known.proof(), read)
                 .or(() -> ReadRules.failedWrite(write, known.proof(), read))
-                .or(() -> losses.mayMiss(known, read, overlap.between(reach(known.proof()), reach(read))));
+                .or(() -> losses.mayMiss(known, read));
     }
 
     /** Returns the write of a value, if there is one. */

@@ -54,7 +54,6 @@ record RegisterWrites(TableRequests table, int clients) {
     private AcknowledgedWrite of(Attempt attempt, int key, List<NodeId> replicas, Predicate<Partition> isIn) {
         return new AcknowledgedWrite(
                 partition(key),
-                table.replication(),
                 attempt.request().level(),
                 Optional.of(attempt.coordinator()),
                 attempt.began(),

@@ -17,6 +17,7 @@ import io.ringsim.operation.Replace;
 import io.ringsim.operation.TakeSnapshot;
 import io.ringsim.ring.NaiveReplicas;
 import io.ringsim.ring.NodeId;
+import io.ringsim.ring.ReplicationStrategy;
 import io.ringsim.ring.RingView;
 import io.ringsim.ring.TokenRing;
 import io.ringsim.storage.Coverage;
@@ -80,6 +81,7 @@ public final class ReplicaData {
     private final Optional<TokenRing> members;
 
     private final TokenRing latest;
+    private final ReplicationStrategy replication;
     private final ReplicaRules rules;
     private final RegisterWrites forRules;
     private final Map<Long, Write> writes = new TreeMap<>();
@@ -92,6 +94,8 @@ public final class ReplicaData {
         this.ring = run.ring();
         this.members = RingInvariants.referenceView(ring).map(RingView::ring);
         this.latest = run.rings().latest();
+        this.replication =
+                run.rings().replications().latest(clients.table().table().keyspace());
         this.rules = new ReplicaRules(run);
         this.forRules = forRules;
         this.clients = clients;
@@ -349,7 +353,7 @@ public final class ReplicaData {
     private DataLocation locate(Attempt write, NodeId replica) {
         var table = clients.table();
         var key = table.keys().get(write.request().key());
-        var locator = new DataLocator(ring, ringToCheck(), table.replication(), table.table());
+        var locator = new DataLocator(ring, ringToCheck(), replication, table.table());
         var senders = locator.isDueFromCoordinator(write, replica)
                 ? List.of(write.coordinator())
                 : locator.sources(key.token(), replica);
@@ -484,11 +488,6 @@ public final class ReplicaData {
 
     private List<NodeId> find(int key) {
         var table = clients.table();
-        var replication = ring.keyspaces().stream()
-                .filter(keyspace -> keyspace.name().equals(table.table().keyspace()))
-                .findFirst()
-                .orElseThrow()
-                .replication();
         return NaiveReplicas.of(
                 replication, ringToCheck(), table.keys().get(key).token());
     }

@@ -2,27 +2,21 @@ package io.ringsim.check.client;
 
 import io.ringsim.check.ReplicaComparison;
 import io.ringsim.coordinator.PartitionId;
-import io.ringsim.data.Key;
 import io.ringsim.data.Partition;
 import io.ringsim.deployment.RunningRing;
 import io.ringsim.hardware.RowsNodeDisk;
 import io.ringsim.history.RingHistory;
 import io.ringsim.ring.NodeId;
-import io.ringsim.ring.ReplicationStrategy;
 import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 
 /** Reads the copies of a partition from the disks of its current replicas, without changing the run. */
-record Replicas(RunningRing ring, RingHistory rings, ReplicationStrategy replication) {
-    List<NodeId> of(Key key) {
-        return rings.replicas(rings.latest(), replication, key);
-    }
+record Replicas(RunningRing ring, RingHistory rings) {
 
     /** Returns whether any replica, running or not, has a copy that passes the test. */
     boolean anyHas(PartitionId partition, Predicate<Partition> test) {
-        for (var replica : of(partition.key())) {
+        for (var replica : rings.replicas(partition)) {
             if (disk(replica).contents(partition).filter(test).isPresent()) {
                 return true;
             }
@@ -33,10 +27,10 @@ record Replicas(RunningRing ring, RingHistory rings, ReplicationStrategy replica
     /** Returns the merged copies of all replicas, running or not. */
     Partition merged(PartitionId partition) {
         var merged = Partition.empty(partition.key());
-        var table = of(partition.key()).stream()
+        var table = rings.replicas(partition).stream()
                 .flatMap(replica -> disk(replica).table(partition.table()).stream())
                 .findFirst();
-        for (var replica : of(partition.key())) {
+        for (var replica : rings.replicas(partition)) {
             var copy = disk(replica).contents(partition);
             if (copy.isPresent() && table.isPresent()) {
                 merged = merged.merge(copy.get(), table.get());
@@ -48,7 +42,7 @@ record Replicas(RunningRing ring, RingHistory rings, ReplicationStrategy replica
     /** Returns the merged copies if every quorum read is certain to find that data, because a quorum has all of it. */
     Optional<Partition> agreed(PartitionId partition) {
         var copies = new ArrayList<Partition>();
-        for (var replica : of(partition.key())) {
+        for (var replica : rings.replicas(partition)) {
             var copy = ring.node(replica).isServing() ? disk(replica).served(partition) : Optional.<Partition>empty();
             if (copy.isEmpty()) {
                 return Optional.empty();

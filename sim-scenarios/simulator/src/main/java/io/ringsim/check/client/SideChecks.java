@@ -5,10 +5,10 @@ import static java.util.Objects.requireNonNull;
 import io.ringsim.check.exemption.AcknowledgedWrite;
 import io.ringsim.check.exemption.Exemption;
 import io.ringsim.check.exemption.ReadRules;
+import io.ringsim.check.exemption.ReplicaOverlap;
 import io.ringsim.coordinator.PartitionId;
 import io.ringsim.data.Amounts;
 import io.ringsim.data.Partition;
-import io.ringsim.ring.ReplicationStrategy;
 import io.ringsim.verdict.DataLocation;
 import io.ringsim.verdict.RequestRef;
 import io.ringsim.verdict.Violation;
@@ -32,18 +32,14 @@ final class SideChecks {
 
     private final ReadRules rules;
     private final Replicas replicas;
-    private final ReplicationStrategy replication;
-    private final ReadRules.Overlap ofQuorums;
     private final BiConsumer<PartitionId, Anomaly> anomalies;
 
     /** The times at which the model of each partition has continued from its replicas. */
     private final Map<PartitionId, NavigableSet<Duration>> resumes = new HashMap<>();
 
-    SideChecks(ReadRules rules, Replicas replicas, ReplicaOverlap overlap, BiConsumer<PartitionId, Anomaly> anomalies) {
+    SideChecks(ReadRules rules, Replicas replicas, BiConsumer<PartitionId, Anomaly> anomalies) {
         this.rules = rules;
         this.replicas = replicas;
-        this.replication = replicas.replication();
-        this.ofQuorums = overlap.ofQuorums();
         this.anomalies = anomalies;
     }
 
@@ -55,7 +51,7 @@ final class SideChecks {
     /** Passes the data of each partition that may have lost writes to its model, once a quorum agrees on it. */
     void resume(List<PartitionId> partitions, BiConsumer<PartitionId, Partition> model) {
         for (var partition : partitions) {
-            if (rules.hasGapAfter(partition, replication, resumesOf(partition).last())) {
+            if (rules.hasGapAfter(partition, resumesOf(partition).last())) {
                 replicas.agreed(partition).ifPresent(held -> {
                     model.accept(partition, held);
                     resumesOf(partition).add(now());
@@ -84,10 +80,9 @@ final class SideChecks {
         Optional<Exemption> exemption = Optional.empty();
         boolean isLoss = false;
         for (var missed : found.missed()) {
-            var write = AcknowledgedWrite.atQuorum(
-                    partition, replication, missed.began(), missed.acknowledged(), missed.isIn());
+            var write = AcknowledgedWrite.atQuorum(partition, missed.began(), missed.acknowledged(), missed.isIn());
             exemption = exemption
-                    .or(() -> rules.mayMiss(write, ofQuorums, since(partition, read), began, now()))
+                    .or(() -> rules.mayMiss(write, ReplicaOverlap.Reach.QUORUM, since(partition, read), began, now()))
                     .or(() -> staleView(partition, read));
             isLoss |= !replicas.anyHas(partition, missed.isIn());
         }
@@ -112,12 +107,7 @@ final class SideChecks {
             return;
         }
         var exemption = rules.mayMissIncrements(
-                        partition,
-                        replication,
-                        since(partition, read),
-                        due - found,
-                        counter.acknowledgements(),
-                        counter::valueIn)
+                        partition, since(partition, read), due - found, counter.acknowledgements(), counter::valueIn)
                 .or(() -> staleView(partition, read));
         boolean isLoss = counter.valueIn(replicas.merged(partition)) < due;
         anomalies.accept(partition, Anomaly.ofMiss(violation, exemption, isLoss));
@@ -129,8 +119,8 @@ final class SideChecks {
             anomalies.accept(partition, Anomaly.of(violation));
             return;
         }
-        var exemption = rules.mayContradict(partition, replication, since(partition, request))
-                .or(() -> staleView(partition, request));
+        var exemption =
+                rules.mayContradict(partition, since(partition, request)).or(() -> staleView(partition, request));
         anomalies.accept(partition, Anomaly.ofMiss(violation, exemption, true));
     }
 
@@ -140,6 +130,6 @@ final class SideChecks {
     }
 
     private Optional<Exemption> staleView(PartitionId partition, Optional<RequestRef> read) {
-        return read.flatMap(request -> rules.staleView(request, replication, partition.key()));
+        return read.flatMap(request -> rules.staleView(request, partition));
     }
 }

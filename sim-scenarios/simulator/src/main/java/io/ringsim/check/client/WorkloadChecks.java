@@ -6,6 +6,7 @@ import io.ringsim.check.InvariantChecks;
 import io.ringsim.check.exemption.AcknowledgedWrite;
 import io.ringsim.check.exemption.Exemption;
 import io.ringsim.check.exemption.ReadRules;
+import io.ringsim.check.exemption.ReplicaOverlap;
 import io.ringsim.client.ConsistencyLevel;
 import io.ringsim.coordinator.PartitionId;
 import io.ringsim.data.Amounts;
@@ -16,6 +17,7 @@ import io.ringsim.history.RunHistory;
 import io.ringsim.host.HostSettings.Tuning;
 import io.ringsim.operation.Cleanup;
 import io.ringsim.ring.NodeId;
+import io.ringsim.ring.ReplicationStrategy;
 import io.ringsim.ring.RingView;
 import io.ringsim.ring.Token;
 import io.ringsim.verdict.Check;
@@ -35,10 +37,13 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -54,7 +59,7 @@ public final class WorkloadChecks implements AttemptObserver {
     private final Replicas replicas;
     private final RegisterWrites writes;
     private final ConsistencyChecker registers;
-    private final ConsistencyLevelCheck levels;
+    private final Map<ReplicationStrategy, ConsistencyLevelCheck> levels = new HashMap<>();
     private final List<Anomaly> anomalies = new ArrayList<>();
     private final Runnable onAnomaly;
     private final int tokens;
@@ -77,15 +82,15 @@ public final class WorkloadChecks implements AttemptObserver {
         this.table = clients.table();
         this.tokens = ring.design().ring().size() + joining.size();
         this.rules = new ReadRules(history);
-        this.replicas = new Replicas(ring, history.rings(), table.replication());
+        this.replicas = new Replicas(ring, history.rings());
         this.writes = new RegisterWrites(table, workload.clients());
-        var overlap = new ReplicaOverlap(table.replication(), ring.design().ring());
+        Supplier<ReplicaOverlap> overlap =
+                () -> new ReplicaOverlap(List.of(replication()), ring.design().ring());
         var names = table.keys().stream().map(DataLocation::name).toList();
         this.registers = new ConsistencyChecker(names, overlap, new RegisterLosses());
-        this.levels = new ConsistencyLevelCheck(
-                table.replication(), ring.settings().operations().isTopologyLogged());
-        var sides = sideWorkloads(new SideChecks(
-                rules, replicas, overlap, (partition, anomaly) -> add(partition, anomaly, Optional.empty())));
+
+        var sides = sideWorkloads(
+                new SideChecks(rules, replicas, (partition, anomaly) -> add(partition, anomaly, Optional.empty())));
         history.rings().watch();
         clients.start(this, sides);
         history.add(clients);
@@ -108,6 +113,10 @@ public final class WorkloadChecks implements AttemptObserver {
             sides.add(new StatementWorkload(workload, partitioner, random.fork("statements"), model, checks));
         }
         return sides;
+    }
+
+    private ReplicationStrategy replication() {
+        return history.rings().replications().latest(table.table().keyspace());
     }
 
     public RunningWorkload clients() {
@@ -137,19 +146,33 @@ public final class WorkloadChecks implements AttemptObserver {
                 .ifPresent(violation -> add(partition, Anomaly.of(violation), Optional.empty()));
     }
 
-    /** A coordinator plans a request again when the metadata log changes the ring, so any of its views may apply. */
+    /**
+     * A coordinator plans a request again when the metadata log changes the ring, so any of its views may apply. So may
+     * any replication that it had meanwhile.
+     */
     private Optional<Violation> tooFewReplicas(Attempt attempt, Key key, RingView first) {
-        var violation = levels.check(attempt, key, first);
+        var keyspace = table.table().keyspace();
+        var violation = levels(history.rings().replicationOn(attempt.coordinator(), keyspace))
+                .check(attempt, key, first);
         if (violation.isPresent()) {
             for (var state : history.rings().timelines().statesSince(attempt.coordinator(), attempt.began())) {
-                var knowledge = state.knowledge();
-                if (knowledge.topology().isPresent()
-                        && levels.check(attempt, key, knowledge.view()).isEmpty()) {
+                var view = state.knowledge().topology().isPresent()
+                        ? state.knowledge().view()
+                        : first;
+                var check = state.schema()
+                        .keyspace(keyspace)
+                        .map(known -> levels(known.keyspace().replication()));
+                if (check.isPresent() && check.get().check(attempt, key, view).isEmpty()) {
                     return Optional.empty();
                 }
             }
         }
         return violation;
+    }
+
+    private ConsistencyLevelCheck levels(ReplicationStrategy replication) {
+        boolean isTopologyLogged = ring.settings().operations().isTopologyLogged();
+        return levels.computeIfAbsent(replication, any -> new ConsistencyLevelCheck(replication, isTopologyLogged));
     }
 
     /** Returns the value that a replica has for the key of a read, unless it may have lost or deleted the key since. */
@@ -181,7 +204,7 @@ public final class WorkloadChecks implements AttemptObserver {
      * @param missed the write that a read should have seen, if it is known
      */
     private void add(PartitionId partition, Anomaly anomaly, Optional<Attempt> missed) {
-        var locator = new DataLocator(ring, history.rings().latest(), table.replication(), partition.table());
+        var locator = new DataLocator(ring, history.rings().latest(), replication(), partition.table());
         var location = locator.of(partition.key());
         for (var replica : location.replicas()) {
             // The message already says which replicas the coordinator did not reach.
@@ -254,7 +277,7 @@ public final class WorkloadChecks implements AttemptObserver {
                 last.put(attempt.request().key(), attempt);
             }
         }
-        var locator = new DataLocator(ring, history.rings().latest(), table.replication(), table.table());
+        var locator = new DataLocator(ring, history.rings().latest(), replication(), table.table());
         var lost = new ArrayList<Violation>();
         for (var attempt : last.values()) {
             var version = ((Write) attempt.request()).version();
@@ -319,9 +342,9 @@ public final class WorkloadChecks implements AttemptObserver {
         }
 
         @Override
-        public Optional<Exemption> mayMiss(Register.Guaranteed known, Attempt read, ReadRules.Overlap overlap) {
+        public Optional<Exemption> mayMiss(Register.Guaranteed known, Attempt read) {
             var write = writes.visible(known.version(), known.proof());
-            return rules.mayMiss(write, overlap, Duration.ZERO, read.began(), read.ended());
+            return rules.mayMiss(write, Register.reach(read), Duration.ZERO, read.began(), read.ended());
         }
 
         @Override

@@ -5,7 +5,6 @@ import io.ringsim.coordinator.PartitionId;
 import io.ringsim.coordinator.StoredHint;
 import io.ringsim.data.Partition;
 import io.ringsim.ring.NodeId;
-import io.ringsim.ring.ReplicationStrategy;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -22,7 +21,6 @@ import java.util.function.Predicate;
  */
 public record AcknowledgedWrite(
         PartitionId partition,
-        ReplicationStrategy replication,
         ConsistencyLevel level,
         Optional<NodeId> coordinator,
         Duration began,
@@ -33,21 +31,9 @@ public record AcknowledgedWrite(
 
     /** Returns a write of which a client knows only the times. */
     public static AcknowledgedWrite atQuorum(
-            PartitionId partition,
-            ReplicationStrategy replication,
-            Duration began,
-            Duration ended,
-            Predicate<Partition> isIn) {
+            PartitionId partition, Duration began, Duration ended, Predicate<Partition> isIn) {
         return new AcknowledgedWrite(
-                partition,
-                replication,
-                ConsistencyLevel.QUORUM,
-                Optional.empty(),
-                began,
-                ended,
-                List.of(),
-                List.of(),
-                isIn);
+                partition, ConsistencyLevel.QUORUM, Optional.empty(), began, ended, List.of(), List.of(), isIn);
     }
 
     boolean isOnQuorum() {

@@ -26,15 +26,13 @@ final class GapRules {
     private final RunHistory history;
     private final RingHistory rings;
     private final PartitionId partition;
-    private final ReplicationStrategy replication;
     private final List<Gap> found = new ArrayList<>();
 
-    GapRules(RunHistory history, PartitionId partition, ReplicationStrategy replication) {
+    GapRules(RunHistory history, PartitionId partition) {
         this.ring = history.ring();
         this.history = history;
         this.rings = history.rings();
         this.partition = partition;
-        this.replication = replication;
     }
 
     Gaps find() {
@@ -76,8 +74,7 @@ final class GapRules {
 
     /** The node starts from nothing, and can only copy what the other replicas have. */
     private void lostDisk(Loss loss) {
-        var replicas =
-                rings.replicasSince(loss.at(), replication, partition.key()).get(0);
+        var replicas = rings.replicasAt(loss.at(), partition);
         if (replicas.contains(loss.node())) {
             var exemption = Rule.LOST_DISK.because(loss.toString());
             add(exemption, loss.node(), loss.at(), loss.at(), without(replicas, loss.node()), streamsFromQuorums());
@@ -86,8 +83,8 @@ final class GapRules {
 
     /** A new replica that does not copy from the replica it displaces inherits the gaps of its sources. */
     private void changedReplicas(RingHistory.Change change) {
-        var before = replicasIn(change.before());
-        var after = replicasIn(change.after());
+        var before = replicasIn(change.before(), change.at());
+        var after = replicasIn(change.after(), change.at());
         var cause = causeOf(change);
         if (cause.isEmpty() || (before.containsAll(after) && after.containsAll(before))) {
             return;
@@ -131,7 +128,7 @@ final class GapRules {
     /** The operator has been warned, and must repair the range. */
     private void reportedMissing(RingHistory.Report report) {
         if (ReplicaRules.covers(report, partition)) {
-            var replicas = replicasIn(report.members());
+            var replicas = replicasIn(report.members(), report.at());
             var kept =
                     report.dead().isPresent() ? without(replicas, report.dead().get()) : replicas;
             add(
@@ -146,7 +143,7 @@ final class GapRules {
 
     /** A rebuild fills a range that was gained without streaming from one replica, and so copies its gaps. */
     private void notStreamed(RingHistory.Refill rebuild) {
-        var replicas = replicasIn(rebuild.members());
+        var replicas = replicasIn(rebuild.members(), rebuild.at());
         boolean followsGain = history.operations().stream()
                 .anyMatch(gain ->
                         gain.has(Effect.SKIPS_STREAMING) && gain.started().compareTo(rebuild.at()) <= 0);
@@ -164,7 +161,7 @@ final class GapRules {
      */
     private void add(
             Exemption exemption, NodeId owner, Duration at, Duration until, List<NodeId> kept, boolean hasAllSources) {
-        boolean sparesQuorums = hasAllSources && replication.replicationFactor(rings.latest()) > 1;
+        boolean sparesQuorums = hasAllSources && replicationAt(at).replicationFactor(rings.latest()) > 1;
         boolean sparesPaxos = sparesQuorums && ring.settings().engine().protectsPaxosState();
         found.add(new Gap(
                 exemption,
@@ -178,8 +175,12 @@ final class GapRules {
                 sparesPaxos));
     }
 
-    private List<NodeId> replicasIn(TokenRing members) {
-        return rings.replicas(members, replication, partition.key());
+    private List<NodeId> replicasIn(TokenRing members, Duration at) {
+        return rings.replicas(members, replicationAt(at), partition.key());
+    }
+
+    private ReplicationStrategy replicationAt(Duration time) {
+        return rings.replications().at(partition.table().keyspace(), time);
     }
 
     /** Returns whether a dead node's ranges are restored from enough replicas, or else reported as missing. */

@@ -1,14 +1,12 @@
 package io.ringsim.check.exemption;
 
 import io.ringsim.coordinator.PartitionId;
-import io.ringsim.data.Key;
 import io.ringsim.data.Partition;
 import io.ringsim.deployment.RunningRing;
 import io.ringsim.history.RingHistory;
 import io.ringsim.history.RunHistory;
 import io.ringsim.ring.NaiveReplicas;
 import io.ringsim.ring.NodeId;
-import io.ringsim.ring.ReplicationStrategy;
 import io.ringsim.verdict.RequestRef;
 import io.ringsim.workload.Attempt;
 import java.time.Duration;
@@ -25,16 +23,10 @@ import java.util.function.ToLongFunction;
  * queues, conditional writes and CQL statements. Not thread-safe.
  *
  * <p>The levels of a write and a read guarantee that they have some replicas in common. A {@linkplain GapRules gap} since the write
- * takes the write from one of them, and the read may miss the write once none is left.
+ * takes the write from one of them, and the read may miss the write once none is left. An
+ * {@linkplain AlterRules alter} can leave fewer to begin with.
  */
 public final class ReadRules {
-    /**
-     * The guarantee that the consistency levels of a write and a read give.
-     *
-     * @param replicas the number of replicas that both requests must have in common
-     * @param areQuorums whether both requests need a majority
-     */
-    public record Overlap(int replicas, boolean areQuorums) {}
 
     /** The times at which an increment of a counter was sent and acknowledged. */
     public record Increment(Duration began, Duration ended) {}
@@ -46,6 +38,7 @@ public final class ReadRules {
     private final RunningRing ring;
     private final RunHistory history;
     private final RingHistory rings;
+    private final AlterRules alters;
     private final Map<PartitionId, Gaps> gaps = new HashMap<>();
 
     /** The number of recorded events from which {@link #gaps} was derived. */
@@ -55,6 +48,7 @@ public final class ReadRules {
         this.ring = history.ring();
         this.history = history;
         this.rings = history.rings();
+        this.alters = new AlterRules(history);
     }
 
     /**
@@ -65,10 +59,15 @@ public final class ReadRules {
      * @param ended the end of the read
      */
     public Optional<Exemption> mayMiss(
-            AcknowledgedWrite write, Overlap overlap, Duration since, Duration began, Duration ended) {
-        var open = gapsOf(write.partition(), write.replication())
-                .between(since, ended)
-                .affecting(write, overlap.areQuorums());
+            AcknowledgedWrite write, ReplicaOverlap.Reach reader, Duration since, Duration began, Duration ended) {
+        boolean wasOnQuorum = write.ended().compareTo(since) < 0;
+        var overlap = wasOnQuorum
+                ? alters.overlap(write, since, since, reader, began)
+                : alters.overlap(write, write.began(), write.ended(), reader, began);
+        if (overlap.replicas() <= 0) {
+            return Optional.of(AlterRules.altered(write.partition()));
+        }
+        var open = gapsOf(write.partition()).between(since, ended).affecting(write, overlap.areQuorums());
         var firstOfEachCopy = new LinkedHashMap<NodeId, Gaps.Gap>();
         open.forEach(gap -> firstOfEachCopy.putIfAbsent(gap.owner(), gap));
         int copies = firstOfEachCopy.size();
@@ -78,11 +77,10 @@ public final class ReadRules {
         return Optional.of(List.copyOf(firstOfEachCopy.values()).get(copies - 1).exemption());
     }
 
-    /** Returns whether a replica that had a write may no longer have it. */
+    /** Returns whether a replica that had a write may no longer have it, or the key may have other replicas. */
     public boolean mayHaveLostCopy(AcknowledgedWrite write) {
-        return !gapsOf(write.partition(), write.replication())
-                .affecting(write, false)
-                .isEmpty();
+        return alters.isAlteredSince(write.partition(), write.began())
+                || !gapsOf(write.partition()).affecting(write, false).isEmpty();
     }
 
     /**
@@ -95,33 +93,43 @@ public final class ReadRules {
      */
     public Optional<Exemption> mayMissIncrements(
             PartitionId partition,
-            ReplicationStrategy replication,
             Duration since,
             long missing,
             List<Increment> acknowledged,
             ToLongFunction<Partition> valueOf) {
-        return gapsOf(partition, replication)
+        return gapsOf(partition)
                 .between(since, ring.now())
                 .losing(missing, acknowledged, valueOf)
-                .map(Gaps.Gap::exemption);
+                .map(Gaps.Gap::exemption)
+                .or(() -> alteredQuorums(partition, since));
     }
 
     /** Returns why the conditional writes of a partition need not be linearizable. */
-    public Optional<Exemption> mayContradict(PartitionId partition, ReplicationStrategy replication, Duration since) {
-        return gapsOf(partition, replication).between(since, ring.now()).all().stream()
+    public Optional<Exemption> mayContradict(PartitionId partition, Duration since) {
+        return gapsOf(partition).between(since, ring.now()).all().stream()
                 .filter(gap -> !gap.sparesPaxos())
                 .findFirst()
-                .map(gap -> Rule.PAXOS_STATE_LOST.because(gap.exemption().evidence()));
+                .map(gap -> Rule.PAXOS_STATE_LOST.because(gap.exemption().evidence()))
+                .or(() -> alteredQuorums(partition, since));
+    }
+
+    /** The quorums before and after an alter have no replica in common, or so few that a gap may have taken them. */
+    private Optional<Exemption> alteredQuorums(PartitionId partition, Duration since) {
+        var overlap = alters.ofQuorums(partition, since);
+        int lost = gapsOf(partition).between(since, ring.now()).all().size();
+        return overlap.isReduced() && overlap.replicas() <= lost
+                ? Optional.of(AlterRules.altered(partition))
+                : Optional.empty();
     }
 
     /** Returns whether quorum reads or conditional writes of a partition may have lost data after a time. */
-    public boolean hasGapAfter(PartitionId partition, ReplicationStrategy replication, Duration time) {
-        for (var gap : gapsOf(partition, replication).all()) {
+    public boolean hasGapAfter(PartitionId partition, Duration time) {
+        for (var gap : gapsOf(partition).all()) {
             if (gap.at().compareTo(time) > 0 && !(gap.sparesQuorums() && gap.sparesPaxos())) {
                 return true;
             }
         }
-        return false;
+        return alters.ofQuorums(partition, time).isReduced();
     }
 
     /**
@@ -136,15 +144,15 @@ public final class ReadRules {
     }
 
     /** Returns why a read may miss any write: with gossip, its coordinator still used a former replica. */
-    public Optional<Exemption> staleView(RequestRef read, ReplicationStrategy replication, Key key) {
+    public Optional<Exemption> staleView(RequestRef read, PartitionId partition) {
         var states = rings.timelines().statesSince(read.coordinator(), read.sent());
         if (ring.settings().operations().isTopologyLogged() || states.isEmpty()) {
             return Optional.empty();
         }
         var known = states.get(states.size() - 1).knowledge().view().ring();
-        var used = NaiveReplicas.of(replication, known, key.token());
-        boolean isCurrent =
-                rings.replicasSince(read.sent(), replication, key).get(0).containsAll(used);
+        var replication = rings.replications().at(partition.table().keyspace(), read.sent());
+        var used = NaiveReplicas.of(replication, known, partition.key().token());
+        boolean isCurrent = rings.replicasAt(read.sent(), partition).containsAll(used);
         return isCurrent ? Optional.empty() : Optional.of(staleView(read.coordinator()));
     }
 
@@ -174,10 +182,12 @@ public final class ReadRules {
                 unrepaired.remove(operation.node());
             }
         }
-        return unrepaired.isEmpty() && write.isOnQuorum() && write.replication().replicationFactor(rings.latest()) > 1;
+        var strategies = rings.replications().since(write.partition().table().keyspace(), write.began());
+        boolean hadOtherCopy = strategies.size() == 1 && strategies.get(0).replicationFactor(rings.latest()) > 1;
+        return unrepaired.isEmpty() && write.isOnQuorum() && hadOtherCopy;
     }
 
-    private Gaps gapsOf(PartitionId partition, ReplicationStrategy replication) {
+    private Gaps gapsOf(PartitionId partition) {
         int recorded = history.losses().all().size()
                 + rings.changes().size()
                 + rings.reports().size()
@@ -186,6 +196,6 @@ public final class ReadRules {
             events = recorded;
             gaps.clear();
         }
-        return gaps.computeIfAbsent(partition, any -> new GapRules(history, partition, replication).find());
+        return gaps.computeIfAbsent(partition, any -> new GapRules(history, partition).find());
     }
 }

@@ -1,5 +1,6 @@
 package io.ringsim.check.exemption;
 
+import io.ringsim.client.ConsistencyLevel;
 import io.ringsim.coordinator.PartitionId;
 import io.ringsim.coordinator.StoredHint;
 import io.ringsim.deployment.RingNode;
@@ -38,6 +39,7 @@ public final class ReplicaRules {
     private final RunningRing ring;
     private final RunHistory history;
     private final RingHistory rings;
+    private final AlterRules alters;
     private final List<RingOperation> operations;
 
     /** Whether a coordinator can complete a write on an obsolete ring, and hints stay with their first replica. */
@@ -49,6 +51,7 @@ public final class ReplicaRules {
         this.ring = history.ring();
         this.history = history;
         this.rings = history.rings();
+        this.alters = new AlterRules(history);
         this.operations = history.operations();
         this.isRingFromGossip = !ring.settings().operations().isTopologyLogged();
     }
@@ -74,6 +77,7 @@ public final class ReplicaRules {
         return lossAtSource(write)
                 .or(() -> deadReplica(write, replica))
                 .or(() -> reportedMissing(write))
+                .or(() -> alteredReplication(write, replica))
                 .or(() -> notStreamed(write, replica))
                 .or(() -> hintForFormerReplica(write, replica));
     }
@@ -355,6 +359,18 @@ public final class ReplicaRules {
                         + report.missing().reason());
     }
 
+    /** An alter streams nothing. A later repair or rebuild brings the write, unless its copies may be gone or still hints. */
+    private Optional<Exemption> alteredReplication(AcknowledgedWrite write, NodeId replica) {
+        if (!alters.isAlteredSince(write.partition(), write.began())) {
+            return Optional.empty();
+        }
+        boolean isOnFormerReplicas = write.level() != ConsistencyLevel.ANY
+                && !alters.isLoweredSince(write)
+                && write.isAfter(lastEnd(operation -> operation.dead().isPresent()));
+        boolean isRefilled = alters.isRepaired(write, ring.now()) || alters.isRebuilt(write, replica);
+        return isOnFormerReplicas && isRefilled ? Optional.empty() : Optional.of(AlterRules.altered(write.partition()));
+    }
+
     /** A rebuild copies from one replica, which a fault may have left behind. */
     private Optional<Exemption> notStreamed(AcknowledgedWrite write, NodeId replica) {
         return Rule.NOT_STREAMED.when(
@@ -388,6 +404,7 @@ public final class ReplicaRules {
     private Optional<Exemption> movedDuringRepair(AcknowledgedWrite write, RingOperation repair) {
         boolean hasMoved = !everReplicas(write).stream().allMatch(node -> wasReplica(write, node, Duration.ZERO));
         boolean beganEarly = repair.started().compareTo(lastMove(write, any -> true)) <= 0
+                || alters.isAlteredSince(write.partition(), repair.started())
                 || (isRingFromGossip && repair.started().compareTo(rings.lastLearned(repair.node())) <= 0);
         return Rule.MOVED_DURING_REPAIR.when(
                 hasMoved && beganEarly, "the replicas of the key changed after the repair began");
@@ -407,7 +424,9 @@ public final class ReplicaRules {
             }
             lost = lost.or(() -> own);
         }
-        return lost;
+        return lost.isEmpty() && alters.isLoweredSince(write)
+                ? Optional.of(AlterRules.altered(write.partition()))
+                : lost;
     }
 
     private boolean hasDiedSince(AcknowledgedWrite write, NodeId node) {
@@ -419,19 +438,12 @@ public final class ReplicaRules {
     /** Returns whether a node has replicated the write's key from a time until now, on the same disk. */
     private boolean wasReplica(AcknowledgedWrite write, NodeId node, Duration since) {
         return history.losses().of(node, Loss.Kind.DISK_LOSS, since).isEmpty()
-                && rings
-                        .replicasSince(
-                                since, write.replication(), write.partition().key())
-                        .stream()
-                        .allMatch(replicas -> replicas.contains(node));
+                && rings.replicasSince(since, write.partition()).stream().allMatch(replicas -> replicas.contains(node));
     }
 
     /** Returns the nodes that have replicated the write's key at any time of the run. */
     private List<NodeId> everReplicas(AcknowledgedWrite write) {
-        return rings
-                .replicasSince(
-                        Duration.ZERO, write.replication(), write.partition().key())
-                .stream()
+        return rings.replicasSince(Duration.ZERO, write.partition()).stream()
                 .flatMap(List::stream)
                 .distinct()
                 .toList();

@@ -36,6 +36,9 @@ public enum Rule {
     /** A node has gained the key without streaming it. */
     NOT_STREAMED,
 
+    /** An alter has given the key new replicas that lack a write, or has taken away those that have it. */
+    ALTERED_REPLICATION,
+
     /** A bootstrap without consistent range movement has streamed from a replica that stays. */
     INCONSISTENT_MOVEMENT,
 
@@ -98,6 +101,9 @@ public enum Rule {
 
     /** A fault on other links made a coordinator mark a healthy replica down. */
     FALSE_CONVICTION,
+
+    /** A replica that an alter had added was still discarding its old copy of the range. */
+    DISCARDING_REPLICA,
 
     /** The final read of a key had no healthy coordinator, or too few healthy replicas. */
     UNREADABLE_KEY,

@@ -4,6 +4,7 @@ import io.ringsim.client.ConsistencyLevel;
 import io.ringsim.history.RequestGroup.Dimension;
 import io.ringsim.input.MalformedText;
 import io.ringsim.input.Suggestion;
+import io.ringsim.scenario.ClientStep;
 import io.ringsim.scenario.Observations.StepTimes;
 import io.ringsim.scenario.Scenario;
 import io.ringsim.scenario.ScenarioSymbols;
@@ -167,7 +168,13 @@ public record RequestSelector(SortedMap<Dimension, String> groups) {
             }
         }
         for (var workload : workloads) {
-            for (var datacenter : workload.datacenter().map(List::of).orElse(datacenters)) {
+            var homes = new ArrayList<>(workload.datacenter().map(List::of).orElse(datacenters));
+            for (var step : timeline) {
+                if (step.action() instanceof ClientStep.Move move && move.moves(workload)) {
+                    homes.add(move.datacenter());
+                }
+            }
+            for (var datacenter : homes) {
                 for (var type : RequestType.values()) {
                     workload.levelsOf(type)
                             .forEach(level -> all.add(new Possible(workload.name(), type, level, datacenter)));

@@ -7,8 +7,8 @@ import io.ringsim.check.InvariantChecks;
 import io.ringsim.check.exemption.AcknowledgedWrite;
 import io.ringsim.check.exemption.Exemption;
 import io.ringsim.check.exemption.ReadRules;
+import io.ringsim.check.exemption.ReplicaOverlap;
 import io.ringsim.check.exemption.ReplicaRules;
-import io.ringsim.client.ConsistencyLevel;
 import io.ringsim.data.Amounts;
 import io.ringsim.data.TableId;
 import io.ringsim.deployment.RingNode;
@@ -202,13 +202,8 @@ public final class StatementChecks {
         return tables;
     }
 
-    /** Steps write at QUORUM, and read at QUORUM or ALL. */
     private Optional<Exemption> mayMiss(StatementAttempt mutation, StatementAttempt read) {
-        var write = TableHistory.asWrite(mutation);
-        int replicas = write.replication().replicationFactor(history.rings().latest());
-        int quorum = replicas / 2 + 1;
-        int readers = read.level() == ConsistencyLevel.ALL ? replicas : quorum;
-        var overlap = new ReadRules.Overlap(quorum + readers - replicas, replicas > 1);
-        return readRules.mayMiss(write, overlap, Duration.ZERO, read.start(), read.end());
+        var reader = new ReplicaOverlap.Reach(read.level(), "");
+        return readRules.mayMiss(TableHistory.asWrite(mutation), reader, Duration.ZERO, read.start(), read.end());
     }
 }

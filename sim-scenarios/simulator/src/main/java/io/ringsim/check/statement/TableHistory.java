@@ -75,7 +75,6 @@ final class TableHistory {
         var row = mutation.row().orElseThrow();
         return new AcknowledgedWrite(
                 row.partition(),
-                row.replication(),
                 ConsistencyLevel.QUORUM,
                 Optional.of(mutation.via()),
                 mutation.start(),

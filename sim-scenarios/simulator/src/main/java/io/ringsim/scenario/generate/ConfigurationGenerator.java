@@ -18,6 +18,7 @@ import io.ringsim.scenario.KeyspaceSpec;
 import io.ringsim.scenario.RingSpec;
 import io.ringsim.scenario.Scenario;
 import io.ringsim.workload.Workload;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -40,6 +41,7 @@ public final class ConfigurationGenerator {
     public static final String REPLICATION = "replication";
     public static final String CONSISTENCY = "consistency";
     public static final String REQUESTS = "requests";
+    public static final String CLOCK_SKEW = "clock_skew";
     public static final String SCHEDULING = "scheduling";
 
     /** The keys that can be drawn, in the order in which they are. */
@@ -52,6 +54,7 @@ public final class ConfigurationGenerator {
                             REPLICATION,
                             CONSISTENCY,
                             REQUESTS,
+                            CLOCK_SKEW,
                             SCHEDULING),
                     SettingTable.all().stream().map(Setting::name))
             .toList();
@@ -61,6 +64,9 @@ public final class ConfigurationGenerator {
 
     /** The probabilities with which a setting leaves its default. A seed uses one of them for all settings. */
     private static final List<Double> TUNED_SHARES = List.of(0.0, 0.3, 0.5, 0.5, 0.7, 0.7, 0.9);
+
+    /** With a skew, a later write often has an earlier timestamp. */
+    private static final List<Integer> SKEW_SECONDS = List.of(0, 2, 2, 2);
 
     /** The levels of writes and reads. Each pair has a common replica, so that every read is checked. */
     private static final List<List<ConsistencyLevel>> LEVELS = List.of(
@@ -91,6 +97,9 @@ public final class ConfigurationGenerator {
                 case REPLICATION -> withReplication(scenario, own);
                 case CONSISTENCY -> withLevels(scenario, own);
                 case REQUESTS -> withWorkloads(scenario, workload -> workload.with(subset(workload.mix(), own)));
+                case CLOCK_SKEW ->
+                    withWorkloads(
+                            scenario, workload -> workload.withClockSkew(Duration.ofSeconds(own.pick(SKEW_SECONDS))));
                 case SCHEDULING ->
                     own.nextBoolean()
                             ? scenario.withModel(scenario.model().withScheduling(SchedulingPolicy.PRIORITIES))

@@ -115,7 +115,7 @@ public final class OperationGenerator {
         for (int i = changes.isEmpty() ? 0 : 1 + random.nextInt(MAX_TOPOLOGY_CHANGES); i > 0; i--) {
             times.add(RandomChoices.between(settings.from(), settings.until(), random));
         }
-        times.stream().sorted().forEach(at -> generate(random.pick(changes), at, settings));
+        times.stream().sorted().forEach(at -> generate(random.pick(changes), at));
         kinds.stream().filter(MAINTENANCE::contains).forEach(kind -> addMaintenance(kind, settings));
         return steps;
     }
@@ -181,17 +181,12 @@ public final class OperationGenerator {
                         && operation.node().equals(node.node()));
     }
 
-    /** Changes the factor of a keyspace that no client uses. The checks of responses rely on the initial replication. */
-    private void alter(Duration at, RandomSteps settings) {
-        var unused = scenario.keyspaces().stream()
-                .skip(settings.kinds().contains(StatementGenerator.KIND) ? 1 : 0)
-                .filter(keyspace -> scenario.workloads().stream()
-                        .noneMatch(any -> any.table().keyspace().equals(keyspace.name())))
-                .toList();
-        if (unused.isEmpty()) {
+    /** Changes the replication factor of a keyspace. */
+    private void alter(Duration at) {
+        if (scenario.keyspaces().isEmpty()) {
             return;
         }
-        var keyspace = random.pick(unused);
+        var keyspace = random.pick(scenario.keyspaces());
         var node = random.pick(members);
         var datacenter = node.location().datacenter();
         var options = new TreeMap<>(keyspace.replication().options());
@@ -226,7 +221,7 @@ public final class OperationGenerator {
                 RequestForms.named(kind).orElseThrow().request(arguments), values, Optional.empty());
     }
 
-    private void generate(String kind, Duration at, RandomSteps settings) {
+    private void generate(String kind, Duration at) {
         switch (kind) {
             case "bootstrap" -> bootstrap(at);
             case "decommission" ->
@@ -239,7 +234,7 @@ public final class OperationGenerator {
                 pick(false)
                         .filter(node -> node.numTokens() == 1)
                         .ifPresent(node -> add(at, node, id -> request("move", id, "token", randomToken())));
-            case "alter" -> alter(at, settings);
+            case "alter" -> alter(at);
             case "remove" -> crashThen(at, true);
             default -> throw new IllegalArgumentException("unsupported random operation: " + kind);
         }

@@ -3,7 +3,7 @@ package io.ringsim.check.client;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringsim.check.exemption.Exemption;
-import io.ringsim.check.exemption.ReadRules;
+import io.ringsim.check.exemption.ReplicaOverlap;
 import io.ringsim.check.exemption.Rule;
 import io.ringsim.client.ConsistencyLevel;
 import io.ringsim.data.TableId;
@@ -43,7 +43,8 @@ class ConsistencyCheckerTest {
     private static final Acknowledged DONE = new Acknowledged(TWO);
     private static final Indeterminate UNSURE = new Indeterminate("timed out");
 
-    private final ConsistencyChecker checker = new ConsistencyChecker(List.of("k7"), overlap(), new FakeLosses());
+    private final ConsistencyChecker checker =
+            new ConsistencyChecker(List.of("k7"), ConsistencyCheckerTest::overlap, new FakeLosses());
     private final List<Attempt> attempts = new ArrayList<>();
 
     /** The numbers of the writes that a rule allows reads to miss. */
@@ -58,7 +59,8 @@ class ConsistencyCheckerTest {
         var member = new TokenRing.Member(
                 new NodeId("n1"), new Location("dc1", "r1"), List.<Token>of(new Token.LongToken(1)));
         return new ReplicaOverlap(
-                ReplicationStrategy.of("SimpleStrategy", options), TokenRing.of(Partitioner.MURMUR3, List.of(member)));
+                List.of(ReplicationStrategy.of("SimpleStrategy", options)),
+                TokenRing.of(Partitioner.MURMUR3, List.of(member)));
     }
 
     private Attempt begin(int client, WorkloadRequest request) {
@@ -288,7 +290,7 @@ class ConsistencyCheckerTest {
         }
 
         @Override
-        public Optional<Exemption> mayMiss(Register.Guaranteed known, Attempt read, ReadRules.Overlap overlap) {
+        public Optional<Exemption> mayMiss(Register.Guaranteed known, Attempt read) {
             return mayHaveLostCopy(known) ? Optional.of(Rule.LOST_DISK.because("n1 lost its disk")) : Optional.empty();
         }
 

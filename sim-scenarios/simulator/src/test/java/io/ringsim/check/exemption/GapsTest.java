@@ -13,12 +13,9 @@ import io.ringsim.data.TableId;
 import io.ringsim.history.Loss;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Partitioner;
-import io.ringsim.ring.ReplicationStrategy;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -30,7 +27,6 @@ class GapsTest {
 
     private static final AcknowledgedWrite WRITE = new AcknowledgedWrite(
             new PartitionId(new TableId("shop", "orders"), KEY),
-            ReplicationStrategy.of("SimpleStrategy", new TreeMap<>(Map.of("replication_factor", "3"))),
             ConsistencyLevel.QUORUM,
             Optional.empty(),
             Duration.ofSeconds(10),

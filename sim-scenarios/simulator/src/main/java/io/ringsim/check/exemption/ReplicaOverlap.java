@@ -1,0 +1,91 @@
+package io.ringsim.check.exemption;
+
+import io.ringsim.client.ConsistencyLevel;
+import io.ringsim.ring.CustomStrategy;
+import io.ringsim.ring.ReplicationStrategy;
+import io.ringsim.ring.TokenRing;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * Computes how many replicas two requests for the same key are guaranteed to have in common, given their consistency
+ * levels. Immutable.
+ */
+public final class ReplicaOverlap {
+    /** The consistency level of a request, and the datacenter of its coordinator. */
+    public record Reach(ConsistencyLevel level, String datacenter) {
+        /** A request at QUORUM, in whichever datacenter. */
+        public static final Reach QUORUM = new Reach(ConsistencyLevel.QUORUM, "");
+
+        static final Reach ALL = new Reach(ConsistencyLevel.ALL, "");
+    }
+
+    private final ReplicationStrategy first;
+    private final ReplicationStrategy last;
+    private final TokenRing ring;
+
+    /** The number of nodes in each datacenter that have been replicas. A node that regains the key counts again. */
+    private final SortedMap<String, Integer> replicas = new TreeMap<>();
+
+    /**
+     * Creates the overlap of a request under the first of a keyspace's successive strategies with one under the last.
+     *
+     * @param strategies a single strategy unless the keyspace was altered between the requests
+     */
+    public ReplicaOverlap(List<ReplicationStrategy> strategies, TokenRing ring) {
+        this.first = strategies.get(0);
+        this.last = strategies.get(strategies.size() - 1);
+        this.ring = ring;
+        Map<String, Integer> before = Map.of();
+        for (var strategy : strategies) {
+            var factors = factors(strategy);
+            for (var factor : factors.entrySet()) {
+                // Only the built-in strategies are known to keep their replicas when the factor changes.
+                int kept = strategy instanceof CustomStrategy ? 0 : before.getOrDefault(factor.getKey(), 0);
+                replicas.merge(factor.getKey(), Math.max(0, factor.getValue() - kept), Integer::sum);
+            }
+            before = factors;
+        }
+    }
+
+    /** Returns the factor of each datacenter, or else that of the whole ring under an empty name. */
+    private Map<String, Integer> factors(ReplicationStrategy strategy) {
+        var factors = ConsistencyLevel.datacenters(strategy);
+        return factors.isEmpty() ? Map.of("", strategy.replicationFactor(ring)) : factors;
+    }
+
+    /** Returns the minimum number of common replicas; 0 or less if the requests may have none. */
+    public int of(Reach earlier, Reach later) {
+        int all = replicas.values().stream().mapToInt(Integer::intValue).sum();
+        int most = count(earlier, first) + count(later, last) - all;
+        for (var datacenter : replicas.entrySet()) {
+            var name = datacenter.getKey();
+            most = Math.max(most, countIn(name, earlier, first) + countIn(name, later, last) - datacenter.getValue());
+        }
+        return most;
+    }
+
+    /** Returns whether the request needs a majority, also of one datacenter, and more than one replica. */
+    boolean isQuorum(Reach reach) {
+        return count(reach, last) > 1 && of(reach, reach) > 0;
+    }
+
+    /** Returns the number of replicas that must respond. A write at ANY may exist only as a hint, so it counts as 0. */
+    private int count(Reach reach, ReplicationStrategy strategy) {
+        int required = reach.level().required(strategy, ring, reach.datacenter());
+        return reach.level() == ConsistencyLevel.ANY ? 0 : Math.min(strategy.replicationFactor(ring), required);
+    }
+
+    private int countIn(String datacenter, Reach reach, ReplicationStrategy strategy) {
+        int factor = factors(strategy).getOrDefault(datacenter, 0);
+        if (reach.level().isLocal()) {
+            return reach.datacenter().equals(datacenter) ? Math.min(factor, count(reach, strategy)) : 0;
+        }
+        if (reach.level() == ConsistencyLevel.EACH_QUORUM) {
+            return factor == 0 ? 0 : factor / 2 + 1;
+        }
+        return Math.max(0, count(reach, strategy) - (strategy.replicationFactor(ring) - factor));
+    }
+}

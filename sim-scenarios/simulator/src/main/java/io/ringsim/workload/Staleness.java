@@ -1,0 +1,87 @@
+package io.ringsim.workload;
+
+import static java.util.Objects.requireNonNull;
+
+import io.ringsim.workload.WorkloadRequest.Write;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.PriorityQueue;
+import java.util.Queue;
+import java.util.TreeMap;
+
+/**
+ * Measures how stale the reads of one workload are. Writes are ordered by the virtual time at which their clients issued
+ * them, and not by their timestamps, so a write that loses to a skewed clock makes later reads stale. Not thread-safe.
+ */
+final class Staleness {
+    /** Timestamps cannot order writes that are less than this apart, so neither is the older one. */
+    private static final Duration RESOLUTION = Duration.ofNanos(1_000);
+
+    /** The issue time of the absent value with which each key begins. */
+    private static final Duration INITIAL = RESOLUTION.negated();
+
+    /**
+     * The writes of one key.
+     *
+     * @param acknowledged the time of the acknowledgement by issue time, for each write that was then the newest one
+     *     acknowledged. Both ascend, and the first acknowledged write that is newer than a value is always among them.
+     * @param deletions the issue time of each attempt of a deletion that was not rejected, newest first
+     */
+    private record Writes(NavigableMap<Duration, Duration> acknowledged, Queue<Duration> deletions) {}
+
+    private final Map<Long, Duration> issued = new HashMap<>();
+    private final Map<Integer, Writes> keys = new HashMap<>();
+
+    private Writes writesOf(WorkloadRequest request) {
+        return keys.computeIfAbsent(
+                request.key(), any -> new Writes(new TreeMap<>(), new PriorityQueue<>(Comparator.reverseOrder())));
+    }
+
+    /** Records a new request, before its first attempt. */
+    void issued(WorkloadRequest request, Duration now) {
+        if (request instanceof Write write) {
+            issued.put(write.number(), now);
+            write.together().forEach(other -> issued.put(other.number(), now));
+        }
+    }
+
+    void began(Attempt attempt) {
+        if (attempt.request() instanceof Write write && write.version().isDeletion()) {
+            writesOf(write).deletions().add(requireNonNull(issued.get(write.number())));
+        }
+    }
+
+    void ended(Attempt attempt) {
+        if (!(attempt.request() instanceof Write write)) {
+            return;
+        }
+        var time = requireNonNull(issued.get(write.number()));
+        var writes = writesOf(write);
+        if (attempt.result().isSuccess() && writes.acknowledged().ceilingKey(time) == null) {
+            writes.acknowledged().put(time, attempt.ended());
+        } else if (attempt.result() instanceof Attempt.Refused
+                && write.version().isDeletion()) {
+            writes.deletions().remove(time);
+        }
+    }
+
+    /** Returns the {@linkplain MeasuredRequest#staleness staleness} of the response to an attempt. */
+    Optional<Duration> of(Attempt read, Attempt.Result result) {
+        if (!(result instanceof Attempt.Found found)) {
+            return Optional.empty();
+        }
+        var writes = writesOf(read.request());
+        // A client cannot tell which deletion it has read, so it assumes the newest.
+        var seen = found.value() == Attempt.Found.NOTHING ? writes.deletions().peek() : issued.get(found.value());
+        var missed = writes.acknowledged()
+                .ceilingEntry(Objects.requireNonNullElse(seen, INITIAL).plus(RESOLUTION));
+        return missed == null || missed.getValue().compareTo(read.began()) > 0
+                ? Optional.empty()
+                : Optional.of(read.began().minus(missed.getValue()));
+    }
+}
