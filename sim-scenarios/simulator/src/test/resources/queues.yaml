@@ -25,6 +25,8 @@ workload:
   keys: { count: 5 }
   value: 30B
   for: 90s
+  equal_timestamps: 1%
+  clock_skew: 2s
 timeline:
   - { at: 5s, fault: crash, node: n1, restart_after: 5s }
   - { at: 13s, fault: crash, node: n2, restart_after: 5s }

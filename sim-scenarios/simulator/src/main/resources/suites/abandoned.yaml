@@ -26,6 +26,8 @@ workload:
   for: 6m
   routing: random # so that nodes also forward requests for keys that they do not own
   application_retries: 1 # so that requests with an unknown outcome are repeated
+  equal_timestamps: 1%
+  clock_skew: 2s
 timeline:
   - { at: 5s, do: decommission, node: n1 }
   - { when: "n1 streams", fault: crash, node: n1, restart_after: 2s }

@@ -11,7 +11,7 @@ keyspaces:
   shop:
     tables:
       orders: { rows: 60, row: 100B }
-  archive: # has no clients, so that its replication can be altered
+  archive: # a second replication, without clients
     tables:
       invoices: { rows: 20, row: 50B }
 model: # with the defaults, a run would mostly wait
@@ -26,6 +26,7 @@ workload:
   for: 55s
   routing: random # so that nodes also forward requests for keys that they do not own
   application_retries: 1 # so that requests with an unknown outcome are repeated
+  equal_timestamps: 1%
 timeline: []
 operations: { mix: all, from: 1s, until: 35s }
 faults: { mix: all, until: 55s }

@@ -20,6 +20,8 @@ workload:
   keys: { count: 40 }
   value: 300B
   for: 1m
+  equal_timestamps: 1%
+  clock_skew: 2s
 timeline:
   - { at: 30s, fault: corrupt-file, node: n1, files: 10 }
 expect:

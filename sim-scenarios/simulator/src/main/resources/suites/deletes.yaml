@@ -21,6 +21,8 @@ workload:
   keys: { count: 15, spread: zipf }
   value: 20B
   for: 3m
+  equal_timestamps: 1%
+  clock_skew: 2s
 timeline:
   - { at: 20s, fault: crash, node: [n1, n2, n3], restart_after: 1s }
   - { at: 45s, fault: crash, node: n1, restart_after: 5s }

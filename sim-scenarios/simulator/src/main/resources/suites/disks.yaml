@@ -25,6 +25,7 @@ workload:
   equal_timestamps: 0%
   for: 2m
   routing: random # so that nodes also forward requests for keys that they do not own
+  clock_skew: 2s
 timeline:
   - { at: 10s, fault: slow-disk, node: n1, factor: 200, for: 35s }
   - { at: 10s, fault: slow-disk, node: n2, factor: 500, for: 35s }

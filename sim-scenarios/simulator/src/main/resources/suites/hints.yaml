@@ -24,6 +24,8 @@ workload:
   for: 70s
   routing: random # so that nodes also forward requests for keys that they do not own
   application_retries: 1 # so that requests with an unknown outcome are repeated
+  equal_timestamps: 1%
+  clock_skew: 2s
 timeline:
   - { at: 10s, fault: crash, node: n3, restart_after: 50s }
   - { at: 25s, do: decommission, node: n4 }

@@ -25,6 +25,8 @@ workload:
   for: 2m30s
   routing: random # so that nodes also forward requests for keys that they do not own
   application_retries: 1 # so that requests with an unknown outcome are repeated
+  equal_timestamps: 1%
+  clock_skew: 2s
 operations: { mix: [all, schema, snapshot], from: 15s, until: 2m }
 faults: { mix: all, from: 15s, until: 2m30s }
 timeline:

@@ -38,6 +38,8 @@ workload:
   for: 2m
   routing: random
   application_retries: 1
+  equal_timestamps: 1%
+  clock_skew: 2s
 timeline:
   - { at: 8s711ms, fault: slow-disk, node: n3, read: 67650B/s, write: 50738B/s, for: 2s424ms }
   - { at: 15s928ms, do: decommission, node: n3, retry: 20s }

@@ -65,6 +65,7 @@ workload:
   arrivals: closed
   routing: random
   application_retries: 1
+  clock_skew: 2s
 timeline:
   - { at: 30s965ms, do: decommission, node: n2, retry: 20s }
   - { at: 39s699ms, do: cleanup, node: n1, retry: 20s }

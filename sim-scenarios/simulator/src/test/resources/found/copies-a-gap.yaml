@@ -37,6 +37,8 @@ workload:
   for: 2m
   routing: random
   application_retries: 1
+  equal_timestamps: 1%
+  clock_skew: 2s
 timeline:
   - { at: 16s99ms, do: repair, node: n4, retry: 20s }
   - { at: 19s775ms, fault: hold, between: [[n5], [n3, n4, n2, n1]], one_way: true, for: 504ms }

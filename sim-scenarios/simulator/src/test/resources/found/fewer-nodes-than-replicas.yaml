@@ -37,6 +37,8 @@ workload:
   for: 2m
   routing: random
   application_retries: 1
+  equal_timestamps: 1%
+  clock_skew: 2s
 timeline:
   - { at: 3s912ms, fault: duplicate, rate: 0.013, between: [[n1, n5], [n3, n2, n4]], one_way: true, for: 124ms }
   - { at: 13s213ms, fault: wrong-clock, node: n5, ahead: 9m20s, for: 287ms }

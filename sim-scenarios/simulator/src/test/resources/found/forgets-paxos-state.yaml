@@ -6,6 +6,6 @@ keyspaces:
   shop:
     replication: { class: SimpleStrategy, replication_factor: 3 }
     tables: { orders: { rows: 5, row: 10B } }
-workload: { clients: 1, rate: 4/s, mix: { adds: 100% }, keys: { count: 1 }, for: 20s }
+workload: { clients: 1, rate: 4/s, mix: { adds: 100% }, keys: { count: 1 }, for: 20s, equal_timestamps: 1%, clock_skew: 2s }
 timeline:
   - { at: 5s, fault: crash, node: [n1, n2, n3], restart_after: 1s }

@@ -65,6 +65,7 @@ workload:
   arrivals: closed
   routing: random
   application_retries: 1
+  clock_skew: 2s
 timeline:
   - { at: 3s771ms, fault: crash, node: n1 }
   - { at: 24s219ms, do: remove, node: n1, retry: 20s }

@@ -65,6 +65,7 @@ workload:
   arrivals: closed
   routing: random
   application_retries: 1
+  clock_skew: 2s
 timeline:
   - { at: 29.834s, do: cleanup, node: n4, retry: 20s }
   - { at: 30.454s, fault: corrupt-message, rate: 0.14, for: 1m29.546s }

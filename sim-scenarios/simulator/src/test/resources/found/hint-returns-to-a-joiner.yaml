@@ -85,6 +85,7 @@ workload:
   value: 20B
   for: 1m40s
   arrivals: fixed
+  clock_skew: 2s
 timeline:
   - { at: 4.004s, do: bootstrap, node: n5, dc: dc1, rack: rack1, retry: 20s }
   - { at: 5.107s, do: bootstrap, node: n6, dc: dc1, rack: rack1, retry: 20s }

@@ -5,7 +5,7 @@ ring: { datacenters: { dc1: { nodes: 3, num_tokens: 1 } } }
 keyspaces:
   shop: { replication: { class: SimpleStrategy, replication_factor: 3 }, tables: { orders: { rows: 5, row: 20B } } }
 model: { hinted_handoff_throttle: 512B/s }
-workload: { clients: 2, rate: 20/s, mix: { writes: 100% }, keys: { count: 20 }, value: 30B, routing: random, for: 8s }
+workload: { clients: 2, rate: 20/s, mix: { writes: 100% }, keys: { count: 20 }, value: 30B, routing: random, for: 8s, equal_timestamps: 1%, clock_skew: 2s }
 timeline:
   - { at: 1s, fault: loss, message: MUTATION, to: n2, for: 7s }
   - { at: 11s, do: bootstrap, node: n4 }

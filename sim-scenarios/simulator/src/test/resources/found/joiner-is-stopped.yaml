@@ -37,6 +37,8 @@ workload:
   for: 2m
   routing: random
   application_retries: 1
+  equal_timestamps: 1%
+  clock_skew: 2s
 timeline:
   - { at: 24s777ms, fault: crash, node: n3 }
   - { at: 43s580ms, do: remove, node: n3, retry: 20s }

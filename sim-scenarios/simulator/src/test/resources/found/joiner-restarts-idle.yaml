@@ -65,6 +65,7 @@ workload:
   arrivals: closed
   routing: random
   application_retries: 1
+  clock_skew: 2s
 timeline:
   - { at: 1s521ms, fault: crash, node: n1 }
   - { at: 5s486ms, fault: loss, rate: 0.0018, for: 1s536ms }

@@ -37,6 +37,8 @@ workload:
   for: 2m
   routing: random
   application_retries: 1
+  equal_timestamps: 1%
+  clock_skew: 2s
 timeline:
   - { at: 26s891ms, fault: loss, rate: 0.017, for: 312ms }
   - { at: 27s401ms, fault: crash, node: n3 }

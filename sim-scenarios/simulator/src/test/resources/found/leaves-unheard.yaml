@@ -38,6 +38,8 @@ workload:
   for: 2m
   routing: random
   application_retries: 1
+  equal_timestamps: 1%
+  clock_skew: 2s
 timeline:
   - { at: 1s173ms, fault: wrong-clock, node: n4, ahead: 17s, for: 1s160ms }
   - { at: 7s62ms, do: repair, node: n4, retry: 20s }

@@ -37,6 +37,8 @@ workload:
   for: 2m
   routing: random
   application_retries: 1
+  equal_timestamps: 1%
+  clock_skew: 2s
 timeline:
   - { at: 14s486ms, do: decommission, node: n1, retry: 20s }
   - { at: 15s365ms, fault: hold, between: [[n1, n3, n4], [n2]], for: 14s469ms }

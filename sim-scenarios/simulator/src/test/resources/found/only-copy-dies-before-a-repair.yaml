@@ -4,7 +4,7 @@ ring: { datacenters: { dc1: { nodes: 4, num_tokens: 1 } } }
 keyspaces:
   shop: { replication: { class: SimpleStrategy, replication_factor: 3 }, tables: { orders: { rows: 10, row: 20B } } }
 model: { commitlog_sync: batch, ring_delay: 5s }
-workload: { rate: 6/s, mix: { writes: 100% }, keys: { count: 12 }, consistency: { write: ONE, read: ALL }, routing: random, for: 15s }
+workload: { rate: 6/s, mix: { writes: 100% }, keys: { count: 12 }, consistency: { write: ONE, read: ALL }, routing: random, for: 15s, equal_timestamps: 1%, clock_skew: 2s }
 timeline:
   - { at: 2s, fault: partition, between: [n3, [n1, n2, n4]], for: 15s }
   - { at: 12s, fault: crash, node: n3 }

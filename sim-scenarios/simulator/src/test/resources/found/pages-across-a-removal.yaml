@@ -64,6 +64,7 @@ workload:
   arrivals: closed
   routing: random
   application_retries: 1
+  clock_skew: 2s
 timeline:
   - { at: 10s668ms, fault: partition, between: [[n3, n4], [n1, n2]], one_way: true, for: 769ms }
   - { at: 13s903ms, fault: crash, node: n3 }

@@ -89,6 +89,7 @@ workload:
   value: 30B
   for: 1m30s
   arrivals: fixed
+  clock_skew: 2s
 timeline:
   - { at: 17.328s, fault: crash, node: n1 }
   - { at: 23.175s, do: alter, node: n4, replication_factor: 2, keyspace: archive, dc: dc1, retry: 20s }

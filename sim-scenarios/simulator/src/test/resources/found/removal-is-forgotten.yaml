@@ -65,6 +65,7 @@ workload:
   arrivals: closed
   routing: random
   application_retries: 1
+  clock_skew: 2s
 timeline:
   - { at: 23s145ms, fault: crash, node: n4, restart_after: 17s253ms }
   - { at: 29s646ms, fault: crash, node: n2 }

@@ -37,6 +37,8 @@ workload:
   for: 2m
   routing: random
   application_retries: 1
+  equal_timestamps: 1%
+  clock_skew: 2s
 timeline:
   - { at: 23s799ms, fault: wrong-clock, node: n3, behind: 1m4s, for: 455ms }
   - { at: 30s167ms, fault: crash, node: n1 }

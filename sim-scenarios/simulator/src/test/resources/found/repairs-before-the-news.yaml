@@ -38,6 +38,8 @@ workload:
   for: 2m
   routing: random
   application_retries: 1
+  equal_timestamps: 1%
+  clock_skew: 2s
 timeline:
   - { at: 11s754ms, fault: pause, node: n4, for: 155ms }
   - { at: 17s111ms, fault: crash, node: n1 }

@@ -37,6 +37,8 @@ workload:
   for: 2m
   routing: random
   application_retries: 1
+  equal_timestamps: 1%
+  clock_skew: 2s
 timeline:
   - { at: 6s291ms, fault: crash, node: n1 }
   - { at: 7s538ms, do: replace, node: n5, dead: n1, retry: 20s }

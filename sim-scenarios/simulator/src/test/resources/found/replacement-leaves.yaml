@@ -38,6 +38,8 @@ workload:
   for: 2m
   routing: random
   application_retries: 1
+  equal_timestamps: 1%
+  clock_skew: 2s
 timeline:
   - { at: 2s784ms, do: cleanup, node: n1, retry: 20s }
   - { at: 10s754ms, fault: crash, node: n3 }

@@ -73,6 +73,7 @@ workload:
   arrivals: closed
   routing: random
   application_retries: 1
+  clock_skew: 2s
 timeline:
   - { at: 12.158s, fault: crash, node: n6 }
   - { at: 14.14s, do: cleanup, node: n1, retry: 20s }

@@ -89,6 +89,7 @@ workload:
   value: 30B
   for: 55s
   arrivals: fixed
+  clock_skew: 2s
 timeline:
   - { at: 1.252s, do: cleanup, node: n5, retry: 20s }
   - { at: 3.308s, do: flush, node: n2, retry: 20s }

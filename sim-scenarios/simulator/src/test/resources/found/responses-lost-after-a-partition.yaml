@@ -89,6 +89,7 @@ workload:
   value: 30B
   for: 1m30s
   arrivals: fixed
+  clock_skew: 2s
 timeline:
   - { at: 1.459s, do: flush, node: n1, retry: 20s }
   - { at: 2.596s, do: bootstrap, node: n5, dc: dc1, rack: rack3, retry: 20s }

@@ -64,6 +64,7 @@ workload:
   arrivals: closed
   routing: random
   application_retries: 1
+  clock_skew: 2s
 timeline:
   - { at: 12s444ms, do: decommission, node: n4, retry: 20s }
   - { at: 25s586ms, fault: pause, node: n4, for: 4s75ms }

@@ -65,6 +65,7 @@ workload:
   arrivals: closed
   routing: random
   application_retries: 1
+  clock_skew: 2s
 timeline:
   - { at: 34s935ms, do: cleanup, node: n1, retry: 20s }
   - { at: 38s546ms, fault: corrupt-message, rate: 0.096, for: 1m21s454ms }

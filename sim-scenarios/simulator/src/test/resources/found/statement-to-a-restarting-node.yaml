@@ -89,6 +89,7 @@ workload:
   value: 30B
   for: 55s
   arrivals: fixed
+  clock_skew: 2s
 timeline:
   - { at: 11.712s, do: restart, node: n6, down: 5.589s, retry: 20s }
   - { at: 13.103s, fault: crash, node: n2 }

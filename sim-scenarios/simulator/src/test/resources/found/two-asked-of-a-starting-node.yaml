@@ -64,6 +64,7 @@ workload:
   arrivals: closed
   routing: random
   application_retries: 1
+  clock_skew: 2s
 timeline:
   - { at: 8s309ms, do: bootstrap, node: n5, dc: dc1, rack: r3, tokens: [-7907092192669725519, 2739758050091459759, 4777355844264376000, 5312307879730762642], retry: 20s }
   - { at: 8s539ms, fault: wrong-clock, node: n1, behind: 6m30s, for: 23s72ms }

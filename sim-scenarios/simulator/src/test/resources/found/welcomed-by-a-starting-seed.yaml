@@ -47,6 +47,7 @@ workload:
   arrivals: closed
   routing: random
   application_retries: 1
+  clock_skew: 2s
 timeline:
   - { at: 10.546s, do: decommission, node: n2, retry: 20s }
   - { at: 16.942s, do: bootstrap, node: n5, dc: dc1, rack: r2, tokens: [-3124555762036542192, 1984269961540710495, 2102089406769342258, 3964152661583839065], retry: 20s }

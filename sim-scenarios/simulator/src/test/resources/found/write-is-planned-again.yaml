@@ -96,6 +96,7 @@ workload:
   value: 30B
   for: 1m30s
   arrivals: fixed
+  clock_skew: 2s
 timeline:
   - { at: 1s, do: create, table: shop.random1, node: n4, retry: 2s }
   - { at: 1s, do: create, table: shop.random2, node: n3, retry: 2s }

@@ -38,6 +38,8 @@ workload:
   for: 2m
   routing: random
   application_retries: 1
+  equal_timestamps: 1%
+  clock_skew: 2s
 timeline:
   - { at: 14s35ms, do: cleanup, node: n3, retry: 20s }
   - { at: 18s757ms, fault: slow-disk, node: n2, read: 349525B/s, write: 256KiB/s, for: 6s388ms }

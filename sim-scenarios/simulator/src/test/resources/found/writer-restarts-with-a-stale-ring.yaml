@@ -65,6 +65,7 @@ workload:
   arrivals: closed
   routing: random
   application_retries: 1
+  clock_skew: 2s
 timeline:
   - { at: 3.541s, do: bootstrap, node: n5, dc: dc1, rack: rack1, tokens: [-6805334598901904396, -3901429322326170730], retry: 20s }
   - { at: 5.276s, do: bootstrap, node: n6, dc: dc1, rack: rack1, tokens: [5505762641902580436, 7076005247053474686], retry: 20s }

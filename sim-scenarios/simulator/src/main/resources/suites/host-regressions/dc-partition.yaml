@@ -9,7 +9,7 @@ keyspaces:
     replication: { class: NetworkTopologyStrategy, dc1: 2, dc2: 1 }
     tables:
       orders: { rows: 10, row: 10B }
-workload: { transport: cql, clients: 3, rate: 3/s, for: 2m, routing: random, consistency: LOCAL_QUORUM }
+workload: { transport: cql, clients: 3, rate: 3/s, for: 2m, routing: random, consistency: LOCAL_QUORUM, equal_timestamps: 1%, clock_skew: 2s }
 timeline:
   - { at: 10s, fault: partition, between: [dc1, dc2], for: 1m10s }
 expect:

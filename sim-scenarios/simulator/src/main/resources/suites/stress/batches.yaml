@@ -22,6 +22,8 @@ workload:
   value: 20B
   for: 1m
   routing: random # so that nodes also forward requests for keys that they do not own
+  equal_timestamps: 1%
+  clock_skew: 2s
 timeline: []
 faults: { mix: [crash], until: 2m, pace: { every: 8s, shortest: 1s, longest: 1m } }
 expect:

@@ -23,6 +23,8 @@ workload:
   for: 1m
   routing: random # so that nodes also forward requests for keys that they do not own
   application_retries: 1 # so that requests with an unknown outcome are repeated
+  equal_timestamps: 1%
+  clock_skew: 2s
 timeline: []
 faults: { mix: [crash, disk-full, stuck-disk, stuck-disk-crash], until: 1m, pace: { every: 2s, shortest: 200ms, longest: 5s } }
 expect:

@@ -25,6 +25,8 @@ workload:
   for: 100s
   routing: random # so that nodes also forward requests for keys that they do not own
   application_retries: 1 # so that requests with an unknown outcome are repeated
+  equal_timestamps: 1%
+  clock_skew: 2s
 timeline: []
 operations: { mix: [bootstrap], from: 1s, until: 10s }
 faults: { mix: [crash], until: 3m, pace: { every: 12s, shortest: 2s, longest: 1m } }

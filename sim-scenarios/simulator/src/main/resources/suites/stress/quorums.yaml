@@ -23,6 +23,8 @@ workload:
   for: 20s
   routing: random # so that nodes also forward requests for keys that they do not own
   application_retries: 1 # so that requests with an unknown outcome are repeated
+  equal_timestamps: 1%
+  clock_skew: 2s
 timeline: []
 faults: { mix: [partition, hold, loss, delay], until: 20s, pace: { every: 1s, shortest: 200ms, longest: 4s } }
 expect:

@@ -26,6 +26,8 @@ workload:
   for: 40s
   routing: random # so that nodes also forward requests for keys that they do not own
   application_retries: 1 # so that requests with an unknown outcome are repeated
+  equal_timestamps: 1%
+  clock_skew: 2s
 timeline:
   - { at: 42s, do: repair, node: n2, retry: 3s }
 faults: { mix: [crash, partition], until: 2m, pace: { every: 6s, shortest: 1s, longest: 15s } }

@@ -19,6 +19,8 @@ workload:
   mix: { writes: 60%, deletes: 5%, batches: 10% }
   keys: { count: 30 }
   routing: random # so that nodes also forward requests for keys that they do not own
+  equal_timestamps: 1%
+  clock_skew: 2s
 timeline:
   - { at: 2s, do: bootstrap, node: n5, retry: 10s }
   - { at: 5s, repeat: 3, every: 20s, do: set, stream_throughput_outbound: 256KiB/s, write_request_timeout: 200ms, read_request_timeout: 300ms }

@@ -25,6 +25,8 @@ workload:
   for: 2m
   routing: random # so that nodes also forward requests for keys that they do not own
   application_retries: 1 # so that requests with an unknown outcome are repeated
+  equal_timestamps: 1%
+  clock_skew: 2s
 timeline:
   # Slow disks leave time for a fault between receiving the last byte of a file and adding it to its table.
   - { at: 6s, fault: slow-disk, node: n2, factor: 100, for: 2m }

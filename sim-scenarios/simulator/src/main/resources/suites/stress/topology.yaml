@@ -26,6 +26,8 @@ workload:
   for: 50s
   routing: random
   application_retries: 1
+  equal_timestamps: 1%
+  clock_skew: 2s
 timeline:
   - { at: 1s, fault: loss, message: METADATA_COMMIT, rate: 60%, for: 45s }
   - { at: 1s, fault: delay, message: CLUSTER_DELTA, latency: 3s, for: 45s }
