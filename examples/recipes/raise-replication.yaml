@@ -1,9 +1,11 @@
 extends: _base.yaml
-description: Raise a replication factor from 2 to 3. The new replicas are empty until the repair.
+description: Raise the replication factor from 2 to 3. The new replicas are empty until the repair.
 tags: [replication]
-keyspaces: { archive: { replication: { dc1: 2 } } }
+keyspaces:
+  shop: { replication: { dc1: 2 } }
+  archive: { replication: { dc1: 2 } }
 timeline:
-  - { at: 10s, do: alter, node: n1, keyspace: archive, dc: dc1, replication_factor: 3 }
+  - { at: 10s, do: alter, node: n1, dc: dc1, replication_factor: 3 }
   - { after: previous, do: repair, node: all, primary_range: true }
 expect:
   - { replicas_agree: true }
