@@ -199,7 +199,7 @@ public sealed interface StreamMessage extends WireMessage, StreamSession.Command
         }
 
         /** Returns true if the entire SSTable is sent, component by component. */
-        boolean isEntire() {
+        public boolean isEntire() {
             return components > 1;
         }
     }

@@ -3,7 +3,7 @@ package io.ringsim.plugin;
 /**
  * A replaceable part of a simulated ring, which a scenario file selects by name. Implement one of the subinterfaces:
  * {@code ReplicaPlacement}, {@code TokenAllocator}, {@code FailureDetector}, {@code StreamSourcePolicy},
- * {@code FaultPlugin}, {@code Invariant} or {@code RequestGenerator}.
+ * {@code FaultPlugin}, {@code Invariant}, {@code MetricPlugin} or {@code RequestGenerator}.
  *
  * <p>The class must be public, have a public constructor without parameters, and be listed in
  * {@code META-INF/services/io.ringsim.plugin.Plugin}. It is found through the thread's context class loader.

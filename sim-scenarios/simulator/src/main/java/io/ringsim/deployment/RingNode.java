@@ -458,8 +458,13 @@ public final class RingNode {
     }
 
     /** Returns the configured settings, with the node's own hardware. */
-    RingSettings settings() {
+    public RingSettings settings() {
         return settings;
+    }
+
+    /** {@return the mean number of SSTables that a read of a size-only table visits} */
+    public double sstablesPerRead() {
+        return cpu.sstablesPerRead();
     }
 
     public SizedDisk sizedDisk() {

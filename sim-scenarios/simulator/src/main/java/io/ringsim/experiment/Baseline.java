@@ -1,8 +1,8 @@
 package io.ringsim.experiment;
 
+import io.ringsim.metric.MetricTable;
 import io.ringsim.data.Amounts;
 import io.ringsim.experiment.ScenarioResult.Status;
-import io.ringsim.metric.Metric;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -83,7 +83,7 @@ public final class Baseline {
         }
         return result.metrics().entrySet().stream()
                 .map(mean -> new RunComparison.Change(
-                        Metric.ofColumn(mean.getKey()),
+                        MetricTable.BUILT_IN.ofColumn(mean.getKey()).orElseThrow(),
                         Optional.ofNullable(old.metrics().get(mean.getKey())),
                         Optional.of(mean.getValue())))
                 .flatMap(change -> tolerances.regression(change).stream())

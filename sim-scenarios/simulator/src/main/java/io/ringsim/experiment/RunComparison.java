@@ -3,7 +3,6 @@ package io.ringsim.experiment;
 import io.ringsim.input.Problems;
 import io.ringsim.input.Source;
 import io.ringsim.metric.Metric;
-import io.ringsim.metric.RunMetrics;
 import io.ringsim.report.FolderFiles;
 import io.ringsim.report.StoredRun;
 import io.ringsim.yaml.Yaml;
@@ -46,8 +45,8 @@ public record RunComparison(List<Setting> settings, List<Change> metrics) {
     public static RunComparison of(StoredRun first, StoredRun second, UnaryOperator<List<Metric>> select) {
         var before = settings(first);
         var after = settings(second);
-        var from = RunMetrics.of(first.result());
-        var to = RunMetrics.of(second.result());
+        var from = first.result().values();
+        var to = second.result().values();
         return new RunComparison(
                 keys(before, after).stream()
                         .map(key -> new Setting(key, find(before, key), find(after, key)))

@@ -1,13 +1,12 @@
 package io.ringsim.experiment;
 
+import io.ringsim.report.Answer;
 import io.ringsim.data.Amounts;
 import io.ringsim.history.RequestCounts;
-import io.ringsim.history.ResourceUse;
 import io.ringsim.history.RunResult;
 import io.ringsim.scenario.Fault;
 import io.ringsim.setup.TokenAllocation;
 import io.ringsim.verdict.Check;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -17,14 +16,11 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The signs of trouble that do not fail a run: a fault that matched nothing, an outage of the clients, and overload.
+ * The signs of trouble that do not fail a run: a fault that matched nothing, an outage of the clients, overload, and a nearly full disk.
  * Of several runs, keeps the worst case of each kind. Not thread-safe.
  */
 public final class RunWarnings {
-    /** The utilization that a stream at full speed does not reach by itself. */
-    private static final double OVERLOADED = 1.05;
 
-    private static final Duration SUSTAINED = Duration.ofSeconds(10);
 
     private static final String BALANCED =
             "the initial nodes have evenly spaced tokens instead of those of Cassandra's allocator, because they are more than "
@@ -61,9 +57,10 @@ public final class RunWarnings {
         unmatchedFaults.addAll(own.keySet());
         run.tokenAllocation().ifPresent(any -> own.put(BALANCED, new Warning(BALANCED, 0, run.seed(), 1)));
         outage(run).ifPresent(warning -> own.put("outage", warning));
-        run.resources().stream()
-                .filter(use -> use.peak() > OVERLOADED && use.saturated().compareTo(SUSTAINED) >= 0)
-                .forEach(use -> own.put(use.resource().label(), new Warning(overload(use), use.peak(), run.seed(), 1)));
+        for (var overload : run.overloads()) {
+            own.put(overload.resource().label(), new Warning(Answer.overload(overload, run), overload.peak(), run.seed(), 1));
+        }
+        run.fullestDisk().filter(Answer::isNearlyFull).ifPresent(disk -> own.put("disk space", new Warning(Answer.disk(disk, run), (double) disk.peak(), run.seed(), 1)));
         own.forEach((kind, warning) -> byKind.merge(kind, warning, Warning::plus));
     }
 
@@ -86,10 +83,6 @@ public final class RunWarnings {
                 .toList();
     }
 
-    private static String overload(ResourceUse use) {
-        return use.node() + " was overloaded: the demand for its "
-                + use.resource().label() + " reached " + Amounts.percentage(use.peak()) + " of the capacity";
-    }
 
     /** Returns a warning if at least half of the attempts of a kind failed and no check reports that. */
     private static Optional<Warning> outage(RunResult run) {

@@ -1,8 +1,8 @@
 package io.ringsim.experiment;
 
+import io.ringsim.check.expectation.ScenarioMetrics;
 import io.ringsim.history.RunResult;
 import io.ringsim.metric.Metric;
-import io.ringsim.metric.RunMetrics;
 import io.ringsim.metric.SampleMean;
 import io.ringsim.report.FolderFiles;
 import io.ringsim.sweep.SweepResult;
@@ -61,7 +61,7 @@ public final class VariantResult {
 
     /** Returns the metrics of one of the runs. */
     public Map<Metric, Double> metricsOf(RunResult run) {
-        return RunMetrics.of(run, folder.scenario());
+        return ScenarioMetrics.of(run, folder.scenario());
     }
 
     public SweepResult totals() {

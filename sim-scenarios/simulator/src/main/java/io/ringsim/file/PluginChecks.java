@@ -1,5 +1,6 @@
 package io.ringsim.file;
 
+import io.ringsim.scenario.CustomMetric;
 import io.ringsim.input.Problems;
 import io.ringsim.plugin.InstalledPlugin;
 import io.ringsim.plugin.PluginException;
@@ -28,6 +29,7 @@ public final class PluginChecks {
             SourcePolicies.KIND,
             Faults.PLUGINS,
             CustomInvariant.KIND,
+            CustomMetric.KIND,
             WorkloadReader.GENERATORS);
 
     private PluginChecks() {}

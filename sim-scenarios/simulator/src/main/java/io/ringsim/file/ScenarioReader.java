@@ -1,5 +1,6 @@
 package io.ringsim.file;
 
+import io.ringsim.scenario.CustomMetric;
 import io.ringsim.check.expectation.Expectations;
 import io.ringsim.host.Profile;
 import io.ringsim.input.MalformedText;
@@ -68,7 +69,7 @@ public final class ScenarioReader {
 
     /** The top-level keys that are read after the ring. */
     private static final List<String> SECTIONS = List.of(
-            "keyspaces", "model", "workload", "workloads", "timeline", "operations", "faults", "invariants", "expect");
+            "keyspaces", "model", "workload", "workloads", "timeline", "operations", "faults", "invariants", "metrics", "expect");
 
     private final Problems problems;
     private final ScenarioSymbols known;
@@ -207,6 +208,7 @@ public final class ScenarioReader {
         if (keys.has("workload") || keys.has("workloads")) {
             known.clients(workloads);
         }
+        var metrics = CustomMetric.read(keys.list("metrics"), known);
         var timeline = new ArrayList<Step>();
         imported.ifPresent(ring -> timeline.addAll(ImportReader.initialSteps(ring)));
         List<Yaml> steps = keys.list("timeline");
@@ -248,6 +250,7 @@ public final class ScenarioReader {
                 expect,
                 limits,
                 invariants,
+                metrics,
                 drawn,
                 List.of());
     }

@@ -78,7 +78,7 @@ public final class ScenarioSchema {
                                     "\"RANDOM_OPERATIONS\"",
                                     RandomStepsReader.OPERATIONS.schema().json())
                             .replace("\"DRAWN_KEYS\"", quoted(ConfigurationGenerator.KEYS))
-                            .replace("\"EXPECTATIONS\"", all(Expectations.shapes().stream()))
+                            .replace("\"EXPECTATIONS\"", String.join(", ", Expectations.schemas()))
                             .replace("(NAMES)", "(" + String.join("|", TimelineReader.OPERATIONS) + ")"));
             var descriptions = new Properties();
             descriptions.load(texts);

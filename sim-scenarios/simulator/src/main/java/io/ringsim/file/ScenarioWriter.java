@@ -85,6 +85,10 @@ public final class ScenarioWriter {
         keyspaces();
         ModelReader.write(scenario.model(), yaml);
         WorkloadReader.write(scenario.workloads(), yaml);
+        if (!scenario.metrics().isEmpty()) {
+            yaml.line(0, "metrics", "");
+            scenario.metrics().forEach(metric -> yaml.item(1, metric.text()));
+        }
         if (!scenario.invariants().isEmpty()) {
             yaml.line(0, "invariants", "");
             scenario.invariants().forEach(invariant -> yaml.item(1, invariant.text()));

@@ -1,5 +1,7 @@
 package io.ringsim.file;
 
+import io.ringsim.scenario.condition.MetricCondition;
+import io.ringsim.check.expectation.ScenarioMetrics;
 import io.ringsim.data.Amounts;
 import io.ringsim.input.MalformedText;
 import io.ringsim.input.SourceSpan;
@@ -494,6 +496,15 @@ final class TimelineReader {
     }
 
     private Optional<Condition> condition(String text, Keys step) {
+        var comparison = MetricCondition.read(text);
+        if (comparison.isPresent()) {
+            // The name of a metric can include a later step.
+            known.checkLater(() -> step.read("when", any -> {
+                ScenarioMetrics.require(comparison.get().subject(), known);
+                return comparison.get().query(known.metrics());
+            }));
+            return Optional.of(comparison.get());
+        }
         String[] words = text.strip().split("\\s+", -1);
         String rest = String.join(" ", List.of(words).subList(1, words.length));
 

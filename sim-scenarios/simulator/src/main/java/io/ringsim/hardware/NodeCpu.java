@@ -32,7 +32,7 @@ public final class NodeCpu {
     private BusyTime busy = new BusyTime();
     private double syncProbability;
     private long syncNanos;
-    private double readFactor = 1;
+    private double sstablesPerRead = 1;
 
     public NodeCpu(ServiceCosts costs, LatencySampler requestTime, Clock clock, Randomness random) {
         this.costs = costs;
@@ -66,7 +66,11 @@ public final class NodeCpu {
     }
 
     public void setSSTablesPerRead(double sstables) {
-        readFactor = ServiceCosts.readCpuFactor(sstables);
+        sstablesPerRead = sstables;
+    }
+
+    public double sstablesPerRead() {
+        return sstablesPerRead;
     }
 
     /** Returns the store of a new process, behind this CPU. Reports each command before the store receives it. */
@@ -113,7 +117,7 @@ public final class NodeCpu {
                 return chunk(write.id(), costs.receiveNanos(write.length(), write.isEntire()), now);
             } else if (command instanceof LocalStore.RowAccess access && !isLocal(access.keyspace())) {
                 boolean awaitsSync = command instanceof LocalStore.Apply && random.withProbability(syncProbability);
-                double factor = command instanceof LocalStore.Apply ? 1 : readFactor;
+                double factor = command instanceof LocalStore.Apply ? 1 : ServiceCosts.readCpuFactor(sstablesPerRead);
                 return queue.requestOrShed(now, (long) (requestTime.sample(random.nextLong()) * factor))
                         + (awaitsSync ? random.nextLong(syncNanos) : 0);
             }

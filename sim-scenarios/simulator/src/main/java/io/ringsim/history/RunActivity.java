@@ -65,7 +65,7 @@ public final class RunActivity {
                     start.at(),
                     end.map(OperationEnded::at).orElse(now),
                     sessions,
-                    start.dead());
+                    start.dead(), List.of());
         }
     }
 

@@ -1,5 +1,6 @@
 package io.ringsim.history;
 
+import io.ringsim.metric.Measurements;
 import io.ringsim.deployment.RunningRing;
 import io.ringsim.ring.NodeId;
 import io.ringsim.workload.History;
@@ -52,8 +53,10 @@ public interface RunListener {
      */
     default void onHistory(List<History> history) {}
 
-    /**
-     * Receives the run's progress every few thousand events. Returning false stops the run as soon as possible, without
+    /** Receives the data of the metrics, which is valid only during the call. Called once, unless the run is abandoned. */
+    default void onMeasurements(Measurements measurements) {}
+
+    /** Receives the run's progress every few thousand events. Returning false stops the run as soon as possible, without
      * a verdict.
      */
     default boolean onProgress(Progress progress) {

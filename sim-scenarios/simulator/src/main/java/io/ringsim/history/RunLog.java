@@ -1,5 +1,6 @@
 package io.ringsim.history;
 
+import io.ringsim.metric.Gauges;
 import io.ringsim.deployment.RingNode;
 import io.ringsim.deployment.RingObserver;
 import io.ringsim.deployment.RingOperation;
@@ -55,7 +56,10 @@ public final class RunLog implements RingObserver {
     private final Set<RequestedOperation> open = new LinkedHashSet<>();
     private final SessionLog sessions;
     private final GossipLog gossip;
+    private final Gauges gauges = new Gauges();
     private final LoadLog load;
+    private final LimitLog limits;
+    private final List<Deviation> deviations = new ArrayList<>();
     private final TreeSet<String> plans = new TreeSet<>();
     private final RunActivity activity = new RunActivity();
     private final List<NodeId> movers = new ArrayList<>();
@@ -73,7 +77,8 @@ public final class RunLog implements RingObserver {
         this.faults = new FaultHistory(ring::now);
         this.sessions = new SessionLog(events, ring::now);
         this.gossip = new GossipLog(events, ring::nodes);
-        this.load = new LoadLog(events, ring);
+        this.load = new LoadLog(events, ring, gauges);
+        this.limits = new LimitLog(ring, load);
     }
 
     /** Returns the stream session log, which the caller must also register as a network observer. */
@@ -81,9 +86,17 @@ public final class RunLog implements RingObserver {
         return sessions;
     }
 
-    /** Called after each actor turn. */
-    public void afterTurn() {
-        load.afterTurn();
+    /** Returns the log of what limits the operations, which the caller must register with the ring and the network. */
+    public LimitLog limits() {
+        return limits;
+    }
+
+    public LoadLog load() {
+        return load;
+    }
+
+    public Gauges gauges() {
+        return gauges;
     }
 
     /** Emits the first event, which describes the scenario. */
@@ -329,13 +342,22 @@ public final class RunLog implements RingObserver {
         return List.copyOf(open);
     }
 
-    public List<ResourceUse> resources() {
-        return load.summary();
+    /** Records that a step was left out because its condition has expired. */
+    public void expire(Step step, String reason) {
+        leaveOut(step, reason);
+        deviations.add(new Deviation(ring.now(), step.action().name(), step.node(), false, reason));
     }
 
-    public List<BacklogSize> backlogs() {
-        return load.backlogs();
+    /** Records and logs a step on a node that is not in the timeline. */
+    public void add(String action, NodeId node, String reason) {
+        deviations.add(new Deviation(ring.now(), action, Optional.of(node), true, reason));
+        events.accept(new RunEvent.StepReached(ring.now(), node, action, "added by RingSim, because " + reason));
     }
+
+    public List<Deviation> deviations() {
+        return List.copyOf(deviations);
+    }
+
 
     /** Returns the record of the faults, which the fault injector writes. */
     public FaultHistory faults() {
@@ -368,7 +390,7 @@ public final class RunLog implements RingObserver {
             var reason = entry.operation().isDone()
                     ? run.reason()
                     : entry.operation().step();
-            runs.add(run.with(isExpected.test(entry, run.outcome()), reason));
+            runs.add(run.with(isExpected.test(entry, run.outcome()), reason, limits.limitsOf(entry.operation(), run)));
         }
         return runs;
     }

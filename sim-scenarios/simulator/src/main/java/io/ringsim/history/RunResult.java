@@ -1,5 +1,11 @@
 package io.ringsim.history;
 
+import java.util.LinkedHashMap;
+import java.util.Map;
+import io.ringsim.metric.Metric;
+import io.ringsim.metric.MetricTable;
+import io.ringsim.metric.StepTimes;
+import io.ringsim.metric.RequestGroup;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
@@ -15,7 +21,6 @@ import io.ringsim.scenario.Expectation;
 import io.ringsim.scenario.Fault;
 import io.ringsim.scenario.FaultTarget;
 import io.ringsim.scenario.Impact;
-import io.ringsim.scenario.Observations;
 import io.ringsim.verdict.Check;
 import io.ringsim.verdict.CheckResult;
 import io.ringsim.verdict.DataLocation;
@@ -50,6 +55,10 @@ import org.immutables.value.Value;
  * @param clients the client request statistics; empty without a workload
  * @param earlyEnd why the run ended before the ring had settled; empty if it did not
  * @param probes how often the nodes reached each probe, by name; only those that they reached
+ * @param metrics the value of each metric that has one, by its {@link Metric#column}
+ * @param pluginMetrics the definitions of the metrics that are not built in
+ * @param risk why some range was under-replicated; empty if none ever was
+ * @param deviations the steps that the run added or left out, in time order
  * @param tokenAllocation {@code balanced} if the initial ring was too large for Cassandra's allocator; otherwise empty
  */
 @JsonPropertyOrder({
@@ -100,7 +109,13 @@ public record RunResult(
         Optional<EarlyEnd> earlyEnd,
         Optional<String> tokenAllocation,
         SortedMap<String, Long> probes,
-        Optional<Violation> failure)
+        Optional<Violation> failure,
+        @JsonSetter(nulls = Nulls.AS_EMPTY) Map<String, Double> metrics,
+        @JsonSetter(nulls = Nulls.AS_EMPTY) List<Metric> pluginMetrics,
+        Optional<DiskUse> fullestDisk,
+        Optional<Risk> risk,
+        @JsonSetter(nulls = Nulls.AS_EMPTY) List<Overload> overloads,
+        @JsonSetter(nulls = Nulls.AS_EMPTY) List<Deviation> deviations)
         implements WithRunResult {
 
     public RunResult {
@@ -114,6 +129,10 @@ public record RunResult(
         resources = List.copyOf(resources);
         backlogs = List.copyOf(backlogs);
         probes = Collections.unmodifiableSortedMap(new TreeMap<>(probes));
+        metrics = Collections.unmodifiableMap(new LinkedHashMap<>(metrics));
+        pluginMetrics = List.copyOf(pluginMetrics);
+        overloads = List.copyOf(overloads);
+        deviations = List.copyOf(deviations);
     }
 
     /**
@@ -165,8 +184,17 @@ public record RunResult(
                 List.of(),
                 Optional.of(end),
                 Optional.empty(),
-                new TreeMap<>(),
-                Optional.empty());
+                new TreeMap<>(), Optional.empty(), Map.of(), List.of(), Optional.empty(), Optional.empty(), List.of(), List.of());
+    }
+
+    /** Returns the metrics that have a value, in the order of reports. A run without a verdict has none. */
+    public Map<Metric, Double> values() {
+        var table = pluginMetrics.isEmpty() ? MetricTable.BUILT_IN : new MetricTable(pluginMetrics);
+        var values = new LinkedHashMap<Metric, Double>();
+        if (!isPartial()) {
+            metrics.forEach((column, value) -> table.ofColumn(column).ifPresent(metric -> values.put(metric, value)));
+        }
+        return values;
     }
 
     /** Returns what happened in a failed run, in the user's terms: {@code a deleted value returned}. */
@@ -221,6 +249,7 @@ public record RunResult(
      *
      * @param expected whether the operation completed, or ended with an outcome that the scenario expects
      * @param reason why the operation did not complete; for an unfinished operation, its last step
+     * @param limits what the operation has spent its time on, the longest part first
      * @param dead the node that the operation replaces, unless that is {@code node} itself
      */
     public record OperationRun(
@@ -232,13 +261,15 @@ public record RunResult(
             Duration started,
             Duration ended,
             List<SessionRun> sessions,
-            Optional<NodeId> dead) {
+            Optional<NodeId> dead,
+            @JsonSetter(nulls = Nulls.AS_EMPTY) List<Limit> limits) {
         public OperationRun {
             sessions = List.copyOf(sessions);
+            limits = List.copyOf(limits);
         }
 
-        OperationRun with(boolean isExpected, String newReason) {
-            return new OperationRun(operation, node, outcome, isExpected, newReason, started, ended, sessions, dead);
+        OperationRun with(boolean isExpected, String newReason, List<Limit> found) {
+            return new OperationRun(operation, node, outcome, isExpected, newReason, started, ended, sessions, dead, found);
         }
     }
 
@@ -561,7 +592,7 @@ public record RunResult(
      * @param label the step's name or, without one, a text such as {@code decommission n4}, which need not be unique
      * @param ended the time at which the last operation ended or the last fault was cleared, or the end of the run
      */
-    public record StepRun(String label, Duration started, Duration ended) implements Observations.StepTimes {}
+    public record StepRun(String label, Duration started, Duration ended) implements StepTimes {}
 
     /**
      * The state of a node at the start or end of a run.

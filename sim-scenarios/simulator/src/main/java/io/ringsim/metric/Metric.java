@@ -1,71 +1,120 @@
 package io.ringsim.metric;
 
 import io.ringsim.data.Amounts;
+import io.ringsim.input.MalformedText;
+import io.ringsim.input.Units;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.time.Duration;
-import java.util.stream.Stream;
+import org.apiguardian.api.API;
 
 /**
- * A quantity that has at most one value per run.
+ * A measurement of a run, such as the duration of a bootstrap. The page {@code docs/reference/run-metrics.md} lists the
+ * built-in metrics. Immutable and thread-safe.
  *
- * @param name the dotted name, such as {@code bootstrap.duration}
+ * @param name the dotted name, such as {@code bootstrap.duration}; two metrics with different units may share it
+ * @param unit the unit of the values
+ * @param direction whether a baseline counts a higher or a lower value as a regression
+ * @param description a short noun phrase, which is the title of plots
  */
+@API(status = API.Status.EXPERIMENTAL)
 public record Metric(String name, Unit unit, Direction direction, String description) {
+    private static final String NUMBER = "\\d+(\\.\\d+)?";
+
     /** The direction in which a value improves. */
     public enum Direction {
+        /** As for a latency. */
         LOWER_IS_BETTER,
+        /** As for a throughput. */
         HIGHER_IS_BETTER
     }
 
     /** The unit of a metric's values. */
     public enum Unit {
-        SECONDS("_s"),
-        MILLISECONDS("_ms"),
-        BYTES("_bytes"),
-        PERCENT("_percent"),
-        COUNT("");
+        /** Seconds of virtual time. */
+        SECONDS("_s", "5m"),
+        /** Milliseconds of virtual time. */
+        MILLISECONDS("_ms", "50ms"),
+        /** Bytes. */
+        BYTES("_bytes", "500GiB"),
+        /** Percent: 100 is the whole. */
+        PERCENT("_percent", "80%"),
+        /** Events per second of virtual time. */
+        PER_SECOND("_per_s", "100/s"),
+        /** A quotient of two values with the same unit. */
+        RATIO("", "1.2"),
+        /** A number of things. */
+        COUNT("", "10");
 
-        private final String suffix;
+        final String suffix;
+        final String example;
 
-        Unit(String suffix) {
+        Unit(String suffix, String example) {
             this.suffix = suffix;
+            this.example = example;
         }
     }
 
-    /** Returns the name with the unit, for CSV and JSON: {@code bootstrap.duration_s}. */
+    /** {@return the name with the unit, as in CSV and JSON: <code>bootstrap.duration_s</code>} It is unique. */
     public String column() {
         return name + unit.suffix;
     }
 
-    /** Returns the metric that has the given {@link #column}. */
-    public static Metric ofColumn(String column) {
-        var unit = Stream.of(Unit.values())
-                .filter(any -> column.endsWith(any.suffix))
-                .findFirst()
-                .orElseThrow();
-        return RunMetrics.metric(column.substring(0, column.length() - unit.suffix.length()), unit);
-    }
-
-    /** Formats a value that is not negative, with its unit. */
+    /**
+     * {@return a value with its unit, rounded for display}
+     *
+     * @param value a value in the metric's unit
+     */
     public String format(double value) {
         return switch (unit) {
             case SECONDS -> time(value);
             case MILLISECONDS -> time(value / 1e3);
             case BYTES -> Amounts.bytes(Math.round(value));
-            case PERCENT ->
-                (value > 90 ? BigDecimal.valueOf(100).subtract(rounded(100 - value)) : rounded(value)).toPlainString()
-                        + "%";
-            case COUNT -> value < 100 ? rounded(value).toPlainString() : Amounts.count(Math.round(value));
+            case PERCENT -> percent(value).toPlainString() + "%";
+            case PER_SECOND -> number(value) + "/s";
+            case RATIO, COUNT -> number(value);
         };
     }
 
+    /** Parses a value as scenario files write it. Zero needs no unit, and a percentage may be a fraction. */
+    double parse(String text) {
+        if (text.equals("0")) {
+            return 0;
+        }
+        return switch (unit) {
+            case SECONDS -> Units.time(text).toNanos() / 1e9;
+            case MILLISECONDS -> Units.time(text).toNanos() / 1e6;
+            case BYTES -> (double) Units.size(text);
+            case PERCENT -> text.endsWith("%") ? parseNumber(text, "%") : 100 * Units.fraction(text);
+            case PER_SECOND -> parseNumber(text, "/s");
+            case RATIO, COUNT -> parseNumber(text, "");
+        };
+    }
+
+    private static double parseNumber(String text, String suffix) {
+        if (!text.endsWith(suffix)) {
+            throw new MalformedText("'" + text + "' has no unit", "append " + suffix);
+        }
+        var number = text.substring(0, text.length() - suffix.length()).strip();
+        return number.matches(NUMBER) ? Double.parseDouble(number) : (double) Units.count(number);
+    }
+
     /** Returns a value as a decimal number without an exponent, for CSV. */
+    @API(status = API.Status.INTERNAL)
     public static String plain(double value) {
         return BigDecimal.valueOf(value)
                 .round(new MathContext(15))
                 .stripTrailingZeros()
                 .toPlainString();
+    }
+
+    /** Keeps three digits of the distance from 100 where that is small, so that 99.99 is not printed as 100. */
+    private static BigDecimal percent(double value) {
+        return value > 99 && value < 100 ? BigDecimal.valueOf(100).subtract(rounded(100 - value)) : rounded(value);
+    }
+
+    private static String number(double value) {
+        return value < 100 ? rounded(value).toPlainString() : Amounts.count(Math.round(value));
     }
 
     /** Rounds to three significant digits, or from a minute on to seconds. */

@@ -1,4 +1,7 @@
-/** The measurements of a run. */
+/**
+ * The metrics of a run. {@link io.ringsim.metric.MetricTable} defines each metric once, as a function of the
+ * {@link io.ringsim.metric.Measurements} of a run. Only {@link io.ringsim.metric.Metric} is public API.
+ */
 @API(status = API.Status.INTERNAL)
 @NullMarked
 package io.ringsim.metric;

@@ -44,14 +44,17 @@ final class Headline {
                                 "Virtual time",
                                 element("dd").with("id", "length").text(Amounts.duration(run.virtualTime()))))
                         .add(fact("Streamed", element("dd").with("id", "moved").text(Amounts.bytes(moved)))))
-                .add(run.clients().stream().map(Headline::clients).toList())
+                .add(answer(run))
                 .add(background(stored));
     }
 
-    private static Element clients(RunResult.ClientsRun clients) {
-        return element("p", clients.total().failed() > 0 ? "clients bad" : "clients")
-                .add(element("a").with("href", "#clients").text("Clients"))
-                .text(": " + clients.summary());
+    private static Element answer(RunResult run) {
+        var list = element("dl", "answer");
+        for (var line : Answer.of(run)) {
+            var text = element("dd", line.isWarning() ? "warning" : "").text((line.isWarning() ? "Warning: " : "") + line.text());
+            list = list.add(element("dt").text(line.label()), text);
+        }
+        return list;
     }
 
     private static List<Element> background(StoredRun stored) {

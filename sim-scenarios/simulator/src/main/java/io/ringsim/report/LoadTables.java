@@ -3,7 +3,7 @@ package io.ringsim.report;
 import static io.ringsim.report.Markup.element;
 
 import io.ringsim.data.Amounts;
-import io.ringsim.history.RequestGroup;
+import io.ringsim.metric.RequestGroup;
 import io.ringsim.history.ResourceUse;
 import io.ringsim.history.RunResult;
 import io.ringsim.report.Markup.Element;

@@ -33,7 +33,8 @@ final class Operations {
                 .bytes("Received", one -> sum(one, SessionRun::bytesReceived))
                 .bytes("Sent", one -> sum(one, SessionRun::bytesSent))
                 .count("Files", one -> sum(one, SessionRun::filesReceived) + sum(one, SessionRun::filesSent))
-                .count("Retries", one -> sum(one, SessionRun::retries));
+                .count("Retries", one -> sum(one, SessionRun::retries))
+                .text("Limited by", one -> Answer.limits(one, run));
         return HtmlTable.of(Amounts.count(run.operations().size(), "operation"), table);
     }
 

@@ -1,5 +1,9 @@
 package io.ringsim.report;
 
+import io.ringsim.history.DiskUse;
+import io.ringsim.metric.Metric;
+import io.ringsim.metric.MetricTable;
+import io.ringsim.metric.TimeSeries;
 import static java.util.Objects.requireNonNullElse;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
@@ -43,6 +47,7 @@ final class PlayJson {
 
     private final RunResult run;
     private final Recording recording;
+    private final TimeSeries series;
     private final long end;
     /** The location, tokens, initial state and final state of each node. */
     private final Map<NodeId, NodeInfo> nodes = new LinkedHashMap<>();
@@ -63,6 +68,7 @@ final class PlayJson {
     private PlayJson(StoredRun stored) {
         this.run = stored.result();
         this.recording = stored.recording();
+        this.series = stored.series();
         this.end = run.virtualTime().toMillis();
         for (var row : NodeTable.rows(stored.before(), run.nodes())) {
             var location = row.latest().location();
@@ -142,7 +148,11 @@ final class PlayJson {
             List<List<?>> background,
             List<List<?>> thresholds,
             NodeGrid utilization,
-            NodeGrid backlogs) {}
+            NodeGrid backlogs,
+            List<PlayedMetric> metrics) {}
+
+    /** A time series that has no chart of its own. A window without a value is empty. */
+    record PlayedMetric(String title, Metric.Unit unit, long millis, List<Optional<Double>> values) {}
 
     record Live(
             boolean live,
@@ -237,7 +247,27 @@ final class PlayJson {
                 map(recording.background(), rate -> List.of(rate.at().toMillis(), rate.perSecond())),
                 thresholds(),
                 NodeGrid.ofUtilization(recording.utilization(), end),
-                NodeGrid.ofBacklogs(recording.backlogs(), end));
+                NodeGrid.ofBacklogs(recording.backlogs(), end),
+                metrics());
+    }
+
+    /** Returns the series of the plug-ins, and the built-in ones that were not always zero. */
+    private List<PlayedMetric> metrics() {
+        boolean hasCapacity = run.fullestDisk().flatMap(DiskUse::capacity).isPresent();
+        var columns = List.of(hasCapacity ? "disk_used.peak_percent" : "disk_used.peak_bytes", "missing_replicas.peak", "clients.stale_reads");
+        var charted = new ArrayList<Metric>();
+        for (var column : columns) {
+            if (run.metrics().getOrDefault(column, 0.0) > 0) {
+                charted.add(MetricTable.BUILT_IN.ofColumn(column).orElseThrow());
+            }
+        }
+        charted.addAll(run.pluginMetrics());
+        charted.removeIf(metric -> !series.values().containsKey(metric.column()));
+        return map(charted, metric -> new PlayedMetric(
+                metric.description(),
+                metric.unit(),
+                series.window().toMillis(),
+                map(series.values().getOrDefault(metric.column(), List.of()), value -> value.isNaN() ? Optional.empty() : Optional.of(value))));
     }
 
     /**

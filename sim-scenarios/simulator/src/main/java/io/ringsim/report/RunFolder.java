@@ -1,5 +1,7 @@
 package io.ringsim.report;
 
+import io.ringsim.metric.Measurements;
+import io.ringsim.metric.TimeSeries;
 import io.ringsim.data.Amounts;
 import io.ringsim.deployment.RunningRing;
 import io.ringsim.explain.KeyHistory;
@@ -41,6 +43,7 @@ public final class RunFolder implements RunListener, AutoCloseable {
     static final String LOG = "log.txt";
     static final String STREAMS = "streams.csv";
     static final String NODES = "nodes.csv";
+    static final String METRICS = "metrics.csv";
     static final String JUNIT = "junit.xml";
     static final String REPORT = "report.html";
     /** The history of client requests, written only if the run has clients. */
@@ -52,7 +55,7 @@ public final class RunFolder implements RunListener, AutoCloseable {
     static final String HOSTS_LOG = "hosts.log";
 
     /** The files that the folder of every finished run contains. */
-    static final List<String> FILES = List.of(REPORT, VERDICT, LOG, STREAMS, NODES, JUNIT, EVENTS, LOCK);
+    static final List<String> FILES = List.of(REPORT, VERDICT, LOG, METRICS, STREAMS, NODES, JUNIT, EVENTS, LOCK);
 
     private static final String INTERRUPTED = "the run was interrupted before it ended";
 
@@ -170,6 +173,11 @@ public final class RunFolder implements RunListener, AutoCloseable {
                 Edn.lines(clients).map(line -> (line + "\n").getBytes(StandardCharsets.UTF_8)));
     }
 
+    @Override
+    public void onMeasurements(Measurements measurements) {
+        record.onSeries(TimeSeries.of(measurements));
+    }
+
     /** Flushes the events and the log periodically. Always returns true, so the run continues. */
     @Override
     public boolean onProgress(Progress progress) {
@@ -207,6 +215,7 @@ public final class RunFolder implements RunListener, AutoCloseable {
             FolderFiles.write(folder.resolve(HOSTS_LOG), merged.collect(Collectors.joining("\n", "", "\n")));
         }
         var run = record.with(result, folder);
+        FolderFiles.write(folder.resolve(METRICS), SeriesCsv.write(run.series()));
         FolderFiles.write(folder.resolve(STREAMS), StreamTable.csv(result));
         FolderFiles.write(folder.resolve(NODES), NodeTable.csv(run));
         FolderFiles.write(folder.resolve(JUNIT), JunitXml.of(result));

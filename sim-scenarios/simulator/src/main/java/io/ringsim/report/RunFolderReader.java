@@ -41,6 +41,10 @@ final class RunFolderReader {
         reader.readEvents();
         var result = RunJson.bind(verdict.toString(), json, reader.after);
         reader.record.onStart(reader.before);
+        Path metrics = folder.resolve(RunFolder.METRICS);
+        if (Files.exists(metrics)) {
+            reader.record.onSeries(SeriesCsv.read(metrics.toString(), content(metrics)));
+        }
         return reader.record.with(result, folder);
     }
 

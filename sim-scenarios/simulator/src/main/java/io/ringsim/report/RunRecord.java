@@ -1,5 +1,6 @@
 package io.ringsim.report;
 
+import io.ringsim.metric.TimeSeries;
 import io.ringsim.history.RunEvent;
 import io.ringsim.history.RunListener.Stream;
 import io.ringsim.history.RunResult;
@@ -18,11 +19,16 @@ public final class RunRecord {
     private final RunRecorder recorder = new RunRecorder();
     private final List<RunEvent> shown = new ArrayList<>();
     private List<NodeRun> before = List.of();
+    private TimeSeries series = TimeSeries.EMPTY;
     private long eventCount;
 
     /** Records the initial state of the nodes. */
     public void onStart(List<NodeRun> nodes) {
         before = List.copyOf(nodes);
+    }
+
+    void onSeries(TimeSeries metrics) {
+        series = metrics;
     }
 
     public void onEvent(RunEvent event) {
@@ -46,6 +52,6 @@ public final class RunRecord {
      * @param folder the run folder, or an empty path if the run is not saved
      */
     StoredRun with(RunResult result, Path folder) {
-        return new StoredRun(result, before, recorder.recording(result.virtualTime()), shown, eventCount, folder);
+        return new StoredRun(result, before, recorder.recording(result.virtualTime()), series, shown, eventCount, folder);
     }
 }

@@ -1,5 +1,6 @@
 package io.ringsim.report;
 
+import io.ringsim.metric.TimeSeries;
 import io.ringsim.explain.KeyHistory;
 import io.ringsim.file.PluginJars;
 import io.ringsim.history.RunEvent;
@@ -16,6 +17,7 @@ import java.util.stream.Collectors;
  *
  * @param before the nodes at the start of the run; empty if the run ended before the ring was built
  * @param recording the data that the player displays
+ * @param series the metrics over time
  * @param events the first logged events, up to {@link RunRecord#EVENTS_SHOWN}
  * @param eventCount the total number of logged events
  * @param folder the run folder, or an empty path if the run is not saved
@@ -24,6 +26,7 @@ public record StoredRun(
         RunResult result,
         List<RunResult.NodeRun> before,
         Recording recording,
+        TimeSeries series,
         List<RunEvent> events,
         long eventCount,
         Path folder) {

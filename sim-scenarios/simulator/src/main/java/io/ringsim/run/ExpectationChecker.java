@@ -1,5 +1,6 @@
 package io.ringsim.run;
 
+import io.ringsim.metric.Measurements;
 import io.ringsim.check.InvariantChecks;
 import io.ringsim.check.RingInvariants;
 import io.ringsim.check.client.ClientChecks;
@@ -22,7 +23,6 @@ import io.ringsim.scenario.OperatorAction;
 import io.ringsim.scenario.Scenario;
 import io.ringsim.verdict.CheckResult;
 import io.ringsim.verdict.Violation;
-import io.ringsim.workload.MeasuredRequest;
 import io.ringsim.workload.RunningWorkload;
 import java.time.Duration;
 import java.util.List;
@@ -39,11 +39,10 @@ final class ExpectationChecker implements Observations {
     private final RunningRing ring;
     private final RunLog log;
     private final ClientChecks clients;
-    private final Supplier<List<RunResult.StepRun>> steps;
+    private final Supplier<Measurements> measurements;
     private final SettlingTracker settling;
     private final InvariantChecks invariants;
     private final HangDetector hangs;
-    private final Statements statements;
     private final ProbeLog probes;
     private final SortedMap<Duration, List<String>> disagreements = new TreeMap<>();
 
@@ -52,21 +51,20 @@ final class ExpectationChecker implements Observations {
             RunningRing ring,
             RunLog log,
             ClientChecks clients,
-            Supplier<List<RunResult.StepRun>> steps,
+            Supplier<Measurements> measurements,
             SettlingTracker settling,
             InvariantChecks invariants,
             HangDetector hangs,
-            Statements statements,
+            
             ProbeLog probes) {
         this.probes = probes;
-        this.statements = statements;
         this.hangs = hangs;
         this.invariants = invariants;
         this.scenario = scenario;
         this.ring = ring;
         this.log = log;
         this.clients = clients;
-        this.steps = steps;
+        this.measurements = measurements;
         this.settling = settling;
     }
 
@@ -118,17 +116,10 @@ final class ExpectationChecker implements Observations {
     }
 
     @Override
-    public List<MeasuredRequest> requests() {
-        return Stream.concat(
-                        clients().stream().flatMap(some -> some.history().requests().stream()),
-                        statements.measured().stream())
-                .toList();
+    public Measurements measurements() {
+        return measurements.get();
     }
 
-    @Override
-    public List<RunResult.StepRun> steps() {
-        return steps.get();
-    }
 
     @Override
     public Optional<Duration> faultFreeSince() {

@@ -26,6 +26,9 @@ import java.util.TreeMap;
  * repairs, and removals of nodes that are still listed as members.
  */
 final class FollowUps {
+    /** A step that is not in the timeline, and a clause that can follow "because". */
+    record Added(Step step, String reason) {}
+
     private final RunningRing ring;
 
     /**
@@ -37,6 +40,7 @@ final class FollowUps {
     /** A step after which replicas may lack data. Later operations propagate such a gap to other nodes. */
     private Optional<Step> doubtful = Optional.empty();
 
+    private String doubt = "";
     private final List<RingOperation> doubtfulOperations = new ArrayList<>();
 
     FollowUps(RunningRing ring) {
@@ -49,7 +53,7 @@ final class FollowUps {
      * @param wasFaultFree whether no fault was active since the operation started
      * @return a repair step for each replica that the operation reports as missing data
      */
-    List<Step> ended(RingOperation operation, Step step, boolean wasFaultFree) {
+    List<Added> ended(RingOperation operation, Step step, boolean wasFaultFree) {
         boolean removesNode = operation.has(Effect.LEAVES) && operation.has(Effect.STREAMS_GAINED_RANGES);
         if (removesNode && !wasFaultFree) {
             unconfirmedDepartures.put(operation.node(), step);
@@ -60,12 +64,13 @@ final class FollowUps {
         boolean isUnreported = operation.wasInterrupted() && removesNode;
         if (isUnreported || !missing.isEmpty() || operation.is(Alter.class)) {
             doubtful = Optional.of(step);
+            doubt = "a step with retry makes up for the data that " + (isUnreported ? "the interrupted " : "") + operation + " may not have streamed";
             doubtfulOperations.add(operation);
         }
         return missing.stream()
                 .map(MissingData::replica)
                 .distinct()
-                .map(replica -> like(step, new Repair(replica, RepairOptions.ALL)))
+                .map(replica -> like(step, new Repair(replica, RepairOptions.ALL), "the retried " + operation + " reported missing data"))
                 .toList();
     }
 
@@ -73,12 +78,12 @@ final class FollowUps {
      * Returns a removal step for each node that has left but is still a member in its peers' views. Each step is
      * returned only once.
      */
-    List<Step> removals() {
+    List<Added> removals() {
         var steps = unconfirmedDepartures.entrySet().stream()
                 .filter(left -> isStillListed(left.getKey()))
-                .map(left -> like(left.getValue(), new RemoveNode(left.getKey())))
+                .map(left -> like(left.getValue(), new RemoveNode(left.getKey()), left.getKey() + " has left but its peers still list it"))
                 .toList();
-        steps.forEach(step -> unconfirmedDepartures.remove(((OperatorAction) step.action()).node()));
+        steps.forEach(added -> unconfirmedDepartures.remove(added.step().node().orElseThrow()));
         return steps;
     }
 
@@ -105,7 +110,7 @@ final class FollowUps {
      * Returns a repair step for every member if replicas may lack data. Call this after the last topology change. The
      * steps are returned only once.
      */
-    List<Step> lastRepairs() {
+    List<Added> lastRepairs() {
         var all = ring.design().keyspaces().stream().map(Keyspace::name).toList();
         // A repair of the other keyspaces would hide their losses from the checks.
         var affected = all.stream()
@@ -115,13 +120,14 @@ final class FollowUps {
         var steps = doubtful.stream()
                 .flatMap(step -> ring.nodes().stream()
                         .filter(node -> node.isRunning() && node.mode() == Mode.NORMAL)
-                        .map(node -> like(step, new Repair(node.id(), options))))
+                        .map(node -> like(step, new Repair(node.id(), options), doubt)))
                 .toList();
         doubtful = Optional.empty();
         return steps;
     }
 
-    private Step like(Step persistent, Request request) {
-        return new Step(new Step.At(ring.now()), new OperatorAction.Requested(request), persistent.retry());
+    private Added like(Step persistent, Request request, String reason) {
+        var step = new Step(new Step.At(ring.now()), new OperatorAction.Requested(request), persistent.retry());
+        return new Added(step, reason);
     }
 }

@@ -1,5 +1,6 @@
 package io.ringsim.run;
 
+import io.ringsim.scenario.Fault;
 import static java.util.Objects.requireNonNull;
 
 import io.ringsim.check.InvariantChecks;
@@ -124,6 +125,9 @@ final class OperationDriver implements RingObserver {
 
     @Override
     public void onAutomaticOperation(Duration now, RingOperation operation) {
+        if (!ring.deployment().joinsAutomatically()) {
+            log.add(operation.name(), operation.node(), "a node repeats an unfinished join when it starts");
+        }
         log.requested(now, operation.name(), operation);
     }
 
@@ -173,13 +177,14 @@ final class OperationDriver implements RingObserver {
         }
         settling.retried(step);
         if (stopped.remove(operation.node())) {
-            new Start(operation.node()).inject(faults);
+            prepareRetry(new Start(operation.node()), operation.node());
         }
         if (!operator.isDone(operation, checker.members())) {
             if (isResumeDisabled(operation.node()) && !(operation instanceof OperatorAction.Requested)) {
+                log.add("restart", operation.node(), "the retry of an operation needs that");
                 restartJoin(operation.node(), true);
             }
-            start(step, operation);
+            add(step, "its step has retry");
         } else {
             var now = Optional.of(ring.now());
             attempts.put(step, () -> now);
@@ -228,9 +233,22 @@ final class OperationDriver implements RingObserver {
         return startSoon(followUps.removals()) || startSoon(followUps.lastRepairs());
     }
 
-    private boolean startSoon(List<Step> steps) {
-        steps.forEach(step -> agenda.at(ring.now(), () -> start(step, (OperatorAction) step.action())));
+    private boolean startSoon(List<FollowUps.Added> steps) {
+        steps.forEach(added -> agenda.at(ring.now(), () -> add(added.step(), added.reason())));
         return !steps.isEmpty();
+    }
+
+    /** Starts an operation that is not in the timeline. */
+    private void add(Step step, String reason) {
+        var operation = (OperatorAction) step.action();
+        log.add(operation.name(), operation.node(), reason);
+        start(step, operation);
+    }
+
+    /** Stops or starts a process, as an operator would before a retry. */
+    private void prepareRetry(Fault fault, NodeId node) {
+        log.add(fault.name(), node, "the retry of an operation needs that");
+        fault.inject(faults);
     }
 
     private void noteEnd(RingOperation operation) {
@@ -246,7 +264,7 @@ final class OperationDriver implements RingObserver {
 
     private void abort(OperatorAction failed) {
         if (ring.find(failed.node()).filter(this::isStuckMoving).isPresent()) {
-            new Crash(failed.node(), Optional.of(RESTART_DELAY)).inject(faults);
+            prepareRetry(new Crash(failed.node(), Optional.of(RESTART_DELAY)), failed.node());
             return;
         }
         boolean replacesItself = failed instanceof OperatorAction.Replace replace
@@ -264,13 +282,13 @@ final class OperationDriver implements RingObserver {
         if (replacesItself) {
             // rejected before peers saw the new generation, which would overwrite their state of the old one
             mode.filter(Mode.STARTING::equals)
-                    .ifPresent(any -> new Crash(failed.node(), Optional.empty()).inject(faults));
+                    .ifPresent(any -> prepareRetry(new Crash(failed.node(), Optional.empty()), failed.node()));
         } else if (mode.filter(is -> is == Mode.JOINING || (is == Mode.STARTING && hasBegunToJoin(failed)))
                 .isPresent()) {
             stopped.add(failed.node());
-            new Crash(failed.node(), Optional.empty()).inject(faults);
+            prepareRetry(new Crash(failed.node(), Optional.empty()), failed.node());
         } else if (mode.filter(Mode.LEAVING::equals).isPresent()) {
-            new Crash(failed.node(), Optional.of(RESTART_DELAY)).inject(faults);
+            prepareRetry(new Crash(failed.node(), Optional.of(RESTART_DELAY)), failed.node());
         }
     }
 

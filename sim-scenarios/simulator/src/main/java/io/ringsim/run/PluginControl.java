@@ -18,7 +18,7 @@ record PluginControl(RunParts parts, Caller caller) implements RingControl, Faul
     enum Caller {
         /** A fault plug-in, which may inject faults. */
         FAULT,
-        /** An invariant with {@code every:}, which may only read the ring. */
+        /** A metric, or an invariant with {@code every:}, which may only read the ring. */
         PERIODIC_INVARIANT,
         /** An invariant of the settled ring, which may also wait. */
         FINAL_INVARIANT

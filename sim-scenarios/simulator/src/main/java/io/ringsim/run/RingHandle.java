@@ -1,5 +1,10 @@
 package io.ringsim.run;
 
+import java.util.Map;
+import io.ringsim.metric.Metric;
+import java.util.SortedMap;
+import io.ringsim.metric.TimeSeries;
+import java.util.TreeMap;
 import io.ringsim.check.RingInvariants;
 import io.ringsim.client.ConsistencyLevel;
 import io.ringsim.data.Amounts;
@@ -297,6 +302,38 @@ final class RingHandle implements SimulatedRing {
     @Override
     public List<String> replicaDifferences() {
         return RingInvariants.problems(RingInvariants.replicasAgree(ring));
+    }
+
+    @Override
+    public double metric(String name) {
+        var measurements = control.parts().measurements();
+        var reading = measurements.table().require(name, measurements).read(measurements);
+        if (!reading.hasValue()) {
+            throw new IllegalStateException(name + " has no value, because " + reading.detail());
+        }
+        return reading.value();
+    }
+
+    @Override
+    public SortedMap<Duration, Double> metric(String name, Duration window) {
+        if (window.toSeconds() < 1) {
+            throw new IllegalArgumentException("the window must be at least 1s, but is " + Amounts.duration(window));
+        }
+        var measurements = control.parts().measurements();
+        var query = measurements.table().require(name, measurements);
+        var values = TimeSeries.of(List.of(query), window, measurements).values().getOrDefault(query.metric().column(), List.of());
+        var series = new TreeMap<Duration, Double>();
+        for (int i = 0; i < values.size(); i++) {
+            series.put(window.multipliedBy(i), values.get(i));
+        }
+        series.values().removeIf(value -> value.isNaN());
+        return Collections.unmodifiableSortedMap(series);
+    }
+
+    @Override
+    public Map<Metric, Double> metrics() {
+        var measurements = control.parts().measurements();
+        return Collections.unmodifiableMap(measurements.table().values(measurements));
     }
 
     @Override

@@ -1,5 +1,11 @@
 package io.ringsim.run;
 
+import java.util.ArrayList;
+import io.ringsim.scenario.CustomMetric;
+import io.ringsim.metric.Measurements;
+import io.ringsim.scenario.condition.MetricCondition;
+import io.ringsim.metric.MetricTable;
+import io.ringsim.metric.Period;
 import io.ringsim.check.InvariantChecks;
 import io.ringsim.check.availability.AvailabilityChecker;
 import io.ringsim.check.availability.RingHealth;
@@ -11,7 +17,6 @@ import io.ringsim.deployment.RunningRing;
 import io.ringsim.history.RunHistory;
 import io.ringsim.history.RunListener;
 import io.ringsim.history.RunLog;
-import io.ringsim.history.RunResult;
 import io.ringsim.history.StreamHistory;
 import io.ringsim.node.Launch;
 import io.ringsim.node.Subsystems;
@@ -52,6 +57,7 @@ final class RunParts {
     final RunSchedule agenda = new RunSchedule();
     final RunSchedule scheduledChecks = new RunSchedule();
     final RunLog log;
+    final RingSampler sampler;
     final RunProgress progress;
     final ExpectationChecker checker;
     final FaultInjector faults;
@@ -67,6 +73,7 @@ final class RunParts {
     final StreamHistory streams;
     final RunHistory history;
     final ClientChecks clients;
+    private final MetricTable metrics;
     private final Workloads workloads;
 
     private final RingHealth health;
@@ -92,13 +99,16 @@ final class RunParts {
                     listener.beforeStart(empty);
                 });
         this.log = new RunLog(listener, ring);
-        this.progress = new RunProgress(ring, log, listener);
         this.stepClient = new StepClient(ring, agenda, listener, scenario.clientTimeout());
         this.history = new RunHistory(ring, log.faults());
         this.workloads = new Workloads(ring, history.rings());
         this.health = new RingHealth(history, scenario.model());
         this.streams = new StreamHistory(history, ring.deployment().usesDataChannels());
         this.faults = new FaultInjector(ring, agenda, log, scenario.model(), this::runPlugin);
+        this.sampler = new RingSampler(ring, log.load(), log.gauges(), () -> faults.isActive(fault -> fault.crashed().isEmpty()));
+        this.progress = new RunProgress(ring, log, sampler, listener);
+        this.metrics = CustomMetric.tableOf(scenario.metrics());
+        limitSamplingPeriod();
         this.probes = new ProbeLog(ring);
         this.settling = new SettlingTracker(ring, faults);
         this.invariants = new InvariantChecks(ring, log, scenario);
@@ -109,17 +119,20 @@ final class RunParts {
         var joining = start.joiners().values().stream().flatMap(List::stream).toList();
         scenario.workloads().forEach(workload -> startClients(workload, joining));
         this.checker = new ExpectationChecker(
-                scenario, ring, log, clients, this::steps, settling, invariants, hangs, statements, probes);
+                scenario, ring, log, clients, this::measurements, settling, invariants, hangs, probes);
         var operator = new Operator(ring, start.configuredTokens(scenario), this::tokenAllocator);
         this.operations = new OperationDriver(ring, operator, agenda, log, checker, settling, invariants, faults);
         this.timeline = new StepScheduler(scenario.timeline(), checker, log, agenda, settling, this::act);
         ring.listen(log);
+        ring.listen(log.limits());
+        ring.listen(sampler);
         ring.listen(health);
         ring.listen(streams);
         ring.listen(operations);
         ring.probes().observeSessions(streams::onStep);
         ring.network().observe(streams);
         ring.network().observe(log.sessions());
+        ring.network().observe(log.limits());
         watchers.subscribe(ring, invariants);
     }
 
@@ -182,8 +195,34 @@ final class RunParts {
         return availability.orElseThrow();
     }
 
-    private List<RunResult.StepRun> steps() {
-        return timeline.steps();
+    /** Samples often enough for the expectations and conditions that look at a part of the run. */
+    private void limitSamplingPeriod() {
+        scenario.expect().forEach(expectation -> expectation.resolution().ifPresent(log.load()::limitPeriod));
+        for (var step : scenario.timeline()) {
+            if (step.start().guard().orElse(null) instanceof MetricCondition condition
+                    && condition.query(metrics).row().source() == MetricTable.Source.GAUGES) {
+                log.load().limitPeriod(condition.interval());
+            }
+        }
+    }
+
+    void sample(CustomMetric custom) {
+        sampler.sample(custom, new PluginControl(this, PluginControl.Caller.PERIODIC_INVARIANT).ring());
+    }
+
+    /** Samples the state of the ring, and returns all that has been recorded for the metrics. */
+    Measurements measurements() {
+        sampler.sample();
+        var requests = new ArrayList<>(List.of(statements.measured()));
+        history.workloads().forEach(workload -> requests.add(workload.requests()));
+        var measured = new ArrayList<Measurements.Operation>();
+        for (var requested : log.requested()) {
+            var operation = requested.operation();
+            var period = new Period(operation.started(), operation.ended().orElse(ring.now()));
+            var outcome = operation.outcome().map(Expectation.Outcome::of).orElse(Expectation.Outcome.UNFINISHED);
+            measured.add(new Measurements.Operation(requested.word(), period, outcome == Expectation.Outcome.COMPLETED));
+        }
+        return new Measurements(metrics, ring.now(), requests, timeline.steps(), measured, log.limits().sessions(), log.gauges());
     }
 
     WorkloadChecks startClients(Workload workload, List<Token> joining) {
@@ -200,6 +239,7 @@ final class RunParts {
 
     /** Hands a step to the object that executes its kind of action. */
     StepProgress act(Step step) {
+        sampler.sampleAtBoundary();
         if (step.action() instanceof Statement statement) {
             return statements.start(statement, step.retry())::get;
         }

@@ -12,12 +12,14 @@ final class RunProgress {
 
     private final RunningRing ring;
     private final RunLog log;
+    private final RingSampler sampler;
     private final RunListener listener;
     private int turns;
     private Duration reportedAt = Duration.ZERO;
     private boolean isStopped;
 
-    RunProgress(RunningRing ring, RunLog log, RunListener listener) {
+    RunProgress(RunningRing ring, RunLog log, RingSampler sampler, RunListener listener) {
+        this.sampler = sampler;
         this.ring = ring;
         this.log = log;
         this.listener = listener;
@@ -36,7 +38,7 @@ final class RunProgress {
 
     /** Counts a turn of an actor, and reports progress every few thousand turns; returns whether it did. */
     boolean afterTurn() {
-        log.afterTurn();
+        sampler.afterTurn();
         if (++turns < TURNS_PER_REPORT) {
             return false;
         }

@@ -1,5 +1,7 @@
 package io.ringsim.run;
 
+import java.util.LinkedHashMap;
+import java.util.Map;
 import io.ringsim.check.ErrorChecks;
 import io.ringsim.check.InvariantChecks;
 import io.ringsim.check.StreamChecks;
@@ -95,6 +97,7 @@ final class RunVerdict {
             Optional<Failure> testFailure,
             List<History> histories,
             List<RequestCounts> counts) {
+        parts.scenario().metrics().forEach(parts::sample);
         var findings = parts.checker.findings();
         var nodes = nodes();
         invariants.report(Check.NO_ACTOR_THROWS, ErrorChecks.noActorThrows(ring));
@@ -112,7 +115,7 @@ final class RunVerdict {
         var verdict = failure.isPresent()
                 ? RunResult.Verdict.FAILED
                 : limit.isPresent() ? RunResult.Verdict.UNDECIDED : RunResult.Verdict.PASSED;
-        return result(
+        var result = result(
                 verdict,
                 reason.orElse(""),
                 failure.map(Failure::violation),
@@ -128,8 +131,21 @@ final class RunVerdict {
                                                 histories.stream().flatMap(history -> history.requests().stream()),
                                                 parts.statements.measured().stream())
                                         .toList(),
-                                parts.timeline.steps(),
-                                counts)));
+                                parts.timeline.steps(), counts)));
+        return withMetrics(result);
+    }
+
+    private RunResult withMetrics(RunResult result) {
+        var measurements = parts.measurements();
+        parts.listener.onMeasurements(measurements);
+        var table = measurements.table();
+        var metrics = new LinkedHashMap<String, Double>();
+        table.values(measurements).forEach((metric, value) -> metrics.put(metric.column(), value));
+        return result.withMetrics(metrics)
+                .withPluginMetrics(table.plugins())
+                .withFullestDisk(parts.sampler.fullestDisk())
+                .withRisk(parts.sampler.risk())
+                .withOverloads(parts.log.load().overloads());
     }
 
     /** Returns a failed result if the exception is one that ends the simulation. */
@@ -189,12 +205,11 @@ final class RunVerdict {
                 parts.timeline.steps(),
                 nodes,
                 requests,
-                parts.log.resources(),
-                parts.log.backlogs(),
+                parts.log.load().resources(),
+                parts.log.load().backlogs(),
                 earlyEnd,
                 parts.start.isBalanced() ? Optional.of("balanced") : Optional.empty(),
-                parts.probes.counts(),
-                failure);
+                parts.probes.counts(), failure, Map.of(), List.of(), Optional.empty(), Optional.empty(), List.of(), parts.log.deviations());
     }
 
     private Optional<Failure> firstFailure(List<RunResult.ExpectationRun> expectations) {

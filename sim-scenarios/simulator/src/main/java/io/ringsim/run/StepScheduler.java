@@ -1,5 +1,7 @@
 package io.ringsim.run;
 
+import static java.util.Objects.requireNonNull;
+
 import io.ringsim.history.RunLog;
 import io.ringsim.history.RunResult;
 import io.ringsim.scenario.Condition;
@@ -108,18 +110,38 @@ final class StepScheduler {
                 .ifPresentOrElse(guard -> await(index, guard), () -> start(index));
     }
 
-    private void await(int index, Condition condition) {
+    private void await(int index, Condition written) {
+        var condition = written.startWaiting(now());
         awaitingConditions.put(index, condition);
         condition.deadline().ifPresent(deadline -> {
             settling.planned();
             agenda.at(deadline, () -> {
                 settling.cancelled();
-                if (awaitingConditions.remove(index) != null) {
-                    log.leaveOut(steps.get(index), "'" + condition.text() + "' did not happen");
-                    List.of(begun, finished, expired).forEach(set -> set.set(index));
+                if (awaitingConditions.containsKey(index)) {
+                    expire(index, condition);
                 }
             });
         });
+    }
+
+    /** Leaves out a step whose condition has expired, with its parts for the other nodes. */
+    private void expire(int index, Condition condition) {
+        var reason = "'" + condition.text() + "' did not happen" + stateOf(condition);
+        for (int part = index; part < order.partsOf(index).to(); part++) {
+            if (part > index && steps.get(part).start().guard().isPresent()) {
+                break;
+            }
+            awaitingConditions.remove(part);
+            awaitingSteps.remove(part);
+            log.expire(steps.get(part), reason);
+            begun.set(part);
+            finished.set(part);
+            expired.set(part);
+        }
+    }
+
+    private static String stateOf(Condition condition) {
+        return condition.observed().isEmpty() ? "" : " (" + condition.observed() + ")";
     }
 
     /** Returns the topology change that all live nodes must know before the step starts. */
@@ -174,6 +196,8 @@ final class StepScheduler {
                         start(index);
                     }
                     agenda.runDue(now());
+                } else if (awaitingConditions.containsKey(index) && awaitingConditions.get(index).hasExpired(now())) {
+                    expire(index, awaitingConditions.get(index));
                 }
             }
             running.forEach((index, progress) -> finished.set(index, progress.isFinished()));
@@ -184,7 +208,7 @@ final class StepScheduler {
 
     private boolean holds(int index) {
         var start = steps.get(index).start();
-        var condition = start.guard().orElseThrow();
+        var condition = requireNonNull(awaitingConditions.get(index));
         armed.set(index, armed.get(index) || start instanceof Step.Relative || condition.isArmed(run));
         return armed.get(index) && condition.holds(run);
     }
@@ -258,7 +282,7 @@ final class StepScheduler {
     /** Describes the trigger of a step that has not started, or returns empty if all have. */
     Optional<String> untriggered() {
         return Stream.concat(
-                        conditions().stream().map(condition -> "when " + condition.text()),
+                        conditions().stream().map(condition -> "when " + condition.text() + stateOf(condition)),
                         awaitingSteps.stream()
                                 .map(index -> steps.get(index).label() + " waits for "
                                         + steps.get(order.awaitedBy(index)

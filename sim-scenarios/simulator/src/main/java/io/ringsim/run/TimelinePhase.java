@@ -1,5 +1,6 @@
 package io.ringsim.run;
 
+import io.ringsim.scenario.CustomMetric;
 import io.ringsim.check.DiskChecks;
 import io.ringsim.check.InvariantChecks;
 import io.ringsim.check.RingInvariants;
@@ -82,6 +83,7 @@ final class TimelinePhase {
                 .comparisonTimes()
                 .forEach(dueTime -> parts.scheduledChecks.at(dueTime, () -> parts.checker.compareViews(dueTime)));
         parts.scenario().invariants().forEach(this::schedule);
+        parts.scenario().metrics().forEach(this::sample);
         pollHangs();
     }
 
@@ -201,6 +203,11 @@ final class TimelinePhase {
                 }));
     }
 
+    private void sample(CustomMetric custom) {
+        parts.sample(custom);
+        parts.scheduledChecks.at(ring.now().plus(custom.every()), () -> sample(custom));
+    }
+
     private boolean hasRestartedRecently() {
         var since = ring.now().minus(gossipLag());
         return ring.operations().stream()
@@ -228,7 +235,7 @@ final class TimelinePhase {
     }
 
     private Duration untilNext() {
-        var plans = Stream.of(parts.agenda.next(), parts.scheduledChecks.next()).flatMap(Optional::stream);
+        var plans = Stream.concat(Stream.of(parts.agenda.next(), parts.scheduledChecks.next()), timeline.conditions().stream().map(Condition::nextEvaluation)).flatMap(Optional::stream);
         var next = Stream.concat(limits.upcoming(), plans)
                 .min(Comparator.naturalOrder())
                 .orElseThrow();

@@ -54,4 +54,24 @@ public interface Condition {
     default boolean isArmed(Observations run) {
         return true;
     }
+
+    /** Returns the condition for a step that starts to wait now. A condition that has a state returns a new object. */
+    default Condition startWaiting(Duration now) {
+        return this;
+    }
+
+    /** Returns the next time at which the condition must be evaluated, even without an event. */
+    default Optional<Duration> nextEvaluation() {
+        return Optional.empty();
+    }
+
+    /** Returns whether the step stops waiting and is left out, now that the condition has been found false. */
+    default boolean hasExpired(Duration now) {
+        return false;
+    }
+
+    /** Returns what the condition has seen while it was false, or an empty string. */
+    default String observed() {
+        return "";
+    }
 }

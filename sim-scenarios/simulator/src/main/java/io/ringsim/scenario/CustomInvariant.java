@@ -35,7 +35,7 @@ public record CustomInvariant(ConfiguredPlugin<Invariant> plugin, Optional<Durat
         return invariants;
     }
 
-    private static Duration interval(String text) {
+    static Duration interval(String text) {
         var interval = Units.time(text);
         if (interval.toMillis() == 0) {
             throw new MalformedText("the interval must be at least 1ms", "use every: 1s");

@@ -51,6 +51,11 @@ public interface Expectation {
         return false;
     }
 
+    /** Returns the longest time between two samples of the gauges with which this expectation can be judged. */
+    default Optional<Duration> resolution() {
+        return Optional.empty();
+    }
+
     /** Returns the parts of its scenario that this expectation relies on. Shrinking keeps them if it has failed. */
     default Premise premise() {
         return Premise.TIMELINE;
@@ -104,7 +109,7 @@ public interface Expectation {
     /**
      * A threshold that a client metric does not meet.
      *
-     * @param metric the key of the metric in scenario files: {@code p99}
+     * @param metric the name of the metric: {@code clients.p99}
      * @param latency the bound that was crossed, if the metric is a latency
      */
     record MissedThreshold(String metric, Optional<Duration> latency) {}

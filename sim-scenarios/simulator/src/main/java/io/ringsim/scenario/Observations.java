@@ -1,5 +1,6 @@
 package io.ringsim.scenario;
 
+import io.ringsim.metric.Measurements;
 import io.ringsim.deployment.RingNode;
 import io.ringsim.deployment.RingOperation;
 import io.ringsim.deployment.RunningRing;
@@ -9,7 +10,6 @@ import io.ringsim.ring.NodeId;
 import io.ringsim.ring.TokenRing;
 import io.ringsim.verdict.CheckResult;
 import io.ringsim.verdict.Violation;
-import io.ringsim.workload.MeasuredRequest;
 import io.ringsim.workload.RunningWorkload;
 import java.time.Duration;
 import java.util.List;
@@ -21,14 +21,6 @@ public interface Observations {
     /** A change of a node's operation mode, and its virtual time. */
     record ModeSince(Duration at, Mode mode) {}
 
-    /** The virtual start and end times of a step. */
-    interface StepTimes {
-        String label();
-
-        Duration started();
-
-        Duration ended();
-    }
 
     RunningRing ring();
 
@@ -43,11 +35,9 @@ public interface Observations {
     /** Returns one violation for each acknowledged write that a read has missed, and that no replica had. */
     List<Violation> lostWrites();
 
-    /** Returns the requests of all workloads and statements that have ended. */
-    List<MeasuredRequest> requests();
+    /** Returns what has been recorded for the metrics so far. */
+    Measurements measurements();
 
-    /** Returns the steps that have started, in that order. */
-    List<? extends StepTimes> steps();
 
     /** Returns the time since which no fault has been active and no step pending, or empty if either still is. */
     Optional<Duration> faultFreeSince();

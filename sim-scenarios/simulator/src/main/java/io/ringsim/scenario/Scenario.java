@@ -33,6 +33,7 @@ import org.immutables.value.Value;
  * @param operations the settings for random operations, which are added to the timeline
  * @param faults the settings for random faults, which are generated after the operations
  * @param invariants the plug-ins that are checked in addition to the built-in invariants
+ * @param metrics the plug-ins that are measured in addition to the built-in metrics
  * @param drawn the keys whose values the seed chooses; until it has, the scenario has placeholders for them
  * @param alternatives the profiles after the first, if the seed chooses among several; see {@link #withProfileFor}
  */
@@ -55,6 +56,7 @@ public record Scenario(
         List<Expectation> expect,
         Limits limits,
         List<CustomInvariant> invariants,
+        List<CustomMetric> metrics,
         List<String> drawn,
         List<Alternative> alternatives)
         implements WithScenario {
@@ -67,6 +69,7 @@ public record Scenario(
     public Scenario {
         tags = List.copyOf(tags);
         invariants = List.copyOf(invariants);
+        metrics = List.copyOf(metrics);
         drawn = List.copyOf(drawn);
         alternatives = List.copyOf(alternatives);
         keyspaces = List.copyOf(keyspaces);

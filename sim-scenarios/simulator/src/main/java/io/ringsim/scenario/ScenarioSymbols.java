@@ -1,5 +1,6 @@
 package io.ringsim.scenario;
 
+import io.ringsim.metric.MetricTable;
 import io.ringsim.data.TableId;
 import io.ringsim.host.Profile;
 import io.ringsim.input.MalformedText;
@@ -50,6 +51,7 @@ public final class ScenarioSymbols {
     private List<String> systemKeyspaces = List.of();
     private final Map<NodeId, Location> joiners = new LinkedHashMap<>();
     private final Set<String> inInvalidSteps = new HashSet<>();
+    private MetricTable metrics = MetricTable.BUILT_IN;
     private boolean hasClients;
     private List<Workload> workloads = List.of();
     private List<String> drawn = List.of();
@@ -173,6 +175,15 @@ public final class ScenarioSymbols {
 
     public boolean hasClients() {
         return hasClients;
+    }
+
+    /** Returns the built-in metrics and those of the scenario's plug-ins, which are read before the timeline. */
+    public MetricTable metrics() {
+        return metrics;
+    }
+
+    void metrics(MetricTable table) {
+        metrics = table;
     }
 
     void addCheck(String name) {

@@ -1,5 +1,8 @@
 package io.ringsim.sim;
 
+import java.util.Map;
+import io.ringsim.metric.Metric;
+import java.util.SortedMap;
 import io.ringsim.client.ConsistencyLevel;
 import io.ringsim.node.Node;
 import io.ringsim.ring.Keyspace;
@@ -267,6 +270,30 @@ public interface SimulatedRing extends AutoCloseable {
 
     /** {@return the violations of {@link Invariant#replicasAgree} at this moment, as an immutable list of messages} */
     List<String> replicaDifferences();
+
+    /**
+     * Returns the value of a metric over the run so far. Does not advance virtual time.
+     *
+     * @param name the name, such as {@code clients.p99}; or the {@linkplain Metric#column name with the unit}, such as
+     *     {@code disk_used.peak_percent}, which is needed for the second of two metrics with one name
+     * @return the value in the metric's unit
+     * @throws IllegalArgumentException if there is no such metric; the message suggests one
+     * @throws IllegalStateException if the run has no value for the metric; the message says why
+     */
+    double metric(String name);
+
+    /**
+     * Returns the values of a metric in consecutive windows, from the start of the run until now.
+     *
+     * @param name the metric, as for {@link #metric(String)}
+     * @param window the length of a window; the last one may be shorter
+     * @return an immutable map from the start of each window to its value; a window without a value has no entry
+     * @throws IllegalArgumentException if there is no such metric, or the window is shorter than one second
+     */
+    SortedMap<Duration, Double> metric(String name, Duration window);
+
+    /** {@return an immutable snapshot of all metrics that have a value so far, in the order of reports} */
+    Map<Metric, Double> metrics();
 
     /** Registers a listener for all future node events. */
     void listen(RingListener listener);

@@ -1,5 +1,6 @@
 package io.ringsim.workload;
 
+import java.util.Collections;
 import static java.util.Objects.requireNonNull;
 
 import akka.actor.typed.ActorRef;
@@ -146,6 +147,11 @@ public final class RunningWorkload {
     /** Returns whether an attempt is one of the reads that follow the workload. */
     public boolean isFinalRead(Attempt attempt) {
         return attempt.request() instanceof WorkloadRequest.Read read && read.number() > workload.requests();
+    }
+
+    /** Returns an unmodifiable view of the requests that have ended, in that order, without the final reads. */
+    public List<MeasuredRequest> requests() {
+        return Collections.unmodifiableList(requests);
     }
 
     /** Returns a snapshot of all requests and responses so far. */

@@ -1,11 +1,9 @@
 package io.ringsim.file;
 
-import io.ringsim.check.expectation.Bounds;
+import io.ringsim.check.expectation.MetricThreshold;
+import io.ringsim.check.expectation.RequestSelector;
 import io.ringsim.check.expectation.ReachesState;
 import io.ringsim.check.expectation.ReplicasAgree;
-import io.ringsim.check.expectation.Retries;
-import io.ringsim.check.expectation.Skew;
-import io.ringsim.check.expectation.StreamedBytes;
 import io.ringsim.check.expectation.ViewsAgree;
 import io.ringsim.client.ConsistencyLevel;
 import io.ringsim.data.TableId;
@@ -116,7 +114,7 @@ final class AnyScenario {
                 new Limits(time(), 1 + random.nextLong(1L << 40)),
                 List.of(),
                 List.of(),
-                List.of());
+                List.of(), List.of());
     }
 
     private RingSpec ring() {
@@ -446,16 +444,17 @@ final class AnyScenario {
     private List<Expectation> expectations() {
         NodeId node = random.pick(nodes);
         Optional<Duration> within = random.withProbability(0.5) ? Optional.of(time()) : Optional.empty();
-        var bounds =
-                new Bounds(random.nextInt(9), random.withProbability(0.5) ? Long.MAX_VALUE : 9 + random.nextInt(9));
+                var min = Optional.of(random.nextInt(9) + "GiB");
+        var max = random.withProbability(0.5) ? Optional.of("1.5 TB") : Optional.<String>empty();
+        var window = random.withProbability(0.5) ? Optional.of(time().plusSeconds(1)) : Optional.<Duration>empty();
+        var whole = new RequestSelector(new TreeMap<>());
         var all = new ArrayList<Expectation>(List.of(
                 new ReachesState(node, random.pick(List.of(NodeState.NORMAL, NodeState.LEFT)), within),
                 new ReplicasAgree(),
                 new ViewsAgree(within),
-                new StreamedBytes(false, node, bounds),
-                new StreamedBytes(true, node, bounds),
-                new Retries(bounds),
-                new Skew("1e3", 1 + random.nextDouble())));
+                new MetricThreshold("streamed_out", min, max, whole, Optional.of(node), Optional.empty()),
+new MetricThreshold("disk_used.peak", min, max, whole, Optional.empty(), window),
+new MetricThreshold("skew.1e3", Optional.empty(), Optional.of("1.15"), whole, Optional.empty(), window)));
         random.shuffle(all);
         return all.subList(0, random.nextInt(all.size()));
     }

@@ -1,5 +1,6 @@
 package io.ringsim.file;
 
+import io.ringsim.metric.Metric;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -191,6 +192,17 @@ class PluginsTest {
     }
 
     @Test
+    void aCustomMetricServesConditionsExpectationsAndResults() {
+        var result = passed(
+                "metrics=[{ name: Members, every: 1s }]",
+                "timeline=[{ name: join, at: 5s, do: bootstrap, count: 1 }, { when: 'Members > 5', do: flush, node: n1 }]",
+                "expect=[{ Members: 5, before: join }, { metric: Members, min: 6 }]");
+
+        assertThat(result.values())
+                .containsEntry(new Metric("Members", Metric.Unit.COUNT, Metric.Direction.LOWER_IS_BETTER, "Members of the ring"), 6.0);
+    }
+
+    @Test
     void eachClientHasItsOwnGenerator() {
         var clients = passed(ROWS, "workload={ generator: WriteThenRead, clients: 3, for: 5s }")
                 .clients()
@@ -230,6 +242,8 @@ class PluginsTest {
             invariants=[{ name: AllUp, bug: crashes, every: 1s }]  | an invariant cannot inject
             invariants=[{ name: AllUp, bug: throws }]              | invariant plug-in 'AllUp' threw
             invariants=[{ name: AllUp, bug: invalid }]             | plug-in 'AllUp' returned a null element
+            metrics=[{ name: Members, bug: throws }]               | metric plug-in 'Members' threw
+            metrics=[{ name: Members, bug: invalid }]              | which is not a finite number
             workload.generator={ name: WriteThenRead, bug: invalid } | workload plug-in 'WriteThenRead' threw
             """)
     void aFailingPluginFailsTheRunByName(String setting, String message) {

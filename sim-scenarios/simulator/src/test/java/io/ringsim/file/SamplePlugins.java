@@ -1,5 +1,7 @@
 package io.ringsim.file;
 
+import io.ringsim.metric.Metric;
+import io.ringsim.sim.MetricPlugin;
 import io.ringsim.gossip.FailureDetector;
 import io.ringsim.plugin.InstalledPlugin;
 import io.ringsim.plugin.Plugin;
@@ -37,7 +39,7 @@ import java.util.stream.Stream;
 /** One plug-in of each kind. The option {@code bug} makes a plug-in throw, or return an invalid result. */
 public final class SamplePlugins {
     static final List<Class<?>> ALL = List.of(
-            SkipNode.class, Steps.class, Timeout.class, Avoid.class, Flap.class, AllUp.class, WriteThenRead.class);
+            SkipNode.class, Steps.class, Timeout.class, Avoid.class, Flap.class, AllUp.class, WriteThenRead.class, Members.class);
 
     private SamplePlugins() {}
 
@@ -99,6 +101,23 @@ public final class SamplePlugins {
                 return List.of();
             }
             return result(new SimpleStrategy(factor).replicas(ring.without(new NodeId("n1")), token), ring.nodes());
+        }
+    }
+
+    public static final class Members extends Sample implements MetricPlugin {
+        @Override
+        public Metric.Unit unit() {
+            return Metric.Unit.COUNT;
+        }
+
+        @Override
+        public String description() {
+            return "Members of the ring";
+        }
+
+        @Override
+        public double measure(SimulatedRing ring) {
+            return result((double) ring.members().size(), Double.NaN);
         }
     }
 

@@ -2,6 +2,7 @@ package io.ringsim.history;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ringsim.metric.RequestGroup;
 import io.ringsim.client.ConsistencyLevel;
 import io.ringsim.workload.MeasuredRequest;
 import io.ringsim.workload.RequestType;

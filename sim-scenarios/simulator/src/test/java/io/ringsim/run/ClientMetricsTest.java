@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ringsim.file.ScenarioReader;
 import io.ringsim.file.ScenarioWriter;
-import io.ringsim.history.RequestGroup;
-import io.ringsim.history.RequestGroup.Dimension;
+import io.ringsim.metric.RequestGroup;
+import io.ringsim.metric.RequestGroup.Dimension;
 import io.ringsim.history.RunEvent;
 import io.ringsim.history.RunListener;
 import io.ringsim.history.RunResult;
@@ -171,7 +171,7 @@ class ClientMetricsTest {
         assertThat(result.expectations())
                 .map(RunResult.ExpectationRun::failsRun)
                 .containsExactly(false, true, true, true);
-        assertThat(result.expectations().get(3).detail()).startsWith("no request matched");
+        assertThat(result.expectations().get(3).detail()).contains("no request matched");
     }
 
     @ParameterizedTest

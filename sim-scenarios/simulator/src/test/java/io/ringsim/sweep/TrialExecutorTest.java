@@ -1,5 +1,6 @@
 package io.ringsim.sweep;
 
+import java.util.Map;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringsim.file.ScenarioReader;
@@ -49,7 +50,7 @@ class TrialExecutorTest {
                 Optional.empty(),
                 Optional.empty(),
                 new TreeMap<>(),
-                Optional.empty());
+                Optional.empty(), Map.of(), List.of(), Optional.empty(), Optional.empty(), List.of(), List.of());
     }
 
     @ParameterizedTest

@@ -132,13 +132,13 @@ class ArchitectureTest {
             "hardware",
             "deployment",
             "workload",
+            "metric",
             "sim",
             "scenario",
             "history",
             "check",
             "file",
             "run",
-            "metric",
             "explain trace report sweep experiment forecast testkit");
 
     private static String[] packages(List<String> lines) {

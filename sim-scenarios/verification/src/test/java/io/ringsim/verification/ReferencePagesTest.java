@@ -1,5 +1,7 @@
 package io.ringsim.verification;
 
+import io.ringsim.metric.Metric;
+import io.ringsim.metric.MetricTable;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.ConfigFactory;
@@ -36,6 +38,23 @@ class ReferencePagesTest {
         }
 
         Repository.assertGenerated("docs/reference/probes.md", page);
+    }
+
+    @Test
+    void theReferenceOfRunMetricsListsTheTable() throws IOException {
+        var path = "docs/reference/run-metrics.md";
+        var table = new StringBuilder("| metric | unit in CSV and JSON | value | better |\n|---|---|---|---|\n");
+        for (var row : MetricTable.BUILT_IN.rows()) {
+            var metric = row.metric();
+            var suffix = metric.column().substring(metric.name().length());
+            table.append("| `" + metric.name() + "` | " + (suffix.isEmpty() ? "" : "`" + suffix + "`") + " | "
+                    + metric.description() + ". | "
+                    + (metric.direction() == Metric.Direction.LOWER_IS_BETTER ? "lower" : "higher") + " |\n");
+        }
+        var page = Repository.read(path);
+        int start = page.indexOf("| metric | unit in CSV");
+
+        Repository.assertGenerated(path, page.substring(0, start) + table + page.substring(page.indexOf("\n\n", start) + 1));
     }
 
     @Test

@@ -35,6 +35,7 @@ public final class SizedDisk {
     private long storedBytes;
     private long obsoleteBytes;
     private long cleanupBytes;
+    private long peak;
     private Consumer<Optional<ReceiveId>> observer = received -> {};
     private Runnable onNextChange = () -> {};
 
@@ -93,7 +94,7 @@ public final class SizedDisk {
 
     /** Returns the free space in bytes, given the capacity. */
     public long free(long capacity) {
-        return faults.isFull() ? 0 : Math.max(0, capacity - used() - occupied.getAsLong());
+        return faults.isFull() ? 0 : Math.max(0, capacity - usedByAll());
     }
 
     /** Returns the total bytes that streams and cleanups have written to a table. */
@@ -128,8 +129,26 @@ public final class SizedDisk {
         return storedBytes + temporaries.bytes() + obsoleteBytes + cleanupBytes;
     }
 
+    /** Returns the disk space in bytes that these tables and the {@linkplain #shareWith other data} use. */
+    public long usedByAll() {
+        return used() + occupied.getAsLong();
+    }
+
+    /** Returns the highest value of {@link #usedByAll} since the previous call, as far as these tables have caused it. */
+    public long takePeak() {
+        long highest = Math.max(peak, usedByAll());
+        peak = 0;
+        return highest;
+    }
+
+    /** Called before any space is freed. */
+    private void notePeak() {
+        peak = Math.max(peak, usedByAll());
+    }
+
     /** Deletes the incoming files and obsolete SSTables of the previous process. Called at startup. */
     void mount() {
+        notePeak();
         onNextChange = () -> {};
         temporaries.clear();
         obsolete.clear();
@@ -160,6 +179,7 @@ public final class SizedDisk {
 
     /** Reserves space for the copy that a cleanup is writing, in place of the previous reservation. */
     void reserveForCleanup(long bytes) {
+        notePeak();
         cleanupBytes = bytes;
     }
 
@@ -203,6 +223,7 @@ public final class SizedDisk {
     }
 
     void abort(String plan, NodeId peer, int session) {
+        notePeak();
         temporaries.abort(plan, peer, session);
     }
 
@@ -211,6 +232,7 @@ public final class SizedDisk {
      * SSTable is still being streamed, and occupies disk space until {@link #drop}.
      */
     void shrink(SizedSSTable old, Coverage remaining, boolean keep) {
+        notePeak();
         var sstables = new ArrayList<>(store.table(old.table()).sstables());
         sstables.remove(old);
         long left = old.bytesIn(remaining);
@@ -228,6 +250,7 @@ public final class SizedDisk {
     }
 
     void drop(TableId table, String sstable) {
+        notePeak();
         var kept = obsolete.get(table);
         var dropped = kept == null ? null : kept.remove(sstable);
         obsoleteBytes -= dropped == null ? 0 : dropped;

@@ -103,7 +103,8 @@ public record StorageSettings(
         return Duration.ofNanos(Math.max(copyNanos(bytes), DiskQueue.nanosFor(bytes, cleanupBytesPerSecond)));
     }
 
-    long copyNanos(long bytes) {
+    /** Returns the disk time in nanoseconds to read the bytes and to write them again. */
+    public long copyNanos(long bytes) {
         return DiskQueue.nanosFor(bytes, readBytesPerSecond) + DiskQueue.nanosFor(bytes, writeBytesPerSecond);
     }
 }

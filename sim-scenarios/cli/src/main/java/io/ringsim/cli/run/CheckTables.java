@@ -22,7 +22,7 @@ final class CheckTables {
                 && run.invariants().isEmpty()) {
             return "Checks: none ran\n";
         }
-        var summary = "Checks: " + terminal.paint(Color.of(run.outcome()), CheckText.summary(run));
+        var summary = "Checks: " + terminal.paint(Color.of(run.outcome()), CheckText.summary(run, isVerbose));
 
         var failed = terminal.paint(Color.RED, "FAILED");
         var rows = Checks.rows(run).filter(row -> isVerbose || row.failsRun()).toList();

@@ -2,7 +2,7 @@ package io.ringsim.cli.run;
 
 import io.ringsim.cli.terminal.TextTable;
 import io.ringsim.data.Amounts;
-import io.ringsim.history.RequestGroup;
+import io.ringsim.metric.RequestGroup;
 import io.ringsim.history.RunResult;
 import io.ringsim.report.LoadTables;
 
@@ -13,11 +13,10 @@ final class ClientTable {
 
     private ClientTable() {}
 
-    /** Returns the summary and a row for each group that differs from the total. */
+    /** Returns the total, and a row for each group that differs from the total. */
     static String of(RunResult.ClientsRun clients) {
-        var summary = clients.summary() + "\n\n";
         if (clients.total().count() == 0) {
-            return summary;
+            return "";
         }
 
         var steps = clients.groups().stream()
@@ -37,6 +36,6 @@ final class ClientTable {
         var omitted = steps.size() <= STEPS_MAX
                 ? ""
                 : "--format json has the phases of " + Amounts.count(steps.size() - STEPS_MAX, "more step") + ".\n";
-        return summary + table + omitted + "\n";
+        return table + omitted + "\n";
     }
 }

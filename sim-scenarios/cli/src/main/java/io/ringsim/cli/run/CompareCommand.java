@@ -1,5 +1,6 @@
 package io.ringsim.cli.run;
 
+import io.ringsim.metric.MetricTable;
 import io.ringsim.cli.terminal.ExitCode;
 import io.ringsim.cli.terminal.Format;
 import io.ringsim.cli.terminal.OutputOptions;
@@ -147,7 +148,7 @@ public final class CompareCommand implements Callable<Integer> {
         var known = later.scenarios().stream()
                 .flatMap(one -> one.metrics().keySet().stream())
                 .distinct()
-                .map(Metric::ofColumn)
+                .map(c -> MetricTable.BUILT_IN.ofColumn(c).orElseThrow())
                 .toList();
         var baseline = new Baseline(
                 earlier,

@@ -1,5 +1,6 @@
 package io.ringsim.cli.run;
 
+import io.ringsim.metric.Measurements;
 import io.ringsim.deployment.RunningRing;
 import io.ringsim.history.RunEvent;
 import io.ringsim.history.RunListener;
@@ -41,6 +42,11 @@ record CompositeRunListener(List<RunListener> all) implements RunListener {
     @Override
     public void onHistory(List<History> history) {
         all.forEach(listener -> listener.onHistory(history));
+    }
+
+    @Override
+    public void onMeasurements(Measurements measurements) {
+        all.forEach(listener -> listener.onMeasurements(measurements));
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.ringsim.cli.run;
 
+import io.ringsim.check.expectation.ScenarioMetrics;
 import io.ringsim.cli.terminal.ExitCode;
 import io.ringsim.cli.terminal.Format;
 import io.ringsim.cli.terminal.Interrupt;
@@ -196,7 +197,7 @@ public final class RunCommand implements Callable<Integer> {
     private static List<Metric> possibleMetrics(List<ScenarioOptions.Loaded> files) {
         return files.stream()
                 .flatMap(file -> file.variants().stream())
-                .flatMap(variant -> RunMetrics.possibleIn(variant.scenario()).stream())
+                .flatMap(variant -> ScenarioMetrics.of(variant.scenario()).stream())
                 .distinct()
                 .toList();
     }

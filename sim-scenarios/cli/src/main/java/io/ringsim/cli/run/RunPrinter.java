@@ -1,5 +1,6 @@
 package io.ringsim.cli.run;
 
+import io.ringsim.report.Answer;
 import io.ringsim.cli.terminal.Color;
 import io.ringsim.cli.terminal.Format;
 import io.ringsim.cli.terminal.Shell;
@@ -26,6 +27,9 @@ import java.util.function.Function;
 final class RunPrinter {
     /** The mean utilization from which resources are listed without {@code --verbose}. */
     private static final double BUSY = 0.1;
+
+    /** Times of a minute or more are printed in whole seconds, which hide the length of a shorter operation. */
+    private static final Duration BRIEF = Duration.ofSeconds(10);
 
     private final Shell shell;
     private final Format format;
@@ -66,14 +70,22 @@ final class RunPrinter {
         if (!result.reason().isEmpty()) {
             text.append(", ").append(result.summary());
         }
-        text.append("\n\n");
+        text.append('\n');
+        var answer = Answer.of(result);
+        answer.forEach(line -> text.append(answerLine(line)));
+        text.append('\n');
         for (RunResult.OperationRun operation : result.operations()) {
-            operation(operation, text);
+            operation(operation, result, text);
         }
+        text.append(result.operations().isEmpty() || isVerbose ? "" : "\n");
 
         result.clients().ifPresent(clients -> text.append(ClientTable.of(clients)));
         resources(result.resources(), text);
-        RunWarnings.of(List.of(result)).forEach(warning -> text.append("Warning: " + warning + "\n\n"));
+        for (var warning : RunWarnings.of(List.of(result))) {
+            if (answer.stream().noneMatch(line -> line.text().startsWith(warning))) {
+                text.append("Warning: ").append(warning).append("\n\n");
+            }
+        }
         text.append(CheckTables.ofRun(result, isVerbose, shell.terminal()));
         text.append("Virtual time ").append(Amounts.duration(result.virtualTime()));
         text.append(", wall time ").append(Amounts.duration(result.wallTime()));
@@ -91,21 +103,38 @@ final class RunPrinter {
         shell.out().print(shell.terminal().fit(text));
     }
 
-    private void operation(RunResult.OperationRun operation, StringBuilder text) {
+    private String answerLine(Answer.Line line) {
+        var warning = line.isWarning() ? shell.terminal().paint(Color.YELLOW, "Warning:") + " " : "";
+        var label = String.format("  %-14s", line.label());
+        return shell.terminal().wrap(label + warning + line.text(), " ".repeat(label.length())) + "\n";
+    }
+
+    private void operation(RunResult.OperationRun operation, RunResult run, StringBuilder text) {
         text.append(operation.operation())
                 .append(' ')
                 .append(operation.node())
                 .append(' ')
                 .append(shell.terminal().paint(color(operation), RunJson.word(operation.outcome())))
-                .append(isAsExpected(operation) ? " as expected" : "");
+                .append(isAsExpected(operation, run) ? " as expected" : "")
+.append(isAdded(operation, run) ? " (added by RingSim)" : "");
         text.append(", ")
                 .append(Amounts.duration(operation.started()))
                 .append(" to ")
                 .append(Amounts.duration(operation.ended()));
+        var length = operation.ended().minus(operation.started());
+        if (length.compareTo(BRIEF) < 0 && operation.ended().toMinutes() > 0) {
+            text.append(" (").append(Amounts.duration(length)).append(')');
+        }
         if (!operation.reason().isEmpty()) {
             text.append(": ").append(operation.reason());
         }
         text.append('\n');
+        if (!isVerbose) {
+            return;
+        }
+        if (!operation.limits().isEmpty()) {
+            text.append("  Limited by ").append(Answer.limits(operation, run)).append('\n');
+        }
         if (!operation.sessions().isEmpty()) {
             text.append(TextTable.of(DataTable.of(operation.sessions())
                     .text(
@@ -137,8 +166,16 @@ final class RunPrinter {
         return operation.expected() ? Color.YELLOW : Color.RED;
     }
 
-    private static boolean isAsExpected(RunResult.OperationRun operation) {
-        return operation.expected() && operation.outcome() != Expectation.Outcome.COMPLETED;
+    /** An attempt that was repeated is acceptable too, but the scenario has not asked for its failure. */
+    private static boolean isAsExpected(RunResult.OperationRun operation, RunResult run) {
+        var later = run.operations().subList(run.operations().indexOf(operation) + 1, run.operations().size());
+        boolean isRetried = later.stream().anyMatch(other -> other.node().equals(operation.node()) && isAdded(other, run));
+        return operation.expected() && operation.outcome() != Expectation.Outcome.COMPLETED && !isRetried;
+    }
+
+    private static boolean isAdded(RunResult.OperationRun operation, RunResult run) {
+        var label = operation.operation() + " " + operation.node();
+        return run.deviations().stream().anyMatch(step -> step.isAdded() && step.label().equals(label) && step.at().equals(operation.started()));
     }
 
     private String summaryLine(RunResult result, Terminal terminal) {

@@ -1,5 +1,6 @@
 package io.ringsim.cli.run;
 
+import java.util.Map;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringsim.client.ConsistencyLevel;
@@ -47,7 +48,7 @@ class ClientTableTest {
                 Optional.empty(),
                 Optional.empty(),
                 new TreeMap<>(),
-                Optional.empty())));
+                Optional.empty(), Map.of(), List.of(), Optional.empty(), Optional.empty(), List.of(), List.of())));
     }
 
     private static RunResult.ClientsRun clients(RequestCounts... requests) {

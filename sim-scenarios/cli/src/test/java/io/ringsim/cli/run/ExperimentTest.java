@@ -1,5 +1,7 @@
 package io.ringsim.cli.run;
 
+import io.ringsim.check.expectation.ScenarioMetrics;
+import java.util.Map;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -11,7 +13,6 @@ import io.ringsim.history.RunResult;
 import io.ringsim.input.Problems;
 import io.ringsim.input.Source;
 import io.ringsim.metric.Metric;
-import io.ringsim.metric.RunMetrics;
 import io.ringsim.report.Browser;
 import io.ringsim.ring.NodeId;
 import io.ringsim.scenario.Expectation;
@@ -69,7 +70,7 @@ class ExperimentTest {
                 Duration.ZERO,
                 time,
                 List.of(),
-                Optional.empty());
+                Optional.empty(), List.of());
         return new RunResult(
                 scenario.name(),
                 seed,
@@ -94,7 +95,7 @@ class ExperimentTest {
                 Optional.empty(),
                 Optional.empty(),
                 new TreeMap<>(),
-                Optional.empty());
+                Optional.empty(), Map.of(), List.of(), Optional.empty(), Optional.empty(), List.of(), List.of());
     }
 
     private CommandResult run(String... options) {
@@ -146,7 +147,7 @@ class ExperimentTest {
                         "bootstrap.duration +clients.during.bootstrap-n4.p99 +clients.during.bootstrap-n4.error_rate ");
         assertThat(run.at("/metrics/clients.p99_ms").asDouble())
                 .isEqualTo(Duration.parse(run.at("/clients/total/p99").asText()).toNanos() / 1e6);
-        assertThat(RunMetrics.possibleIn(ScenarioReader.read(file)))
+        assertThat(ScenarioMetrics.of(ScenarioReader.read(file)))
                 .map(Metric::column)
                 .containsAll(run.get("metrics")::fieldNames);
     }

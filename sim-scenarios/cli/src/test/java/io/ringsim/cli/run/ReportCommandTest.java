@@ -1,5 +1,6 @@
 package io.ringsim.cli.run;
 
+import java.util.Map;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringsim.cli.Commands;
@@ -57,7 +58,7 @@ class ReportCommandTest {
                 Optional.empty(),
                 Optional.empty(),
                 new TreeMap<>(),
-                Optional.empty());
+                Optional.empty(), Map.of(), List.of(), Optional.empty(), Optional.empty(), List.of(), List.of());
         try (var folder = RunFolder.open(directory.resolve("out"), "quiet", 7, "")) {
             folder.finish(result);
         }

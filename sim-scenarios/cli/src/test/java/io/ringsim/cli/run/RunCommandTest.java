@@ -1,5 +1,6 @@
 package io.ringsim.cli.run;
 
+import java.util.Map;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -72,7 +73,7 @@ class RunCommandTest {
                     Optional.empty(),
                     Optional.empty(),
                     new TreeMap<>(),
-                    Optional.empty());
+                    Optional.empty(), Map.of(), List.of(), Optional.empty(), Optional.empty(), List.of(), List.of());
         }
     }
 

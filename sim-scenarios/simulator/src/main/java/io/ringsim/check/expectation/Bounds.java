@@ -1,15 +1,12 @@
 package io.ringsim.check.expectation;
 
-import io.ringsim.input.Units;
 import io.ringsim.scenario.Expectation.Finding;
 import io.ringsim.scenario.syntax.Form;
 import io.ringsim.scenario.syntax.Key;
 import io.ringsim.scenario.syntax.KeyType;
 import io.ringsim.yaml.MappingSchema;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.function.LongFunction;
 
 /** An inclusive range for an expected count. */
 public record Bounds(long min, long max) {
@@ -19,9 +16,6 @@ public record Bounds(long min, long max) {
         }
     }
 
-    boolean contains(long value) {
-        return min <= value && value <= max;
-    }
 
     /**
      * Returns the keys {@code min} and {@code max}.
@@ -54,20 +48,11 @@ public record Bounds(long min, long max) {
         return new Bounds(0, max);
     }
 
+
+
     /** Evaluates a monotonically increasing count. Once the count exceeds the maximum, the result is final. */
     Finding evaluate(String name, long value) {
-        return evaluate(name, value, Long::toString, Long.toString(value));
-    }
-
-    /** Evaluates a monotonically increasing byte count. */
-    Finding evaluateBytes(String name, long bytes) {
-        return evaluate(name, bytes, Units::formatSize, String.format(Locale.ROOT, "%,d bytes", bytes));
-    }
-
-    Finding evaluate(String name, long value, LongFunction<String> formatter, String detail) {
-        var least = formatter.apply(min);
-        var most = formatter.apply(max);
-        var limits = max == Long.MAX_VALUE ? "at least " + least : min == 0 ? "at most " + most : least + " to " + most;
-        return new Finding(name + " " + limits, contains(value), value <= max, detail);
+        var limits = max == Long.MAX_VALUE ? "at least " + min : min == 0 ? "at most " + max : min + " to " + max;
+        return new Finding(name + " " + limits, min <= value && value <= max, value <= max, Long.toString(value));
     }
 }

@@ -7,23 +7,18 @@ import io.ringsim.scenario.syntax.Key;
 import io.ringsim.scenario.syntax.KeyType;
 import io.ringsim.yaml.InlineYaml;
 import java.util.Optional;
-import java.util.function.Predicate;
 
 /**
  * The scenario file syntax of one kind of expectation.
  *
  * @param form its keys, the first of which identifies the kind
- * @param isOfKind tells the kinds of one type apart
  */
-record ExpectationKind<E extends Expectation>(Class<E> type, Form<E> form, Predicate<E> isOfKind) {
+record ExpectationKind<E extends Expectation>(Class<E> type, Form<E> form) {
     /** The type of a key that only names its expectation. */
     static final KeyType<Boolean> TRUE = KeyType.of("{ \"const\": true }", Units::flag, String::valueOf)
             .checked((value, known) ->
                     KeyType.require(value, "this expectation cannot be false", "use true, or remove the expectation"));
 
-    ExpectationKind(Class<E> type, Form<E> form) {
-        this(type, form, any -> true);
-    }
 
     /** Returns the key that identifies a kind. It is never missing, because the kind is found by it. */
     static <T> Key<T> key(String name, KeyType<T> type) {
@@ -39,7 +34,7 @@ record ExpectationKind<E extends Expectation>(Class<E> type, Form<E> form, Predi
         return Optional.of(expectation)
                 .filter(type::isInstance)
                 .map(type::cast)
-                .filter(isOfKind)
+                
                 .map(form::write);
     }
 }

@@ -1,16 +1,18 @@
 package io.ringsim.check.expectation;
 
+import io.ringsim.metric.Metric;
+import io.ringsim.metric.MetricTable;
+import java.util.stream.Stream;
+import io.ringsim.input.Suggestion;
 import io.ringsim.scenario.Expectation;
 import io.ringsim.scenario.OperatorAction;
 import io.ringsim.scenario.ScenarioSymbols;
 import io.ringsim.yaml.Keys;
-import io.ringsim.yaml.MappingSchema;
 import io.ringsim.yaml.Yaml;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 
 /** The registry and parser of all expectation kinds, each identified by a YAML key. */
@@ -24,25 +26,29 @@ public final class Expectations {
                         ReplicasAgree.KIND,
                         ViewsAgree.KIND,
                         SettlesWithin.KIND,
-                        StreamedBytes.OUT,
-                        StreamedBytes.IN,
-                        Retries.KIND,
-                        Skew.KIND,
+                        
                         WritesLost.KIND,
                         Violated.KIND)
                 .forEach(kind -> KINDS.put(kind.key(), kind));
-        ClientThreshold.KINDS.forEach(kind -> KINDS.put(kind.key(), kind));
     }
+
+    /** The keys that only qualify an expectation. */
+    private static final List<String> OPTIONS = List.of(
+            "min", "max", "window", "within", "state", "outcome", "workload", "type", "consistency", "dc", "before", "during", "after");
 
     private Expectations() {}
 
-    /** Returns the key schema of each kind. */
-    public static List<MappingSchema> shapes() {
-        return KINDS.values().stream().map(kind -> kind.form().schema()).toList();
+    /** Returns the JSON Schema of each kind. */
+    public static List<String> schemas() {
+        var own = KINDS.values().stream().map(kind -> kind.form().schema().json());
+        return Stream.concat(own, ThresholdReader.schemas().stream()).toList();
     }
 
     /** Returns an expectation as an entry of {@code expect:}. */
     public static String text(Expectation expectation) {
+        if (expectation instanceof MetricThreshold threshold) {
+            return ThresholdReader.write(threshold).toString();
+        }
         return KINDS.values().stream()
                 .flatMap(kind -> kind.write(expectation).stream())
                 .findFirst()
@@ -63,7 +69,7 @@ public final class Expectations {
     }
 
     private static List<Keys> perNode(Keys keys, ScenarioSymbols known) {
-        var nodeKeys = List.of(ReachesState.KEY, OperationEnds.KEY, StreamedBytes.OUT.key(), StreamedBytes.IN.key());
+        var nodeKeys = List.of(ReachesState.KEY, OperationEnds.KEY, ThresholdReader.BYTES_OUT, ThresholdReader.BYTES_IN);
         for (var key : keys.present(nodeKeys)) {
             var text = keys.value(key).orElseThrow() instanceof Yaml.Scalar scalar
                     ? scalar.text().strip()
@@ -86,20 +92,37 @@ public final class Expectations {
 
     /** Parses an expectation. Reports errors and returns empty if it is invalid or can never match. */
     private static Optional<? extends Expectation> read(Keys keys, ScenarioSymbols known) {
-        var kinds = keys.present(List.copyOf(KINDS.keySet()));
-        var misspelled = keys.misspelled(KINDS.keySet());
-        if (kinds.isEmpty() && misspelled.isPresent()) {
-            keys.reportUnknown(misspelled.get(), KINDS.keySet());
+        var named = Stream.concat(KINDS.keySet().stream(), ThresholdReader.keys().stream()).toList();
+        var kinds = new ArrayList<>(named);
+        keys.unread().stream().filter(key -> !known.metrics().find(key).isEmpty()).forEach(kinds::add);
+        kinds.removeIf(key -> keys.peek(key).isEmpty());
+        if (kinds.size() > 1 && kinds.stream().anyMatch(key -> !KINDS.containsKey(key)) && keys.peek("state").isEmpty()) {
+            kinds.remove(ReachesState.KEY); // it selects the node of a metric
+        }
+        if (kinds.isEmpty()) {
+            reportMissingKind(keys, named, known);
             return Optional.empty();
         }
-        if (kinds.size() != 1) {
-            keys.error(
-                    kinds.isEmpty()
-                            ? "the entry contains no expectation"
-                            : String.join(" and ", kinds) + " are separate expectations",
-                    kinds.isEmpty() ? "use one of " + String.join(", ", KINDS.keySet()) : "use one entry for each");
+        if (kinds.size() > 1) {
+            keys.error(String.join(" and ", kinds) + " are separate expectations", "use one entry for each");
             return Optional.empty();
         }
-        return Objects.requireNonNull(KINDS.get(kinds.get(0))).form().readAll(keys, known);
+        var kind = KINDS.get(kinds.get(0));
+        return kind == null ? ThresholdReader.read(kinds.get(0), keys, known) : kind.form().readAll(keys, known);
+    }
+
+    /** Takes the first key that is no option for a misspelled kind or metric. */
+    private static void reportMissingKind(Keys keys, List<String> kinds, ScenarioSymbols known) {
+        var misspelled = keys.misspelled(kinds);
+        var unknown = keys.unread().stream().filter(key -> !OPTIONS.contains(key)).findFirst();
+        if (misspelled.isPresent()) {
+            keys.reportUnknown(misspelled.get(), kinds);
+        } else if (unknown.isPresent()) {
+            var names = known.metrics().all(ScenarioMetrics.subjects(known)).stream().map(Metric::name).distinct().toList();
+            var remedy = Suggestion.advice(unknown.get()).orElseGet(() -> MetricTable.suggestion(unknown.get(), names));
+            known.problems().error(keys.placeOf(unknown.get()), unknown.get() + " is neither an expectation nor a metric", remedy);
+        } else {
+            keys.error("the entry contains no expectation", "use one of " + String.join(", ", KINDS.keySet()) + ", or metric");
+        }
     }
 }

@@ -1,17 +1,15 @@
 package io.ringsim.check.expectation;
 
 import io.ringsim.client.ConsistencyLevel;
-import io.ringsim.history.RequestGroup.Dimension;
+import io.ringsim.metric.RequestGroup.Dimension;
 import io.ringsim.input.MalformedText;
 import io.ringsim.input.Suggestion;
 import io.ringsim.scenario.ClientStep;
-import io.ringsim.scenario.Observations.StepTimes;
 import io.ringsim.scenario.Scenario;
 import io.ringsim.scenario.ScenarioSymbols;
 import io.ringsim.scenario.Statement;
 import io.ringsim.scenario.Step;
 import io.ringsim.scenario.syntax.Form;
-import io.ringsim.workload.MeasuredRequest;
 import io.ringsim.workload.RequestType;
 import io.ringsim.workload.Workload;
 import io.ringsim.yaml.InlineYaml;
@@ -23,14 +21,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** The requests to which a {@link ClientThreshold} applies: those that are in all of the given groups. */
+/** The requests, and the time, to which a {@link MetricThreshold} applies: those that are in all of the given groups. */
 public record RequestSelector(SortedMap<Dimension, String> groups) {
-    private static final List<Dimension> DIMENSIONS =
+    static final List<Dimension> DIMENSIONS =
             Stream.of(Dimension.values()).filter(by -> by != Dimension.ERROR).toList();
 
     static final Form<RequestSelector> FORM = new Form.Custom<>(shape(), RequestSelector::read, RequestSelector::write);
@@ -60,7 +57,7 @@ public record RequestSelector(SortedMap<Dimension, String> groups) {
     }
 
     /** Returns the key of a selector, which is the same as in a workload. */
-    private static String key(Dimension by) {
+    static String key(Dimension by) {
         return switch (by) {
             case LEVEL -> "consistency";
             case DATACENTER -> "dc";
@@ -153,10 +150,8 @@ public record RequestSelector(SortedMap<Dimension, String> groups) {
     }
 
     /** Returns the workloads, request types, levels or datacenters that the requests of a scenario can have. */
-    public static Stream<String> names(Dimension by, Scenario scenario, List<String> datacenters) {
-        return possible(scenario.timeline(), scenario.workloads(), datacenters).stream()
-                .map(one -> one.of(by))
-                .distinct();
+    static List<String> names(Dimension by, List<Step> timeline, List<Workload> workloads, List<String> datacenters) {
+        return possible(timeline, workloads, datacenters).stream().map(one -> one.of(by)).distinct().toList();
     }
 
     private static List<Possible> possible(List<Step> timeline, List<Workload> workloads, List<String> datacenters) {
@@ -184,11 +179,6 @@ public record RequestSelector(SortedMap<Dimension, String> groups) {
         return all;
     }
 
-    Predicate<MeasuredRequest> filter(List<? extends StepTimes> steps) {
-        return groups.entrySet().stream()
-                .map(group -> group.getKey().select(group.getValue(), steps))
-                .reduce(request -> true, Predicate::and);
-    }
 
     private void write(InlineYaml yaml) {
         groups.forEach((by, name) -> yaml.text(key(by), name));

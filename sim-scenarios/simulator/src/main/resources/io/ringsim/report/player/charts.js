@@ -1,7 +1,7 @@
 import { duration, escape, list, timestamp } from './format.js';
 import { faultLabel } from './faults.js';
 import { groupFaults } from './timeline.js';
-import { LINES_MAX, RESOURCES, backlogCharts, clientCharts, heatMap, peakOf, resourceChart, ringCharts } from './series.js';
+import { LINES_MAX, RESOURCES, backlogCharts, clientCharts, heatMap, peakOf, resourceChart, metricCharts, ringCharts } from './series.js';
 import { Plot } from './plot.js';
 import { fill, put } from './page.js';
 
@@ -70,7 +70,7 @@ function redraw() {
   const isLarge = run.nodes.length > LINES_MAX && used.length > 0;
   const node = offer($('plotted-node'), isLarge ? [...new Set([...run.involved, ...run.index.keys()])].map(id => [id, `Node ${id}`]) : []);
   const mapped = offer($('mapped'), isLarge ? [...used].sort((a, b) => peakOf(run, b) - peakOf(run, a)).map(k => [k, `Heat map: ${RESOURCES[k]}`]) : []);
-  drawPanel('node-charts', [...isLarge ? [heatMap(run, +mapped, paint)] : [], ...used.map(k => resourceChart(run, k, node, paint)), ...run.nodes.length ? backlogCharts(run, node, paint) : [], ...ringCharts(run, paint)]);
+  drawPanel('node-charts', [...isLarge ? [heatMap(run, +mapped, paint)] : [], ...used.map(k => resourceChart(run, k, node, paint)), ...run.nodes.length ? backlogCharts(run, node, paint) : [], ...metricCharts(run, paint), ...ringCharts(run, paint)]);
   const unused = RESOURCES.filter((_, k) => !used.includes(k));
   put($('unused'), !used.length ? 'No utilization of 1% or more was recorded.' : unused.length ? `${list(unused)} stayed below 1% on every node.` : '');
   offerRanges();

@@ -93,6 +93,19 @@ export function backlogCharts(run, selected, paint) {
   return kinds.flatMap((chart, k) => Object.values(run.backlogs.nodes).some(node => node[k].length) ? [{ ...chart, ...nodeLines(run, run.backlogs, k, selected, paint) }] : []);
 }
 
+/** Returns a chart for each time series of the table of metrics that has no other chart. */
+export function metricCharts(run, paint) {
+  const number = value => Number(value.toPrecision(3)).toLocaleString('en', { maximumFractionDigits: 6 });
+  const formats = { seconds: value => duration(value * 1000), milliseconds: duration, bytes: size, percent: value => `${number(value)}%`, per_second: rate };
+  return run.metrics.map(({ title, unit, millis, values }) => {
+    const kind = unit.toLowerCase().replace('-', '_');
+    return {
+      title, note: `per ${duration(millis)}`, x: [...values.map((_, k) => k * millis), run.end], format: formats[kind] ?? number, binary: kind === 'bytes',
+      least: kind === 'count' ? 4 : undefined, series: [{ label: title.toLowerCase(), colour: paint.hues[0], values: [...values, values.at(-1)], filled: true }],
+    };
+  });
+}
+
 /** Returns a heat map of all nodes. Nodes that have to share a row are represented by the busiest of them. */
 export function heatMap(run, resource, paint) {
   const all = nodeSeries(run, run.utilization, resource, paint);

@@ -1,7 +1,6 @@
-package io.ringsim.history;
+package io.ringsim.metric;
 
 import io.ringsim.data.Amounts;
-import io.ringsim.scenario.Observations.StepTimes;
 import io.ringsim.workload.MeasuredRequest;
 import io.ringsim.workload.RequestStats;
 import java.time.Duration;
@@ -62,13 +61,31 @@ public record RequestGroup(Dimension by, String name, RequestStats stats, List<O
 
         /** Returns the filter for a group. Steps with the same label form one phase, and a step that never started has none. */
         public Predicate<MeasuredRequest> select(String name, List<? extends StepTimes> steps) {
-            var named = steps.stream().filter(step -> step.label().equals(name)).toList();
+            var named = stepsNamed(name, steps);
             return switch (this) {
                 case DURING -> request -> named.stream().anyMatch(step -> phase(request, step) == DURING);
                 case BEFORE, AFTER ->
                     request -> !named.isEmpty() && named.stream().allMatch(step -> phase(request, step) == this);
-                default -> request -> of(request).equals(name);
+                default -> request -> isNamed(of(request), name);
             };
+        }
+
+        /** Returns the time of a phase of the steps with a label, as {@link #select} does for the arrival of a request. */
+        List<Period> periods(String label, List<? extends StepTimes> steps, Duration now) {
+            var during = Period.union(stepsNamed(label, steps).stream()
+                    .map(step -> new Period(step.started(), step.ended()))
+                    .toList());
+            if (this == DURING || during.isEmpty()) {
+                return during;
+            }
+            return List.of(this == BEFORE
+                    ? new Period(Duration.ZERO, during.get(0).from())
+                    : new Period(during.get(during.size() - 1).until(), now));
+        }
+
+        /** Returns the sorted values that the requests have for a property that is not a phase. */
+        List<String> namesIn(List<MeasuredRequest> requests) {
+            return requests.stream().map(this::of).distinct().filter(name -> !name.isEmpty()).sorted().toList();
         }
 
         private static Dimension phase(MeasuredRequest request, StepTimes step) {
@@ -92,19 +109,14 @@ public record RequestGroup(Dimension by, String name, RequestStats stats, List<O
     }
 
     /** Returns the groups that have a request: first by each property, then by the phases of each step. */
-    static List<RequestGroup> of(List<MeasuredRequest> requests, List<? extends StepTimes> steps) {
+    public static List<RequestGroup> of(List<MeasuredRequest> requests, List<? extends StepTimes> steps) {
         var ordered = requests.stream()
                 .sorted(Comparator.comparing(MeasuredRequest::arrival))
                 .toList();
         var groups = new ArrayList<RequestGroup>();
         Stream.of(Dimension.values())
                 .filter(by -> !by.isPhase())
-                .forEach(by -> ordered.stream()
-                        .map(by::of)
-                        .distinct()
-                        .filter(name -> !name.isEmpty())
-                        .sorted()
-                        .forEach(name -> groups.add(of(by, name, ordered, steps))));
+                .forEach(by -> by.namesIn(ordered).forEach(name -> groups.add(of(by, name, ordered, steps))));
         steps.stream()
                 .map(StepTimes::label)
                 .distinct()
@@ -127,7 +139,21 @@ public record RequestGroup(Dimension by, String name, RequestStats stats, List<O
                         : outagesOf(ordered.stream().filter(filter).toList()));
     }
 
-    private static List<Outage> outagesOf(List<MeasuredRequest> ordered) {
+    /** Returns a name as a part of a metric's name: {@code bootstrap-n7}. */
+    static String word(String name) {
+        return name.replace(", ", "-").replace(' ', '-');
+    }
+
+    private static boolean isNamed(String name, String nameOrWord) {
+        return name.equals(nameOrWord) || word(name).equals(nameOrWord);
+    }
+
+    static List<? extends StepTimes> stepsNamed(String labelOrWord, List<? extends StepTimes> steps) {
+        return steps.stream().filter(step -> isNamed(step.label(), labelOrWord)).toList();
+    }
+
+    /** Returns the outages of requests that are in the order of their arrivals. */
+    static List<Outage> outagesOf(List<MeasuredRequest> ordered) {
         var outages = new ArrayList<Outage>();
         int first = 0;
         for (int i = 0; i <= ordered.size(); i++) {
@@ -154,7 +180,7 @@ public record RequestGroup(Dimension by, String name, RequestStats stats, List<O
      *
      * @param requests the requests of all groups; this group must not be a phase
      */
-    String failures(List<MeasuredRequest> requests) {
+    public String failures(List<MeasuredRequest> requests) {
         if (outages.isEmpty()) {
             return label()
                     + (stats.failed() == 0

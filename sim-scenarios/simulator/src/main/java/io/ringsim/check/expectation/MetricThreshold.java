@@ -1,0 +1,133 @@
+package io.ringsim.check.expectation;
+
+import io.ringsim.scenario.Expectation.Finding;
+import io.ringsim.scenario.Expectation.Premise;
+import io.ringsim.data.Amounts;
+import io.ringsim.input.Units;
+import io.ringsim.metric.Metric;
+import io.ringsim.metric.MetricQuery;
+import io.ringsim.metric.MetricTable;
+import io.ringsim.metric.Period;
+import io.ringsim.metric.Reading;
+import io.ringsim.ring.NodeId;
+import io.ringsim.scenario.Expectation;
+import io.ringsim.scenario.Observations;
+import io.ringsim.workload.RunningWorkload;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Expects a metric to be within bounds. It fails if the run has no value for the metric. {@link ThresholdReader} reads
+ * its long form and its short forms.
+ *
+ * @param metric the name of the metric
+ * @param min the inclusive lower bound, as the file has it; its unit selects among metrics of one name
+ * @param node the only node that counts
+ * @param window the length of the windows in each of which the metric must be within the bounds
+ */
+public record MetricThreshold(
+        String metric,
+        Optional<String> min,
+        Optional<String> max,
+        RequestSelector selector,
+        Optional<NodeId> node,
+        Optional<Duration> window)
+        implements Expectation {
+    /** Values are computed in floating point, so that an availability of 99.9 % may be slightly below that bound. */
+    private static final double ROUNDING = 1e-9;
+
+    private static final Duration PHASE_RESOLUTION = Duration.ofSeconds(10);
+
+    /** Returns the metric in the unit of the bounds.
+     * @throws MalformedText if the bounds are not in the metric's unit */
+    MetricQuery query(MetricTable table) {
+        List<String> bounds = Stream.concat(min.stream(), max.stream()).toList();
+        var query = table.find(metric, bounds).in(selector.groups());
+        return node.isPresent() ? query.on(node.get().value()) : query;
+    }
+
+    /** Returns the amount by which a value is outside the bounds; negative inside them. */
+    private double excess(MetricQuery query, double value) {
+        double below = min.map(query::parse).orElse(Double.NEGATIVE_INFINITY) - value;
+        double above = value - max.map(query::parse).orElse(Double.POSITIVE_INFINITY);
+        return Math.max(below, above);
+    }
+
+    @Override
+    public Optional<Duration> resolution() {
+        boolean isSampled = MetricTable.BUILT_IN.find(metric).stream().anyMatch(query -> query.row().source() == MetricTable.Source.GAUGES);
+        boolean isOfPart = window.isPresent() || !selector.groups().isEmpty();
+        return isSampled && isOfPart ? Optional.of(window.orElse(PHASE_RESOLUTION)) : Optional.empty();
+    }
+
+    @Override
+    public Premise premise() {
+        var sources = MetricTable.BUILT_IN.find(metric).stream().map(query -> query.row().source());
+        boolean isOfPlacement = sources.anyMatch(source -> source == MetricTable.Source.SESSIONS || source == MetricTable.Source.KEYSPACES);
+        return isOfPlacement && min.isEmpty() && selector.groups().isEmpty() ? Premise.RING : Premise.TIMELINE;
+    }
+
+    @Override
+    public Finding evaluate(Observations run) {
+        var measurements = run.measurements();
+        var query = query(measurements.table());
+        var reading = query.read(measurements);
+        if (window.isPresent()) {
+            var worst = new WorstWindow(query, reading);
+            query.slide(window.get(), measurements, worst::add);
+            reading = worst.reading;
+        }
+        boolean isOfClients = query.row().source() == MetricTable.Source.REQUESTS;
+        boolean isComplete = isOfClients && run.clients().stream().allMatch(RunningWorkload::isDone);
+        if (!reading.hasValue()) {
+            return new Finding(name(), false, !isComplete, "no value, because " + reading.detail());
+        }
+        double value = reading.value();
+        boolean holds = excess(query, value) <= ROUNDING;
+        boolean isAbove = !holds && max.isPresent() && value > query.parse(max.get());
+        boolean staysOutside = window.isPresent() ? !holds : isAbove && query.row().growth() != MetricTable.Growth.NONE;
+        var text = query.metric().format(value);
+        var missed = Optional.<MissedThreshold>empty();
+        if (!holds) {
+            double bound = query.parse((isAbove ? max : min).orElseThrow());
+            text = text.equals(query.metric().format(bound)) ? text + " (" + Metric.plain(value) + ")" : text;
+            boolean isLatency = query.metric().unit() == Metric.Unit.MILLISECONDS && !metric.endsWith("stale_age");
+            var latency = isLatency ? Optional.of(Duration.ofNanos(Math.round(bound * 1e6))) : Optional.<Duration>empty();
+            missed = isOfClients ? Optional.of(new MissedThreshold(metric, latency)) : missed;
+        }
+        var detail = (text + " " + reading.detail()).strip();
+        var decided = holds ? Optional.<Duration>empty() : reading.at();
+        return new Finding(name(), holds, !isComplete && !staysOutside, detail, decided, Optional.empty(), missed);
+    }
+
+    /** The window whose value is farthest outside the bounds, or else closest to them. */
+    private final class WorstWindow {
+        private final MetricQuery query;
+        private Reading reading;
+        private double excess = Double.NEGATIVE_INFINITY;
+
+        /** The value of the whole time stands in until a window has one. */
+        WorstWindow(MetricQuery query, Reading whole) {
+            this.query = query;
+            this.reading = whole;
+        }
+
+        void add(Period period, Reading next) {
+            if (next.hasValue() && excess(query, next.value()) > excess) {
+                excess = excess(query, next.value());
+                var time = " from " + Amounts.duration(period.from()) + " to " + Amounts.duration(period.until());
+                reading = new Reading(next.value(), (next.detail() + time).strip(), Optional.of(period.from()));
+            }
+        }
+    }
+
+    private String name() {
+        var bounds = min.isPresent() && max.isPresent()
+                ? min.get() + " to " + max.get()
+                : max.map(most -> "at most " + most).orElseGet(() -> "at least " + min.orElseThrow());
+        return metric + node.map(id -> " of " + id).orElse("") + selector + " " + bounds
+                + window.map(length -> " in every " + Units.formatDuration(length)).orElse("");
+    }
+}

@@ -1,0 +1,77 @@
+package io.ringsim.check.expectation;
+
+import java.util.HashSet;
+import io.ringsim.history.RunResult;
+import io.ringsim.metric.Metric;
+import io.ringsim.metric.MetricTable;
+import io.ringsim.metric.MetricTable.Source;
+import io.ringsim.metric.RequestGroup.Dimension;
+import io.ringsim.scenario.CustomMetric;
+import io.ringsim.scenario.KeyspaceSpec;
+import io.ringsim.scenario.OperatorAction;
+import io.ringsim.scenario.RingSpec;
+import io.ringsim.scenario.Scenario;
+import io.ringsim.scenario.ScenarioSymbols;
+import io.ringsim.scenario.Statement;
+import io.ringsim.scenario.Step;
+import io.ringsim.scenario.syntax.KeyType;
+import io.ringsim.workload.Workload;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** The metrics that the runs of a scenario can have, so that their names are checked before anything runs. */
+public final class ScenarioMetrics {
+    private ScenarioMetrics() {}
+
+    /** Returns the metrics of a scenario, in the order of reports. Random steps have none, because they differ between seeds. */
+    public static List<Metric> of(Scenario scenario) {
+        var keyspaces = scenario.keyspaces().stream().map(KeyspaceSpec::name).toList();
+        var datacenters = scenario.ring().datacenters().stream().map(RingSpec.Datacenter::name).toList();
+        var subjects = subjects(scenario.timeline(), scenario.workloads(), datacenters, keyspaces);
+        return CustomMetric.tableOf(scenario.metrics()).all(subjects);
+    }
+
+    /** Returns the metrics of one seed of a scenario, without those of its random steps. */
+    public static Map<Metric, Double> of(RunResult run, Scenario scenario) {
+        var values = run.values();
+        if (scenario.operations().isPresent() || scenario.faults().isPresent() || scenario.ring().hosting().isFounding()) {
+            values.keySet().retainAll(new HashSet<>(of(scenario)));
+        }
+        return values;
+    }
+
+    /**
+     * Returns a name that is one of the scenario's metrics. Call this after the timeline has been read.
+     *
+     * @throws io.ringsim.input.MalformedText otherwise
+     */
+    public static String require(String name, ScenarioSymbols known) {
+        var found = known.metrics().find(name);
+        boolean hasClients = known.hasClients() || !Statement.of(known.timeline()).isEmpty();
+        KeyType.require(
+                hasClients || found.isEmpty() || found.get(0).row().source() != Source.REQUESTS,
+                "the scenario has no clients, so no request can be measured",
+                "add a workload, or use another metric");
+        known.metrics().require(name, subjects(known));
+        return name;
+    }
+
+    static MetricTable.Subjects subjects(ScenarioSymbols known) {
+        return subjects(known.timeline(), known.workloads(), known.datacenters(), known.keyspaceNames());
+    }
+
+    /** Any operation can occur, because a run adds random operations and repairs to those of the timeline. */
+    private static MetricTable.Subjects subjects(
+            List<Step> timeline, List<Workload> workloads, List<String> datacenters, List<String> keyspaces) {
+        var steps = timeline.stream().map(Step::label).distinct().toList();
+        var groups = new TreeMap<Dimension, List<String>>();
+        if (!workloads.isEmpty() || !Statement.of(timeline).isEmpty()) {
+            for (var by : RequestSelector.DIMENSIONS) {
+                groups.put(by, by.isPhase() ? steps : RequestSelector.names(by, timeline, workloads, datacenters));
+            }
+        }
+        var names = Map.of(Source.STEPS, steps, Source.OPERATIONS, OperatorAction.NAMES, Source.KEYSPACES, keyspaces);
+        return new MetricTable.Subjects(names, groups);
+    }
+}

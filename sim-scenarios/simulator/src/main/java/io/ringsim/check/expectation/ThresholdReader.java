@@ -1,0 +1,169 @@
+package io.ringsim.check.expectation;
+
+import io.ringsim.input.MalformedText;
+import io.ringsim.input.Suggestion;
+import io.ringsim.metric.Metric;
+import io.ringsim.metric.MetricTable;
+import io.ringsim.ring.NodeId;
+import io.ringsim.scenario.ScenarioSymbols;
+import io.ringsim.scenario.syntax.Key;
+import io.ringsim.scenario.syntax.KeyType;
+import io.ringsim.yaml.InlineYaml;
+import io.ringsim.yaml.Keys;
+import io.ringsim.yaml.MappingSchema;
+import io.ringsim.yaml.Yaml;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.StringJoiner;
+import java.util.stream.Stream;
+
+/**
+ * The syntax of a {@link MetricThreshold}. Its long form is {@code { metric: clients.p99, max: 50ms }}, which is also
+ * how it is written. In a short form, the key is the metric or an alias: {@code { p99: 50ms }}.
+ */
+final class ThresholdReader {
+    static final String METRIC = "metric";
+    static final String BYTES_IN = "bytes_in";
+    static final String BYTES_OUT = "bytes_out";
+    private static final String SKEW = "skew";
+    private static final String NODE = "node";
+
+    /** The keys whose value is a bound, with the metrics that they stand for. */
+    private static final Map<String, String> ALIASES = new LinkedHashMap<>();
+
+    static {
+        List.of("p50", "p95", "p99", "p999", "error_rate", "availability").forEach(key -> ALIASES.put(key, "clients." + key));
+        ALIASES.put("mean_latency", "clients.mean");
+        ALIASES.put("max_latency", "clients.max");
+        ALIASES.put("failed_requests", "clients.failed");
+        ALIASES.put("retries", "file_retries");
+    }
+
+    /** The keys whose value names the metric or its subject, and that have {@code min} and {@code max} beside them. */
+    private static final List<String> NAMING_KEYS = List.of(METRIC, BYTES_IN, BYTES_OUT, SKEW);
+
+    private static final Key<Optional<Duration>> WINDOW = Key.optional(
+            "window",
+            KeyType.TIME.where(time -> time.toSeconds() >= 1, "the window must be at least 1s", "use window: 10s"));
+
+    private ThresholdReader() {}
+
+    /** Returns the keys that identify a threshold, apart from the names of metrics. */
+    static List<String> keys() {
+        return Stream.concat(NAMING_KEYS.stream(), ALIASES.keySet().stream()).toList();
+    }
+
+    /** Returns the JSON Schemas of the forms. */
+    static List<String> schemas() {
+        var selectors = RequestSelector.FORM.schema().and(WINDOW.schema());
+        var withNode = selectors.optionalKey(NODE, "word");
+        var schemas = new ArrayList<String>();
+        for (var key : NAMING_KEYS) {
+            var named = MappingSchema.EMPTY.requiredKey(key, "word").optionalKey("min", "bound").optionalKey("max", "bound");
+            schemas.add(named.and(key.equals(METRIC) ? withNode : selectors).where(MappingSchema.anyOf("min", "max")).json());
+        }
+        var shortForm = withNode;
+        for (var alias : ALIASES.keySet()) {
+            shortForm = shortForm.optionalKey(alias, "threshold");
+        }
+        var names = new StringJoiner("|", "^(.+[.].+|", ")$");
+        MetricTable.BUILT_IN.rows().stream().map(row -> row.metric().name()).filter(name -> !name.contains(".")).forEach(names::add);
+        var onlySelectors = "{ \"propertyNames\": " + MappingSchema.enumOf(List.copyOf(withNode.keys().keySet())) + " }";
+        var byName = "{ \"patternProperties\": { \"" + names + "\": { \"$ref\": \"#/$defs/threshold\" } }, ";
+        schemas.add(byName + shortForm.where("{ \"not\": " + onlySelectors + " }").json().substring(1));
+        return schemas;
+    }
+
+    static InlineYaml write(MetricThreshold threshold) {
+        var yaml = new InlineYaml().text(METRIC, threshold.metric());
+        threshold.min().ifPresent(min -> yaml.put("min", min));
+        threshold.max().ifPresent(max -> yaml.put("max", max));
+        threshold.node().ifPresent(node -> yaml.put(NODE, KeyType.NODE.format(node)));
+        RequestSelector.FORM.write(threshold.selector(), yaml);
+        WINDOW.write(threshold.window(), yaml);
+        return yaml;
+    }
+
+    /** Reads a threshold. Reports errors and returns empty if it is invalid, or if no run could meet it. */
+    static Optional<MetricThreshold> read(String key, Keys keys, ScenarioSymbols known) {
+        int errors = known.problems().errorCount();
+        var name = name(key, keys, known);
+        var nodeKey = key.equals(BYTES_IN) || key.equals(BYTES_OUT) ? key : NODE;
+        Optional<NodeId> node = KeyType.NODE.reader().read(keys, nodeKey, known);
+        var selector = RequestSelector.FORM.get(keys, known);
+        var window = WINDOW.get(keys, known);
+
+        boolean isSingle = !NAMING_KEYS.contains(key) && !(keys.value(key).orElseThrow() instanceof Yaml.Mapping);
+        var bounds = isSingle || NAMING_KEYS.contains(key) ? keys : keys.map(key).orElseThrow();
+        var min = isSingle ? Optional.<String>empty() : bound("min", bounds, name, known);
+        var max = bound(isSingle ? key : "max", bounds, name, known);
+        if (!isSingle && !bounds.has("min") && !bounds.has("max") && bounds.misspelled(List.of("min", "max")).isEmpty()) {
+            bounds.error("neither min nor max is given", "use for example { metric: disk_used.peak, max: 80% }");
+        }
+        if (bounds != keys) {
+            bounds.finish();
+        }
+        keys.finish();
+        if (name.isEmpty() || known.problems().errorCount() > errors) {
+            return Optional.empty();
+        }
+
+        boolean isMinimum = isSingle && known.metrics().find(name.get()).get(0).metric().direction() == Metric.Direction.HIGHER_IS_BETTER;
+        var threshold = new MetricThreshold(name.get(), isMinimum ? max : min, isMinimum ? min : max, selector, node, window);
+        try {
+            check(threshold, known);
+            return Optional.of(threshold);
+        } catch (MalformedText invalid) {
+            keys.error(key, invalid.description(), invalid.remedy());
+            return Optional.empty();
+        }
+    }
+
+    private static Optional<String> name(String key, Keys keys, ScenarioSymbols known) {
+        return switch (key) {
+            case BYTES_IN -> Optional.of("streamed");
+            case BYTES_OUT -> Optional.of("streamed_out");
+            case SKEW -> keys.read(key, keyspace -> skewOf(keyspace, known));
+            case METRIC -> keys.read(key, name -> ScenarioMetrics.require(ALIASES.getOrDefault(name, name), known));
+            default -> Keys.read(
+                    new Yaml.Scalar(keys.placeOf(key), key, false, false, false),
+                    "expect",
+                    name -> ScenarioMetrics.require(ALIASES.getOrDefault(name, name), known),
+                    known.problems());
+        };
+    }
+
+    private static String skewOf(String keyspace, ScenarioSymbols known) {
+        KeyType.require(known.isKeyspace(keyspace), "unknown keyspace " + keyspace, Suggestion.remedy(keyspace, known.keyspaceNames()));
+        return "skew." + keyspace;
+    }
+
+    private static Optional<String> bound(String key, Keys keys, Optional<String> name, ScenarioSymbols known) {
+        return keys.read(key, text -> {
+            name.ifPresent(metric -> known.metrics().find(metric, List.of(text)));
+            return text;
+        });
+    }
+
+    /** Rejects the selectors that the metric would ignore, and bounds that exclude every value. */
+    private static void check(MetricThreshold threshold, ScenarioSymbols known) {
+        var name = threshold.metric();
+        var ofName = known.metrics().find(name).get(0).groups();
+        var query = threshold.query(known.metrics());
+        var source = query.row().source();
+        for (var by : threshold.selector().groups().keySet()) {
+            var selector = RequestSelector.key(by);
+            KeyType.require(!ofName.containsKey(by), name + " already selects by " + selector, "remove " + selector);
+            KeyType.require(by.isPhase() || source == MetricTable.Source.REQUESTS, selector + " selects client requests, which " + name + " does not measure", "remove " + selector);
+        }
+        KeyType.require(threshold.node().isEmpty() || source == MetricTable.Source.SESSIONS, name + " cannot be limited to one node", "remove node; it applies to streamed, streamed_out and file_retries");
+        if (threshold.min().isPresent() && threshold.max().isPresent()) {
+            boolean isOrdered = query.parse(threshold.min().get()) <= query.parse(threshold.max().get());
+            KeyType.require(isOrdered, "max is less than min", "make min less than or equal to max");
+        }
+    }
+}

@@ -1,0 +1,75 @@
+package io.ringsim.history;
+
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import com.fasterxml.jackson.annotation.JsonProperty;
+import io.ringsim.data.Amounts;
+import io.ringsim.ring.NodeId;
+import java.time.Duration;
+
+/**
+ * What an operation was waiting for during a part of its duration.
+ *
+ * @param node the node whose resource or setting it is
+ * @param bytesPerSecond the rate of that resource, or 0 if it has none
+ * @param time the part of the operation's duration
+ */
+@JsonIgnoreProperties(value = "setting", allowGetters = true)
+public record Limit(Kind kind, NodeId node, long bytesPerSecond, Duration time) {
+    /** The kinds of limits. Of several that were about equally busy, the earlier one is the more specific cause. */
+    public enum Kind {
+        THROTTLE("stream throttle of %s", "raise", "model.stream_throughput_outbound"),
+        INTER_DC_THROTTLE("inter-DC stream throttle of %s", "raise", "model.inter_dc_stream_throughput_outbound"),
+        ENTIRE_THROTTLE("entire-SSTable throttle of %s", "raise", "model.entire_sstable_stream_throughput_outbound"),
+        ENTIRE_INTER_DC_THROTTLE(
+                "inter-DC entire-SSTable throttle of %s",
+                "raise",
+                "model.entire_sstable_inter_dc_stream_throughput_outbound"),
+        REWRITING_CORE("one core of %s per stream, rewriting rows", "raise", "model.streaming_connections_per_host"),
+        COPYING_CORE("one core of %s per stream", "lower", "model.cpu.per_streamed_mib"),
+        LINK("bandwidth of the link to %s", "raise", "bandwidth in model.overrides"),
+        NETWORK_OUT("network interface of %s, sending", "raise", "model.network.bandwidth"),
+        NETWORK_IN("network interface of %s, receiving", "raise", "model.network.bandwidth"),
+        DISK_READ("disk of %s, reading", "raise", "model.disk.read"),
+        DISK_WRITE("disk of %s, writing", "raise", "model.disk.write"),
+        LATENCY("round trips and losses of the link to %s", "lower", "the latency or loss in model.network"),
+        BUSY_DISK("disk of %s, which was busy with other work", "raise", "model.disk.read, write or iops"),
+        BUSY_CPU("CPU of %s", "raise", "model.cpu.cores"),
+        BUSY_NETWORK("network interface of %s, which was busy with other work", "raise", "model.network.bandwidth"),
+        SESSION_OVERHEAD("round trips of sessions and files; no resource was saturated", "", ""),
+        COMPACTION_THROTTLE("compaction throttle of %s", "raise", "model.compaction_throughput"),
+        DISK_COPY("disk of %s, rewriting SSTables", "raise", "model.disk.read and write"),
+        VALIDATION("Merkle tree validation", "raise", "model.disk.read"),
+        RING_DELAY("ring delay", "lower", "model.ring_delay"),
+        REPLACE_DELAY("replace delay", "lower", "model.replace_delay"),
+        FIXED_DELAY("fixed wait of the protocol", "", ""),
+        DOWNTIME("drain, downtime and start-up of %s", "lower", "down in the step"),
+        COORDINATION("waiting for other nodes or the disk", "", "");
+
+        private final String text;
+        private final String verb;
+        private final String setting;
+
+        Kind(String text, String verb, String setting) {
+            this.text = text;
+            this.verb = verb;
+            this.setting = setting;
+        }
+    }
+
+    /** Returns the key of the scenario that would shorten this time, or an empty string if there is none. */
+    @JsonProperty
+    public String setting() {
+        return kind.setting;
+    }
+
+    /** Returns the cause, and its remedy if it has one: {@code stream throttle of n2 at 24 MiB/s (raise ...)}. */
+    public String describe() {
+        return kind.text.replace("%s", node.value())
+                + (bytesPerSecond == 0 ? "" : " at " + Amounts.bytes(bytesPerSecond) + "/s")
+                + (kind.setting.isEmpty() ? "" : " (" + kind.verb + " " + kind.setting + ")");
+    }
+
+    Limit lasting(Duration other) {
+        return new Limit(kind, node, bytesPerSecond, other);
+    }
+}

@@ -1,0 +1,141 @@
+package io.ringsim.history;
+
+import io.ringsim.deployment.RingObserver;
+import io.ringsim.deployment.RingOperation;
+import io.ringsim.deployment.RunningRing;
+import io.ringsim.history.Limit.Kind;
+import io.ringsim.metric.Measurements;
+import io.ringsim.metric.Period;
+import io.ringsim.network.Channel;
+import io.ringsim.network.WireMessage;
+import io.ringsim.network.simulated.NetworkObserver;
+import io.ringsim.node.Node;
+import io.ringsim.operation.Cleanup;
+import io.ringsim.operation.Repair;
+import io.ringsim.operation.Replace;
+import io.ringsim.operation.Request;
+import io.ringsim.ring.NodeId;
+import io.ringsim.spi.RangeStreamer;
+import io.ringsim.streaming.StreamMessage;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Measures the stream sessions, and finds what has limited each operation. Not thread-safe. */
+public final class LimitLog implements RingObserver, NetworkObserver {
+    /** A wait is reported if it accounts for at least this fraction of the operation's duration. */
+    private static final double SHARE_MIN = 0.2;
+
+    private final RunningRing ring;
+    private final LoadLog load;
+
+    /** The flows by their receiving ends. */
+    private final Map<SessionKey, StreamFlow> flows = new LinkedHashMap<>();
+
+    private final Map<String, List<StreamFlow>> flowsByPlan = new HashMap<>();
+    private final List<Measurements.Session> sessions = new ArrayList<>();
+
+    LimitLog(RunningRing ring, LoadLog load) {
+        this.ring = ring;
+        this.load = load;
+    }
+
+    @Override
+    public void onEvent(Duration now, Node.Event event) {
+        if (!(event instanceof Node.Streamed streamed)) {
+            return;
+        }
+        var node = streamed.node();
+        if (streamed.event() instanceof RangeStreamer.Prepared prepared) {
+            flow(prepared.plan(), node, prepared.peer()).onSessionPrepared();
+        } else if (streamed.event() instanceof RangeStreamer.Progress progress) {
+            if (progress.direction() == RangeStreamer.Direction.RECEIVED) {
+                flow(progress.plan(), node, progress.peer()).onReceived(progress);
+            }
+        } else if (streamed.event() instanceof RangeStreamer.SessionEnded ended) {
+            var result = ended.result();
+            var flow = flow(ended.plan(), node, result.peer());
+            flow.onSessionEnded();
+            var period = new Period(flow.period().from(), now);
+            sessions.add(new Measurements.Session(node, period, result.bytesReceived(), result.bytesSent(), result.retries()));
+        }
+    }
+
+    @Override
+    public void sent(NodeId from, NodeId to, Channel<?> channel, WireMessage message) {
+        if (message instanceof StreamMessage.File file) {
+            flow(file.session().plan(), to, from).onFileSent(file.header().isEntire());
+        }
+    }
+
+    private StreamFlow flow(String plan, NodeId receiver, NodeId sender) {
+        return flows.computeIfAbsent(new SessionKey(plan, receiver, sender), any -> {
+            var flow = new StreamFlow(ring, load, ring.node(sender), ring.node(receiver));
+            flowsByPlan.computeIfAbsent(plan, none -> new ArrayList<>()).add(flow);
+            return flow;
+        });
+    }
+
+    /** Returns an unmodifiable view of the sessions that have ended, as each of their ends reports them. */
+    public List<Measurements.Session> sessions() {
+        return Collections.unmodifiableList(sessions);
+    }
+
+    /** Returns what an operation has spent its time on, the longest part first. Its longest flow stands for all. */
+    List<Limit> limitsOf(RingOperation operation, RunResult.OperationRun run) {
+        var duration = run.ended().minus(run.started());
+        var own = new ArrayList<StreamFlow>();
+        run.sessions().stream().map(RunResult.SessionRun::plan).distinct().forEach(plan -> own.addAll(flowsByPlan.getOrDefault(plan, List.of())));
+        own.removeIf(flow -> !flow.hasData());
+
+        var limits = new ArrayList<Limit>();
+        var streaming = Period.total(Period.union(own.stream().map(StreamFlow::period).toList()));
+        var rest = duration.minus(streaming);
+        var request = operation.request(Request.class);
+        var delay = request.map(any -> any.fixedDelay(ring.settings().operations())).orElse(Duration.ZERO);
+        var waited = Collections.min(List.of(delay, rest));
+        limits.add(new Limit(delayOf(operation, delay), operation.node(), 0, waited));
+        limits.add(workOf(operation).lasting(rest.minus(waited)));
+
+        limits.removeIf(limit -> limit.time().toNanos() <= SHARE_MIN * duration.toNanos());
+        if (!own.isEmpty()) {
+            var longest = Collections.max(own, Comparator.comparing(flow -> flow.period().length()));
+            var limit = longest.limit(List.copyOf(flows.values())).lasting(streaming);
+            // Even a short stream shows what would limit more data.
+            if (limit.kind() != Kind.SESSION_OVERHEAD || streaming.toNanos() > SHARE_MIN * duration.toNanos()) {
+                limits.add(limit);
+            }
+        }
+        limits.sort(Comparator.comparing(Limit::time).reversed());
+        return limits;
+    }
+
+    private Kind delayOf(RingOperation operation, Duration delay) {
+        var settings = ring.settings().operations();
+        if (operation.is(Replace.class) && settings.replaceDelay().multipliedBy(2).compareTo(delay) > 0) {
+            return Kind.REPLACE_DELAY;
+        }
+        return delay.compareTo(settings.ringDelay()) >= 0 ? Kind.RING_DELAY : Kind.FIXED_DELAY;
+    }
+
+    /** Returns what an operation does while it neither streams nor waits for a fixed time. */
+    private Limit workOf(RingOperation operation) {
+        var id = operation.node();
+        if (operation.is(Cleanup.class)) {
+            var node = ring.node(id);
+            var disk = node.settings().storage();
+            long throttle = node.tuningAt(operation.started()).engine().compaction().throughput();
+            boolean isThrottled = throttle > 0 && disk.copyNanos(throttle) < Duration.ofSeconds(1).toNanos();
+            return isThrottled
+                    ? new Limit(Kind.COMPACTION_THROTTLE, id, throttle, Duration.ZERO)
+                    : new Limit(Kind.DISK_COPY, id, 0, Duration.ZERO);
+        }
+        var kind = operation.isRestart() ? Kind.DOWNTIME : operation.is(Repair.class) ? Kind.VALIDATION : Kind.COORDINATION;
+        return new Limit(kind, id, 0, Duration.ZERO);
+    }
+}

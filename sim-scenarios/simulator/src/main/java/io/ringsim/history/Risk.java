@@ -1,0 +1,21 @@
+package io.ringsim.history;
+
+import io.ringsim.ring.NodeId;
+import java.time.Duration;
+import java.util.List;
+
+/**
+ * Why some range had fewer live copies than its replication factor. The metric {@code under_replicated} has the time.
+ *
+ * @param from the first such instant
+ * @param until the last
+ * @param down the replicas that were stopped, paused or starting
+ * @param withoutData the live replicas that lacked the data of a range
+ * @param hadTooFewNodes whether a replication factor exceeded the number of nodes
+ */
+public record Risk(Duration from, Duration until, List<NodeId> down, List<NodeId> withoutData, boolean hadTooFewNodes) {
+    public Risk {
+        down = List.copyOf(down);
+        withoutData = List.copyOf(withoutData);
+    }
+}

@@ -1,0 +1,142 @@
+package io.ringsim.metric;
+
+import org.jspecify.annotations.Nullable;
+import io.ringsim.ring.NodeId;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** The time series of a quantity that the run samples. Each sample holds until the next one. Not thread-safe. */
+public final class Gauge {
+    /**
+     * The value of a gauge from some time on.
+     *
+     * @param highest the value on the node that has the highest, or the value of the whole ring
+     * @param node that node
+     * @param mean the mean over the nodes
+     */
+    public record Sample(Duration at, double highest, Optional<NodeId> node, double mean) {}
+
+    /** Reduces the values of the nodes at one time to a sample. */
+    public static final class Tally {
+        private double highest;
+        private @Nullable NodeId node;
+        private double sum;
+        private int count;
+
+        public void add(NodeId of, double value) {
+            if (node == null || value > highest) {
+                highest = value;
+                node = of;
+            }
+            sum += value;
+            count++;
+        }
+
+        public double highest() {
+            return highest;
+        }
+
+        /** Adds the sample to a gauge, unless no node had a value. */
+        public void addTo(Gauge gauge, Duration at) {
+            if (node != null) {
+                gauge.add(new Sample(at, highest, Optional.of(node), sum / count));
+            }
+        }
+    }
+
+    private final List<Sample> samples = new ArrayList<>();
+    private final boolean coversIntervals;
+
+    /**
+     * Creates an empty gauge.
+     *
+     * @param coversIntervals whether a sample is the mean of the interval that begins at its time, as for a utilization
+     */
+    public Gauge(boolean coversIntervals) {
+        this.coversIntervals = coversIntervals;
+    }
+
+    /** Adds a sample of the whole ring, which must not be earlier than the previous one. */
+    public void add(Duration at, double value) {
+        add(new Sample(at, value, Optional.empty(), value));
+    }
+
+    private void add(Sample next) {
+        var last = samples.isEmpty() ? null : samples.get(samples.size() - 1);
+        if (last == null || last.highest != next.highest || last.mean != next.mean) {
+            samples.add(next);
+        }
+    }
+
+    /** Returns the samples that hold at some time in the periods, in time order. */
+    private List<Sample> in(List<Period> periods) {
+        var found = new ArrayList<Sample>();
+        for (var period : periods) {
+            int first = indexAt(period.from());
+            int last = indexAt(coversIntervals ? period.until().minusNanos(1) : period.until());
+            found.addAll(samples.subList(Math.max(0, first), Math.max(first, last) + 1));
+        }
+        return found;
+    }
+
+    /** Returns the earliest of the highest samples in the periods. */
+    public Optional<Sample> peak(List<Period> periods) {
+        return in(periods).stream().reduce((best, next) -> next.highest > best.highest ? next : best);
+    }
+
+    /** Returns the last sample in the periods. */
+    public Optional<Sample> end(List<Period> periods) {
+        return in(periods).stream().reduce((earlier, later) -> later);
+    }
+
+    /** Returns the mean over the nodes and over the periods, or NaN if they have no sample. */
+    public double mean(List<Period> periods) {
+        double sum = 0;
+        double seconds = 0;
+        for (var period : periods) {
+            int last = indexAt(period.until());
+            for (int i = Math.max(0, indexAt(period.from())); i <= last; i++) {
+                double held = heldIn(i, period).seconds();
+                sum += held * samples.get(i).mean;
+                seconds += held;
+            }
+        }
+        return seconds > 0 ? sum / seconds : end(periods).map(Sample::mean).orElse(Double.NaN);
+    }
+
+    /** Returns the parts of the periods in which the highest value was at least a threshold, in time order. */
+    public List<Period> atLeast(double threshold, List<Period> periods) {
+        var found = new ArrayList<Period>();
+        for (var period : periods) {
+            int last = indexAt(period.until());
+            for (int i = Math.max(0, indexAt(period.from())); i <= last; i++) {
+                if (samples.get(i).highest >= threshold) {
+                    found.add(heldIn(i, period));
+                }
+            }
+        }
+        return Period.union(found);
+    }
+
+    private Period heldIn(int index, Period period) {
+        var until = index + 1 < samples.size() ? samples.get(index + 1).at : period.until();
+        return new Period(samples.get(index).at, until).intersect(period);
+    }
+
+    /** Returns the index of the last sample at or before a time, or -1. */
+    private int indexAt(Duration time) {
+        int low = 0;
+        int high = samples.size();
+        while (low < high) {
+            int middle = (low + high) >>> 1;
+            if (samples.get(middle).at.compareTo(time) <= 0) {
+                low = middle + 1;
+            } else {
+                high = middle;
+            }
+        }
+        return low - 1;
+    }
+}

@@ -1,0 +1,392 @@
+package io.ringsim.metric;
+
+import static io.ringsim.metric.Metric.Unit.BYTES;
+import static io.ringsim.metric.Metric.Unit.COUNT;
+import static io.ringsim.metric.Metric.Unit.MILLISECONDS;
+import static io.ringsim.metric.Metric.Unit.PERCENT;
+import static io.ringsim.metric.Metric.Unit.PER_SECOND;
+import static io.ringsim.metric.Metric.Unit.RATIO;
+import static io.ringsim.metric.Metric.Unit.SECONDS;
+
+import io.ringsim.data.Amounts;
+import io.ringsim.hardware.NodeBacklog;
+import io.ringsim.hardware.NodeResource;
+import io.ringsim.input.MalformedText;
+import io.ringsim.input.Suggestion;
+import io.ringsim.metric.Measurements.Session;
+import io.ringsim.metric.Metric.Direction;
+import io.ringsim.metric.Metric.Unit;
+import io.ringsim.metric.RequestGroup.Dimension;
+import io.ringsim.workload.RequestStats;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.StringJoiner;
+import java.util.TreeMap;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+
+/**
+ * The one definition of each metric. Summaries, expectations, conditions, baselines, CSV, plots, the Java API and the
+ * reference all read this table. Immutable.
+ */
+public final class MetricTable {
+    /** What a metric is computed from. That decides which selectors apply to it. */
+    public enum Source {
+        /** The durations of the whole run. */
+        RUN(""),
+        STEPS("STEP"),
+        OPERATIONS("OPERATION"),
+        KEYSPACES("KEYSPACE"),
+        SESSIONS(""),
+        GAUGES(""),
+        REQUESTS("");
+
+        /** The word in the row's name and description that stands for each subject. */
+        private final String placeholder;
+
+        Source(String placeholder) {
+            this.placeholder = placeholder;
+        }
+    }
+
+    /** How the value of a metric over the whole run changes while the run continues. */
+    public enum Growth {
+        /** It is a sum, which only rises. */
+        TOTAL,
+        /** It is a maximum, which only rises. */
+        PEAK,
+        /** It can rise or fall. */
+        NONE
+    }
+
+    /** A metric, and the function that computes it from a scope and a subject. */
+    public record Row(Metric metric, Source source, Growth growth, BiFunction<Scope, String, Reading> formula) {}
+
+    /** The names that stand for the placeholders and the groups of requests in a run. */
+    public record Subjects(Map<Source, List<String>> names, Map<Dimension, List<String>> groups) {}
+
+    private static final String CLIENTS = "clients.";
+    private static final Pattern OF_GROUP =
+            Pattern.compile("clients\\.(workload|type|level|datacenter|before|during|after)\\.(.+)\\.([^.]+)");
+    private static final String NO_SAMPLE = "the run ended before the first sample";
+
+    public static final MetricTable BUILT_IN = new MetricTable(List.of());
+
+    private final List<Row> rows = new ArrayList<>();
+    private final List<Metric> plugins;
+
+    /** Creates the table of the built-in metrics, followed by those of plug-ins. */
+    public MetricTable(List<Metric> plugins) {
+        this.plugins = List.copyOf(plugins);
+        addDurations();
+        addStreams();
+        addSafety();
+        addClients();
+        addLoad();
+        for (var metric : plugins) {
+            rows.add(new Row(metric, Source.GAUGES, Growth.NONE, (scope, any) -> scope.end(scope.gauges().ofPlugin(metric.name()), NO_SAMPLE)));
+        }
+    }
+
+    private void addDurations() {
+        add("operations.duration", SECONDS, "Time from the first operation to the end of the last", Source.RUN, Growth.TOTAL, Scope::operationsDuration);
+        addOfSubject("OPERATION.duration", SECONDS, "Mean duration of a completed OPERATION", Source.OPERATIONS, Scope::operationDuration);
+        addOfSubject("step.STEP.duration", SECONDS, "Duration of the step STEP", Source.STEPS, Scope::stepDuration);
+        add("run_time", SECONDS, "Virtual time of the run", Source.RUN, Growth.TOTAL, Scope::length);
+    }
+
+    private void addStreams() {
+        addOfSubject("streamed", BYTES, "Data received by streaming", Source.SESSIONS, (scope, node) -> scope.ofSessions(node, Session::bytesReceived));
+        addOfSubject("streamed_out", BYTES, "Data sent by streaming", Source.SESSIONS, (scope, node) -> scope.ofSessions(node, Session::bytesSent));
+        addOfSubject("file_retries", COUNT, "Streamed files that were sent again", Source.SESSIONS, Scope::retries);
+    }
+
+    private void addSafety() {
+        addLevel("disk_used", BYTES, "disk space used on a node", gauges -> gauges.diskBytes, NO_SAMPLE);
+        addLevel("disk_used", PERCENT, "share of a disk in use", gauges -> gauges.diskPercent, "no disk has a capacity; set model.disk.capacity");
+        addGauge("balance", RATIO, "Highest load against the mean of its datacenter", Growth.NONE, scope -> scope.end(scope.gauges().balance, "no node has data"));
+        addOfSubject("skew.KEYSPACE", RATIO, "Highest ownership of KEYSPACE against the mean of its datacenter", Source.KEYSPACES, (scope, keyspace) -> scope.end(scope.gauges().skewOf(keyspace), "no member is running"));
+        addGauge("under_replicated", SECONDS, "Time during which a range lacked a live replica", Growth.TOTAL, scope -> scope.timeAtLeast(1, scope.gauges().missingReplicas, NO_SAMPLE));
+        addLevel("missing_replicas", COUNT, "number of live replicas that a range lacked", gauges -> gauges.missingReplicas, NO_SAMPLE);
+    }
+
+    private void addClients() {
+        addOfClients("requests", COUNT, "Number of requests", Direction.HIGHER_IS_BETTER, Growth.TOTAL, Scope::requestCount);
+        addOfClients("throughput", PER_SECOND, "Successful requests per second", Direction.HIGHER_IS_BETTER, Growth.NONE, Scope::throughput);
+        addOfClients("failed", COUNT, "Failed requests", Direction.LOWER_IS_BETTER, Growth.TOTAL, scope -> scope.ofRequests(RequestStats::failed, stats -> "of " + Amounts.count(stats.count(), "request")));
+        addOfClients("error_rate", PERCENT, "Share of failed requests", Direction.LOWER_IS_BETTER, Growth.NONE, scope -> scope.ofRequests(stats -> 100 * stats.errorRate(), MetricTable::failures));
+        addOfClients("availability", PERCENT, "Share of successful requests", Direction.HIGHER_IS_BETTER, Growth.NONE, scope -> scope.ofRequests(stats -> 100 - 100 * stats.errorRate(), MetricTable::failures));
+        addOfClients("outage", SECONDS, "Time during which every request failed", Direction.LOWER_IS_BETTER, Growth.TOTAL, Scope::outage);
+        addLatency("mean", "Mean", Growth.NONE, RequestStats::mean);
+        addLatency("p50", "Median", Growth.NONE, RequestStats::p50);
+        addLatency("p95", "p95", Growth.NONE, RequestStats::p95);
+        addLatency("p99", "p99", Growth.NONE, RequestStats::p99);
+        addLatency("p999", "p99.9", Growth.NONE, RequestStats::p999);
+        addLatency("max", "Highest", Growth.PEAK, RequestStats::max);
+        addOfClients("stale_reads", COUNT, "Reads that missed an acknowledged write", Direction.LOWER_IS_BETTER, Growth.TOTAL, scope -> scope.ofStaleness(Scope.Staleness::stale));
+        addOfClients("stale_rate", PERCENT, "Share of stale reads", Direction.LOWER_IS_BETTER, Growth.NONE, scope -> scope.ofStaleness(reads -> 100.0 * reads.stale() / reads.reads()));
+        addOfClients("stale_age", MILLISECONDS, "Highest age of a write that a read missed", Direction.LOWER_IS_BETTER, Growth.PEAK, scope -> scope.ofStaleness(reads -> millis(reads.oldest())));
+    }
+
+    private void addLoad() {
+        for (var resource : NodeResource.values()) {
+            var name = resource.name().toLowerCase(Locale.ROOT);
+            var utilization = resource.label() + " utilization";
+            addGauge(name + ".peak", PERCENT, "Highest " + utilization + " of a node", Growth.PEAK, scope -> scope.peak(scope.gauges().of(resource), NO_SAMPLE));
+            addGauge(name + ".mean", PERCENT, "Mean " + utilization + " of all nodes", Growth.NONE, scope -> scope.mean(scope.gauges().of(resource), NO_SAMPLE));
+            addGauge(name + ".saturated", SECONDS, "Time with a " + utilization + " of at least 98% on any node", Growth.TOTAL, scope -> scope.timeAtLeast(Gauges.SATURATED, scope.gauges().of(resource), NO_SAMPLE));
+        }
+        addLevel("compaction_backlog", BYTES, "compaction backlog of a node", gauges -> gauges.of(NodeBacklog.COMPACTION_BACKLOG), "compaction is measured only under background traffic; give a size-only table writes");
+        addLevel("pending_hints", COUNT, "number of hints on a node", gauges -> gauges.of(NodeBacklog.PENDING_HINTS), NO_SAMPLE);
+        addGauge("pending_hints.drain_time", SECONDS, "Time to deliver the hints after the faults", Growth.TOTAL, Scope::drainTime);
+    }
+
+    private void add(String name, Unit unit, String description, Source source, Growth growth, Function<Scope, Reading> formula) {
+        var metric = new Metric(name, unit, Direction.LOWER_IS_BETTER, description);
+        rows.add(new Row(metric, source, growth, (scope, any) -> formula.apply(scope)));
+    }
+
+    private void addOfSubject(String name, Unit unit, String description, Source source, BiFunction<Scope, String, Reading> formula) {
+        var metric = new Metric(name, unit, Direction.LOWER_IS_BETTER, description);
+        rows.add(new Row(metric, source, source == Source.SESSIONS ? Growth.TOTAL : Growth.NONE, formula));
+    }
+
+    private void addGauge(String name, Unit unit, String description, Growth growth, Function<Scope, Reading> formula) {
+        add(name, unit, description, Source.GAUGES, growth, formula);
+    }
+
+    private void addLevel(String name, Unit unit, String what, Function<Gauges, Gauge> gauge, String otherwise) {
+        addGauge(name + ".peak", unit, "Highest " + what, Growth.PEAK, scope -> scope.peak(gauge.apply(scope.gauges()), otherwise));
+        addGauge(name + ".end", unit, "Highest " + what + ", at the end", Growth.NONE, scope -> scope.end(gauge.apply(scope.gauges()), otherwise));
+    }
+
+    private void addOfClients(String name, Unit unit, String description, Direction direction, Growth growth, Function<Scope, Reading> formula) {
+        var metric = new Metric(CLIENTS + name, unit, direction, description);
+        rows.add(new Row(metric, Source.REQUESTS, growth, (scope, any) -> formula.apply(scope)));
+    }
+
+    private void addLatency(String name, String title, Growth growth, Function<RequestStats, Duration> latency) {
+        addOfClients(name, MILLISECONDS, title + " latency", Direction.LOWER_IS_BETTER, growth, scope -> scope.ofRequests(stats -> millis(latency.apply(stats)), stats -> "over " + Amounts.count(stats.count(), "request")));
+    }
+
+    private static String failures(RequestStats stats) {
+        return "with " + Amounts.count(stats.failed()) + " of " + Amounts.count(stats.count(), "request") + " failed";
+    }
+
+    private static double millis(Duration time) {
+        return time.toNanos() / 1e6;
+    }
+
+    /** Returns the rows, in the order of reports. */
+    public List<Row> rows() {
+        return Collections.unmodifiableList(rows);
+    }
+
+    public List<Metric> plugins() {
+        return plugins;
+    }
+
+    /** Returns the metrics whose values in consecutive windows are a time series worth saving. */
+    List<MetricQuery> varying() {
+        return rows.stream()
+                .filter(row -> row.source.compareTo(Source.SESSIONS) >= 0)
+                .map(row -> query(row, ""))
+                .toList();
+    }
+
+    /**
+     * Returns the metrics with a name, which differ in their units; or else the one with that {@link Metric#column}.
+     * The name of a gauge, such as {@code cpu}, stands for its peak. Any subject and any group is accepted.
+     */
+    public List<MetricQuery> find(String name) {
+        var found = named(name);
+        for (var unit : Unit.values()) {
+            if (found.isEmpty() && name.endsWith(unit.suffix)) {
+                found = named(name.substring(0, name.length() - unit.suffix.length()));
+                found.removeIf(query -> query.metric().unit() != unit);
+            }
+        }
+        if (found.isEmpty()) {
+            found = named(name + ".peak");
+            found.removeIf(query -> query.row().growth != Growth.PEAK);
+        }
+        return found;
+    }
+
+    /** Returns the metric with a {@link Metric#column}; empty for one that another version of RingSim has written. */
+    public Optional<Metric> ofColumn(String column) {
+        return find(column).stream().map(MetricQuery::metric).filter(metric -> metric.column().equals(column)).findFirst();
+    }
+
+    private List<MetricQuery> named(String name) {
+        var found = new ArrayList<MetricQuery>();
+        var group = OF_GROUP.matcher(name);
+        if (group.matches()) {
+            var by = Dimension.valueOf(group.group(1).toUpperCase(Locale.ROOT));
+            named(CLIENTS + group.group(3)).forEach(plain -> found.add(query(plain.row(), by, group.group(2))));
+            return found;
+        }
+        for (var row : rows) {
+            // An earlier row with a fixed name hides a later one with a placeholder.
+            if (found.isEmpty() || row.source.placeholder.isEmpty()) {
+                subjectIn(name, row).ifPresent(subject -> found.add(query(row, subject)));
+            }
+        }
+        return found;
+    }
+
+    /** Returns what stands for the row's placeholder in a name, or empty if the name is of another row. */
+    private static Optional<String> subjectIn(String name, Row row) {
+        var template = row.metric.name();
+        if (row.source.placeholder.isEmpty()) {
+            return name.equals(template) ? Optional.of("") : Optional.empty();
+        }
+        int start = template.indexOf(row.source.placeholder);
+        var suffix = template.substring(start + row.source.placeholder.length());
+        int end = name.length() - suffix.length();
+        if (end <= start || !name.startsWith(template.substring(0, start)) || !name.endsWith(suffix)) {
+            return Optional.empty();
+        }
+        var subject = name.substring(start, end);
+        return row.source == Source.OPERATIONS && subject.contains(".") ? Optional.empty() : Optional.of(subject);
+    }
+
+    /**
+     * Returns the metric of a name in whose unit the bounds are given.
+     *
+     * @throws MalformedText if there is none
+     */
+    public MetricQuery find(String name, List<String> bounds) {
+        var candidates = find(name);
+        var examples = new StringJoiner(" or ", "use a value such as ", "");
+        for (var candidate : candidates) {
+            try {
+                bounds.forEach(candidate::parse);
+                return candidate;
+            } catch (MalformedText otherUnit) {
+                examples.add(candidate.metric().unit().example);
+            }
+        }
+        throw new MalformedText(name + " cannot be compared with '" + String.join("' and '", bounds) + "'", examples.toString());
+    }
+
+    /**
+     * Checks that a name is that of a metric whose subject and group are among the given ones.
+     *
+     * @throws MalformedText otherwise
+     */
+    public void require(String name, Subjects subjects) {
+        var names = all(subjects).stream().map(Metric::name).distinct().toList();
+        if (find(name).stream().noneMatch(query -> names.contains(query.metric().name()))) {
+            throw new MalformedText("unknown metric " + name, suggestion(name, names));
+        }
+    }
+
+    /**
+     * Returns the first metric with a name.
+     *
+     * @throws MalformedText if there is none, with a suggestion from the metrics of the run
+     */
+    public MetricQuery require(String name, Measurements run) {
+        var found = find(name);
+        if (found.isEmpty()) {
+            require(name, subjectsOf(run));
+        }
+        return found.get(0);
+    }
+
+    /** Suggests a name for one that is misspelled, or that lacks a part or has a wrong one. */
+    public static String suggestion(String name, Collection<String> names) {
+        var similar = new ArrayList<String>();
+        Suggestion.closest(name, names).ifPresent(similar::add);
+        for (var known : names) {
+            var family = known.substring(0, Math.max(0, known.lastIndexOf('.')));
+            boolean isOfFamily = name.startsWith(family + ".") || Suggestion.closest(name, List.of(family)).isPresent();
+            boolean isRelated = known.endsWith("." + name) || (!family.isEmpty() && isOfFamily);
+            if (isRelated && !OF_GROUP.matcher(known).matches() && !similar.contains(known)) {
+                similar.add(known);
+            }
+        }
+        if (similar.isEmpty()) {
+            return "use for example operations.duration, disk_used.peak, under_replicated or clients.p99; docs/reference/run-metrics.md lists all";
+        }
+        boolean isTypo = Suggestion.closest(name, names).isPresent();
+        return "did you mean " + (isTypo ? similar.get(0) : String.join(" or ", similar)) + "?";
+    }
+
+    private static MetricQuery query(Row row, String subject) {
+        var metric = row.metric;
+        var placeholder = row.source.placeholder;
+        if (!placeholder.isEmpty()) {
+            metric = new Metric(metric.name().replace(placeholder, subject), metric.unit(), metric.direction(), metric.description().replace(placeholder, subject));
+        }
+        return new MetricQuery(row, metric, subject, new TreeMap<>());
+    }
+
+    private static MetricQuery query(Row row, Dimension by, String group) {
+        var plain = row.metric;
+        var name = CLIENTS + by.word() + "." + group + "." + plain.name().substring(CLIENTS.length());
+        var metric = new Metric(name, plain.unit(), plain.direction(), plain.description() + ", " + by.word() + " " + group);
+        return new MetricQuery(row, metric, "", new TreeMap<>(Map.of(by, group)));
+    }
+
+    /** Returns the metrics of the given subjects and groups, in the order of reports. */
+    public List<Metric> all(Subjects subjects) {
+        return queries(subjects).stream().map(MetricQuery::metric).toList();
+    }
+
+    private List<MetricQuery> queries(Subjects subjects) {
+        var all = new ArrayList<MetricQuery>();
+        for (var row : rows) {
+            var names = row.source.placeholder.isEmpty() ? List.of("") : subjects.names.getOrDefault(row.source, List.of());
+            names.forEach(name -> all.add(query(row, RequestGroup.word(name))));
+        }
+        var ofClients = rows.stream().filter(row -> row.source == Source.REQUESTS).toList();
+        subjects.groups.forEach((by, names) -> {
+            for (var name : names) {
+                ofClients.forEach(row -> all.add(query(row, by, RequestGroup.word(name))));
+            }
+        });
+        return all;
+    }
+
+    /** Returns the value of each metric that has one, in the order of reports. A group without requests has none. */
+    public Map<Metric, Double> values(Measurements run) {
+        var ring = Scope.ofRing(run);
+        var clients = Scope.ofClients(run);
+        var scopes = new LinkedHashMap<Map<Dimension, String>, Scope>();
+        var values = new LinkedHashMap<Metric, Double>();
+        for (var query : queries(subjectsOf(run))) {
+            boolean isOfClients = query.row().source == Source.REQUESTS;
+            var scope = isOfClients ? scopes.computeIfAbsent(query.groups(), clients::narrow) : ring;
+            var reading = query.read(scope);
+            if (reading.hasValue() && (!isOfClients || scope.requestCount().value() > 0)) {
+                values.put(query.metric(), reading.value());
+            }
+        }
+        return values;
+    }
+
+    private static Subjects subjectsOf(Measurements run) {
+        var steps = run.steps().stream().map(StepTimes::label).distinct().toList();
+        var operations = run.operations().stream().map(Measurements.Operation::name).distinct().toList();
+        var requests = run.requests().stream().flatMap(List::stream).toList();
+        var groups = new TreeMap<Dimension, List<String>>();
+        for (var by : Dimension.values()) {
+            // A mean over only the seeds that have a kind of error would mislead.
+            if (by != Dimension.ERROR && !requests.isEmpty()) {
+                groups.put(by, by.isPhase() ? steps : by.namesIn(requests));
+            }
+        }
+        var keyspaces = List.copyOf(run.gauges().skews.keySet());
+        return new Subjects(Map.of(Source.STEPS, steps, Source.OPERATIONS, operations, Source.KEYSPACES, keyspaces), groups);
+    }
+}

@@ -1,0 +1,292 @@
+package io.ringsim.metric;
+
+import io.ringsim.data.Amounts;
+import io.ringsim.metric.RequestGroup.Dimension;
+import io.ringsim.workload.MeasuredRequest;
+import io.ringsim.workload.RequestStats;
+import io.ringsim.workload.RequestType;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.ToDoubleFunction;
+import org.jspecify.annotations.Nullable;
+
+/** The periods and the requests of a run over which a metric is computed, and the computations. Not thread-safe. */
+final class Scope {
+    private final Measurements run;
+    private final List<Period> periods;
+    private final List<MeasuredRequest> requests;
+    private @Nullable RequestStats stats;
+
+    /** The requests are in the order of their arrivals. */
+    private Scope(Measurements run, List<Period> periods, List<MeasuredRequest> requests) {
+        this.run = run;
+        this.periods = periods;
+        this.requests = requests;
+    }
+
+    /** Returns the whole run, without its requests. */
+    static Scope ofRing(Measurements run) {
+        return new Scope(run, run.whole(), List.of());
+    }
+
+    /** Returns all requests, and the time from the first arrival to the last. */
+    static Scope ofClients(Measurements run) {
+        var all = new ArrayList<MeasuredRequest>();
+        run.requests().forEach(all::addAll);
+        all.sort(Comparator.comparing(MeasuredRequest::arrival));
+        var active = all.isEmpty()
+                ? run.whole()
+                : List.of(new Period(all.get(0).arrival(), all.get(all.size() - 1).arrival()));
+        return new Scope(run, active, all);
+    }
+
+    /** Returns the time since an instant, and the requests that have ended in it. Does not read the older requests. */
+    static Scope since(Duration start, Measurements run) {
+        var recent = new ArrayList<MeasuredRequest>();
+        for (var source : run.requests()) {
+            for (int i = source.size() - 1; i >= 0 && source.get(i).ended().compareTo(start) > 0; i--) {
+                recent.add(source.get(i));
+            }
+        }
+        recent.sort(Comparator.comparing(MeasuredRequest::arrival));
+        return new Scope(run, List.of(new Period(start, run.now())), recent);
+    }
+
+    /** Returns the part of this scope that is in all of the groups. */
+    Scope narrow(Map<Dimension, String> groups) {
+        var kept = periods;
+        Predicate<MeasuredRequest> filter = request -> true;
+        for (var group : groups.entrySet()) {
+            filter = filter.and(group.getKey().select(group.getValue(), run.steps()));
+            if (group.getKey().isPhase()) {
+                kept = intersect(kept, group.getKey().periods(group.getValue(), run.steps(), run.now()));
+            }
+        }
+        return new Scope(run, kept, requests.stream().filter(filter).toList());
+    }
+
+    private static List<Period> intersect(List<Period> some, List<Period> others) {
+        var common = new ArrayList<Period>();
+        for (var one : some) {
+            others.forEach(other -> common.add(one.intersect(other)));
+        }
+        common.removeIf(period -> period.length().isNegative());
+        return common;
+    }
+
+    /**
+     * Passes windows of this scope to a consumer, in time order. A period that is shorter than a window is one window.
+     *
+     * @param step the time between the starts of two windows; the last window of a period ends with that period
+     */
+    void forEachWindow(Duration length, Duration step, BiConsumer<Period, Scope> consumer) {
+        for (var period : periods) {
+            var lastStart = period.until().minus(length);
+            for (var start = period.from(); start.compareTo(lastStart) < 0; start = start.plus(step)) {
+                var window = new Period(start, start.plus(length));
+                consumer.accept(window, in(window, window.until()));
+            }
+            var last = new Period(lastStart, period.until()).intersect(period);
+            consumer.accept(last, in(last, last.until().plusNanos(1)));
+        }
+    }
+
+    /** Returns one window, with the requests that arrive from its start and before the given time. */
+    Scope in(Period window, Duration arrivalsBefore) {
+        return new Scope(run, List.of(window), requests.subList(indexOf(window.from()), indexOf(arrivalsBefore)));
+    }
+
+    /** Returns the index of the first request that does not arrive before a time. */
+    private int indexOf(Duration time) {
+        int low = 0;
+        int high = requests.size();
+        while (low < high) {
+            int middle = (low + high) >>> 1;
+            if (requests.get(middle).arrival().compareTo(time) < 0) {
+                low = middle + 1;
+            } else {
+                high = middle;
+            }
+        }
+        return low;
+    }
+
+    boolean isEmpty() {
+        return periods.isEmpty();
+    }
+
+    Gauges gauges() {
+        return run.gauges();
+    }
+
+    private boolean contains(Duration time) {
+        return periods.stream().anyMatch(period -> period.contains(time));
+    }
+
+    private static double seconds(List<Period> periods) {
+        return periods.stream().mapToDouble(Period::seconds).sum();
+    }
+
+    Reading length() {
+        return Reading.of(seconds(periods));
+    }
+
+    /** Returns the mean duration of the operations of one kind that have completed in this scope. */
+    Reading operationDuration(String name) {
+        var completed = new ArrayList<Period>();
+        for (var operation : run.operations()) {
+            if (operation.name().equals(name) && operation.isCompleted()) {
+                completed.add(operation.period());
+            }
+        }
+        return meanDuration(completed, "no " + name + " has completed");
+    }
+
+    Reading stepDuration(String label) {
+        var named = RequestGroup.stepsNamed(label, run.steps()).stream()
+                .map(step -> new Period(step.started(), step.ended()))
+                .toList();
+        return meanDuration(named, "the step " + label + " has not run");
+    }
+
+    private Reading meanDuration(List<Period> all, String otherwise) {
+        var ended = all.stream().filter(period -> contains(period.until())).toList();
+        if (ended.isEmpty()) {
+            return Reading.none(otherwise + (all.isEmpty() ? "" : " in that time"));
+        }
+        return Reading.of(seconds(ended) / ended.size(), ended.size() > 1 ? "as the mean of " + ended.size() : "");
+    }
+
+    /** Returns the time of this scope that lies between the start of the first operation and the end of the last. */
+    Reading operationsDuration() {
+        var busy = Period.union(
+                run.operations().stream().map(Measurements.Operation::period).toList());
+        if (busy.isEmpty()) {
+            return Reading.none("no operation has run");
+        }
+        var all = new Period(busy.get(0).from(), busy.get(busy.size() - 1).until());
+        return Reading.of(seconds(intersect(periods, List.of(all))));
+    }
+
+    /**
+     * Returns a total of the sessions. Each session counts with the fraction of its time that lies in this scope.
+     *
+     * @param node the only node that counts, or an empty string for all
+     */
+    Reading ofSessions(String node, ToDoubleFunction<Measurements.Session> amount) {
+        double total = 0;
+        for (var session : run.sessions()) {
+            if (node.isEmpty() || session.node().value().equals(node)) {
+                for (var period : periods) {
+                    total += amount.applyAsDouble(session) * session.period().fractionIn(period);
+                }
+            }
+        }
+        return Reading.of(total);
+    }
+
+    /** A bound on the retries of a run that streams nothing would be met without checking anything. */
+    Reading retries(String node) {
+        return run.sessions().isEmpty()
+                ? Reading.none("nothing was streamed")
+                : ofSessions(node, Measurements.Session::retries);
+    }
+
+    Reading peak(Gauge gauge, String otherwise) {
+        return reading(gauge.peak(periods), otherwise, true);
+    }
+
+    Reading end(Gauge gauge, String otherwise) {
+        return reading(gauge.end(periods), otherwise, false);
+    }
+
+    private Reading reading(Optional<Gauge.Sample> found, String otherwise, boolean hasTime) {
+        if (found.isEmpty()) {
+            return Reading.none(otherwise);
+        }
+        var sample = found.get();
+        var start = periods.get(0).from();
+        var at = sample.at().compareTo(start) < 0 ? start : sample.at();
+        var place = sample.node().map(node -> "on " + node).orElse("");
+        return hasTime && sample.highest() > 0
+                ? new Reading(sample.highest(), (place + " at " + Amounts.duration(at)).strip(), Optional.of(at))
+                : Reading.of(sample.highest(), sample.highest() > 0 ? place : "");
+    }
+
+    Reading mean(Gauge gauge, String otherwise) {
+        double mean = gauge.mean(periods);
+        return Double.isNaN(mean) ? Reading.none(otherwise) : Reading.of(mean);
+    }
+
+    Reading timeAtLeast(double threshold, Gauge gauge, String otherwise) {
+        return gauge.end(periods).isEmpty()
+                ? Reading.none(otherwise)
+                : Reading.of(seconds(gauge.atLeast(threshold, periods)));
+    }
+
+    /** The time so far would understate the time that the rest of the hints need. */
+    Reading drainTime() {
+        var draining = gauges().drainingHints;
+        boolean isCutShort = contains(run.now()) && end(draining, "").value() > 0;
+        return isCutShort
+                ? Reading.none("hints are still being delivered; add a step that waits, with when: \"pending_hints.end < 1\"")
+                : timeAtLeast(1, draining, "the ring has not started");
+    }
+
+    /** Returns a statistic of the requests, which has no value without a request. */
+    Reading ofRequests(ToDoubleFunction<RequestStats> statistic, Function<RequestStats, String> detail) {
+        if (requests.isEmpty()) {
+            return Reading.none("no request matched; check that the clients run during the selected time");
+        }
+        if (stats == null) {
+            stats = RequestStats.of(requests, any -> true);
+        }
+        return Reading.of(statistic.applyAsDouble(stats), detail.apply(stats));
+    }
+
+    Reading requestCount() {
+        return Reading.of(requests.size());
+    }
+
+    Reading throughput() {
+        long succeeded = requests.stream().filter(MeasuredRequest::isSuccess).count();
+        return seconds(periods) > 0
+                ? Reading.of(succeeded / seconds(periods), "from " + Amounts.count(succeeded, "successful request"))
+                : Reading.none("the selected time is a single instant");
+    }
+
+    Reading outage() {
+        var outages = RequestGroup.outagesOf(requests);
+        double seconds = outages.stream().mapToDouble(outage -> outage.length().toNanos() / 1e9).sum();
+        return ofRequests(any -> seconds, any -> "in " + Amounts.count(outages.size(), "outage"));
+    }
+
+    /** The successful reads of single keys, and the stale ones among them. */
+    record Staleness(long reads, long stale, Duration oldest) {}
+
+    Reading ofStaleness(ToDoubleFunction<Staleness> statistic) {
+        long reads = 0;
+        long stale = 0;
+        var oldest = Duration.ZERO;
+        for (var request : requests) {
+            if (request.type() == RequestType.READ && request.isSuccess() && request.content().isPresent()) {
+                var age = request.staleness().orElse(Duration.ZERO);
+                reads++;
+                stale += request.staleness().isPresent() ? 1 : 0;
+                oldest = age.compareTo(oldest) > 0 ? age : oldest;
+            }
+        }
+        if (reads == 0) {
+            return Reading.none("no read of a key succeeded");
+        }
+        var detail = "with " + Amounts.count(stale) + " of " + Amounts.count(reads, "read") + " stale";
+        return Reading.of(statistic.applyAsDouble(new Staleness(reads, stale, oldest)), detail);
+    }
+}

@@ -1,0 +1,275 @@
+package io.ringsim.report;
+
+import io.ringsim.scenario.Impact;
+import io.ringsim.hardware.NodeResource;
+import io.ringsim.operation.OperationKind;
+import io.ringsim.data.Amounts;
+import io.ringsim.history.Deviation;
+import io.ringsim.history.DiskUse;
+import io.ringsim.history.Limit;
+import io.ringsim.history.Overload;
+import io.ringsim.history.Risk;
+import io.ringsim.history.RunResult;
+import io.ringsim.history.RunResult.FaultRun;
+import io.ringsim.history.RunResult.OperationRun;
+import io.ringsim.metric.MetricTable;
+import io.ringsim.metric.Period;
+import io.ringsim.scenario.Expectation;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.StringJoiner;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/**
+ * The lines with which the terminal and the report open: what a run took, what limited it, and whether it was safe.
+ * With the verdict, they are at most ten.
+ */
+public final class Answer {
+    /** One line. A warning does not fail the run. */
+    public record Line(String label, String text, boolean isWarning) {}
+
+    private static final int LINES_MAX = 9;
+
+    /** The number of nodes, steps or operations that a line names. */
+    private static final int NAMED_MAX = 4;
+
+    /** The share of a disk from which it is nearly full: a node then has little room for compaction and streams. */
+    private static final double NEARLY_FULL = 0.8;
+
+    /** The SSTables per read from which compaction explains an overload. Without a backlog, a read visits one. */
+    private static final double MANY_SSTABLES = 1.5;
+
+    private final RunResult run;
+
+    private Answer(RunResult run) {
+        this.run = run;
+    }
+
+    /** Returns the lines of a run; none if it has no metrics, because it was abandoned. */
+    public static List<Line> of(RunResult run) {
+        return run.metrics().isEmpty() ? List.of() : new Answer(run).lines();
+    }
+
+    private List<Line> lines() {
+        var lines = new ArrayList<Line>();
+        lines.add(new Line("Duration", duration(), false));
+        if (value("streamed") > 0) {
+            lines.add(new Line("Data moved", moved(), false));
+        }
+        int limitsAt = lines.size();
+        run.fullestDisk().ifPresent(disk -> lines.add(new Line("Fullest disk", disk(disk, run) + balance(), isNearlyFull(disk))));
+        lines.add(risk());
+        run.clients().ifPresent(clients -> lines.add(new Line("Clients", clients(clients), clients.total().failed() > 0)));
+        run.overloads().stream()
+                .max(Comparator.comparing(overload -> overload.until().minus(overload.from())))
+                .ifPresent(longest -> lines.add(new Line("Overload", overload(longest, run), true)));
+        if (!run.deviations().isEmpty()) {
+            lines.add(new Line("Timeline", deviations(), false));
+        }
+        lines.addAll(limitsAt, limits(LINES_MAX - lines.size()));
+        return lines;
+    }
+
+    private double value(String column) {
+        var metric = MetricTable.BUILT_IN.find(column).get(0).metric();
+        return run.metrics().getOrDefault(metric.column(), 0.0);
+    }
+
+    private String format(String column) {
+        return MetricTable.BUILT_IN.find(column).get(0).metric().format(value(column));
+    }
+
+    private static Duration length(OperationRun operation) {
+        return operation.ended().minus(operation.started());
+    }
+
+    private static <T, K> Map<K, List<T>> grouped(List<T> items, Function<T, K> key) {
+        return items.stream().collect(Collectors.groupingBy(key, LinkedHashMap::new, Collectors.toList()));
+    }
+
+    /** Returns {@code bootstrap n7}, or {@code 3 x bootstrap} for several operations of one kind. */
+    private static String title(List<OperationRun> ofKind) {
+        var first = ofKind.get(0);
+        return ofKind.size() == 1 ? first.operation() + " " + first.node() : ofKind.size() + " x " + first.operation();
+    }
+
+    private static String names(List<?> all) {
+        var named = all.stream().limit(NAMED_MAX).map(Object::toString).collect(Collectors.joining(", "));
+        return named + (all.size() > NAMED_MAX ? " and " + (all.size() - NAMED_MAX) + " more" : "");
+    }
+
+    private String duration() {
+        if (run.operations().isEmpty()) {
+            return format("run_time") + ", without an operation";
+        }
+        var parts = new ArrayList<String>();
+        var kinds = grouped(run.operations(), OperationRun::operation).values();
+        for (var ofKind : kinds) {
+            var busy = Period.total(Period.union(ofKind.stream().map(one -> new Period(one.started(), one.ended())).toList()));
+            long unfinished = ofKind.stream().filter(one -> one.outcome() != Expectation.Outcome.COMPLETED).count();
+            var outcome = ofKind.size() == 1 ? RunJson.word(ofKind.get(0).outcome()) : unfinished + " not completed";
+            parts.add(title(ofKind) + (kinds.size() > 1 ? " in " + Amounts.duration(busy) : "") + (unfinished > 0 ? " (" + outcome + ")" : ""));
+        }
+        return format("operations.duration") + " for " + names(parts);
+    }
+
+    private String moved() {
+        var sender = Collections.max(run.nodes(), Comparator.comparingLong(RunResult.NodeRun::bytesOut));
+        var receiver = Collections.max(run.nodes(), Comparator.comparingLong(RunResult.NodeRun::bytesIn));
+        return format("streamed") + "; most from " + sender.node() + " (" + Amounts.bytes(sender.bytesOut()) + "), most to "
+                + receiver.node() + " (" + Amounts.bytes(receiver.bytesIn()) + ")"
+                + (value("file_retries") > 0 ? "; " + Amounts.count(Math.round(value("file_retries")), "file") + " sent again" : "");
+    }
+
+    /** Returns a line for each kind of operation and of limit, the longest first. The longest operation stands for its line. */
+    private List<Line> limits(int linesMax) {
+        var limited = run.operations().stream().filter(operation -> !operation.limits().isEmpty()).toList();
+        var groups = new ArrayList<>(grouped(limited, one -> List.of(one.operation(), one.limits().get(0).kind())).values());
+        groups.sort(Comparator.comparingLong(group -> -group.stream().mapToLong(one -> length(one).toNanos()).sum()));
+        var lines = new ArrayList<Line>();
+        for (var group : groups.subList(0, Math.min(linesMax, groups.size()))) {
+            var longest = Collections.max(group, Comparator.comparing(Answer::length));
+            boolean omitsRest = lines.size() == linesMax - 1 && groups.size() > linesMax;
+            var text = title(group) + ": " + limits(longest, run) + (omitsRest ? "; --verbose has the other operations" : "");
+            lines.add(new Line(lines.isEmpty() ? "Limited by" : "", text, false));
+        }
+        return lines;
+    }
+
+    /** Describes what has limited an operation, and the faults that may have contributed. */
+    public static String limits(OperationRun operation, RunResult run) {
+        var text = new StringJoiner("; ");
+        for (Limit limit : operation.limits()) {
+            long percent = Math.round(100.0 * limit.time().toNanos() / length(operation).toNanos());
+            text.add((percent == 0 ? "<1" : percent) + "% " + limit.describe());
+        }
+        // A node that was down before the operation began is its reason, and not an obstacle.
+        var faults = faults(run, operation.started(), operation.ended()).stream()
+                .filter(fault -> fault.impact() != Impact.STOPPED || fault.started().compareTo(operation.started()) > 0);
+        return text + during(faults.toList());
+    }
+
+    private static List<FaultRun> faults(RunResult run, Duration from, Duration until) {
+        return run.faults().stream()
+                .filter(fault -> fault.impact() != Impact.NONE && fault.started().compareTo(until) < 0 && fault.ended().compareTo(from) > 0)
+                .toList();
+    }
+
+    private static String during(List<FaultRun> faults) {
+        return faults.isEmpty() ? "" : "; during " + names(faults.stream().map(fault -> fault.fault() + " " + fault.detail()).toList());
+    }
+
+    public static boolean isNearlyFull(DiskUse disk) {
+        return disk.capacity().isPresent() && disk.peak() >= NEARLY_FULL * disk.capacity().get();
+    }
+
+    /** Describes a disk and, if it was nearly full, what has filled it. */
+    public static String disk(DiskUse disk, RunResult run) {
+        long capacity = disk.capacity().orElse(Long.MAX_VALUE);
+        boolean isInPercent = disk.peak() >= capacity / 100;
+        Function<Long, String> fill = bytes -> isInPercent ? Amounts.decimal(100.0 * bytes / capacity, 1) + "%" : Amounts.bytes(bytes);
+        var peak = fill.apply(disk.peak());
+        var text = disk.node() + " at " + peak + (disk.capacity().isPresent() ? " of " + Amounts.bytes(capacity) : "");
+        if (!fill.apply(disk.initial()).equals(peak)) {
+            text += ", up from " + fill.apply(disk.initial());
+        }
+        if (!fill.apply(disk.end()).equals(peak)) {
+            text += ", " + fill.apply(disk.end()) + " at the end";
+        }
+        return isNearlyFull(disk) ? text + ": nearly full, because " + causeOfGrowth(disk, run) : text;
+    }
+
+    private static String causeOfGrowth(DiskUse disk, RunResult run) {
+        long growth = disk.peak() - disk.initial();
+        if (growth <= disk.peak() / 100) {
+            return "it started that way";
+        }
+        long received = run.nodes().stream().filter(node -> node.node().equals(disk.node())).mapToLong(RunResult.NodeRun::bytesIn).sum();
+        if (2 * received >= growth) {
+            return "it received " + Amounts.bytes(received) + " by streaming";
+        }
+        boolean wasCleaned = run.operations().stream()
+                .anyMatch(one -> one.operation().equals(OperationKind.CLEANUP.toString()) && one.node().equals(disk.node()));
+        return wasCleaned && 2 * (disk.peak() - disk.end()) >= growth
+                ? "cleanup writes a copy of each SSTable before it deletes the original"
+                : "writes added " + Amounts.bytes(growth - received);
+    }
+
+    private String balance() {
+        return value("balance") == 0 ? "" : "; highest load " + format("balance") + " x the mean";
+    }
+
+    private Line risk() {
+        var hints = "";
+        if (value("pending_hints.peak") > 0) {
+            hints = "; up to " + format("pending_hints.peak") + " hints on a node, "
+                    + (value("pending_hints.end") > 0 ? format("pending_hints.end") + " left at the end" : "delivered in " + format("pending_hints.drain_time"));
+        }
+        if (run.risk().isEmpty()) {
+            return new Line("At risk", "never: every range had all its replicas" + hints, false);
+        }
+        Risk risk = run.risk().get();
+        var causes = new StringJoiner("; ");
+        if (!risk.down().isEmpty()) {
+            causes.add(names(risk.down()) + " down");
+        }
+        if (!risk.withoutData().isEmpty()) {
+            causes.add(names(risk.withoutData()) + " without data until a repair or rebuild");
+        }
+        if (risk.hadTooFewNodes()) {
+            causes.add("fewer nodes than the replication factor");
+        }
+        boolean remains = value("missing_replicas.end") > 0;
+        long worst = Math.round(value("missing_replicas.peak"));
+        var text = format("under_replicated") + " under-replicated, between " + Amounts.duration(risk.from()) + " and "
+                + (remains ? "the end" : Amounts.duration(risk.until())) + " (" + causes + "); at worst, a range lacked " + Amounts.count(worst, "replica");
+        return new Line("At risk", text + hints, remains || worst > 1);
+    }
+
+    private String clients(RunResult.ClientsRun clients) {
+        var text = clients.summary();
+        if (value("clients.stale_reads") > 0) {
+            text += " Stale reads: " + format("clients.stale_reads") + " (" + format("clients.stale_rate") + "), up to " + format("clients.stale_age") + " old.";
+        } else if (run.metrics().containsKey("clients.stale_reads")) {
+            text += " No stale read.";
+        }
+        return text;
+    }
+
+    /** Describes an overload, with its causes. */
+    public static String overload(Overload overload, RunResult run) {
+        var text = overload.node() + " was overloaded between " + Amounts.duration(overload.from()) + " and " + Amounts.duration(overload.until())
+                + ": the demand for its " + overload.resource().label() + " reached " + Amounts.percentage(overload.peak()) + " of the capacity";
+        if (overload.peakRate() > 0) {
+            text += ", under " + Amounts.count(Math.round(overload.peakRate())) + " background requests/s";
+            if (overload.lastRate() < overload.peakRate()) {
+                text += ", and still under " + Amounts.count(Math.round(overload.lastRate())) + "/s";
+            }
+        }
+        boolean servesReads = overload.resource() == NodeResource.DISK || overload.resource() == NodeResource.CPU;
+        if (servesReads && overload.sstablesPerRead() >= MANY_SSTABLES) {
+            text += "; a compaction backlog of " + Amounts.bytes(overload.compactionBacklog()) + " made each read visit up to " + Amounts.decimal(overload.sstablesPerRead(), 1) + " SSTables";
+        }
+        return text + during(faults(run, overload.from(), overload.until()));
+    }
+
+    private String deviations() {
+        var parts = new ArrayList<String>();
+        for (var same : grouped(run.deviations(), Deviation::reason).values()) {
+            var steps = new ArrayList<String>();
+            for (var ofAction : grouped(same, Deviation::action).values()) {
+                var first = ofAction.get(0);
+                steps.add(ofAction.size() == 1 ? first.label() : ofAction.size() + " x " + first.action());
+            }
+            parts.add((same.get(0).isAdded() ? "RingSim added " : "left out ") + names(steps) + ", because " + same.get(0).reason());
+        }
+        int shown = Math.min(parts.size(), NAMED_MAX - 1);
+        return String.join("; ", parts.subList(0, shown)) + (parts.size() > shown ? "; the log has " + (parts.size() - shown) + " more" : "");
+    }
+}

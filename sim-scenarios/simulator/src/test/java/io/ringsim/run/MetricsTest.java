@@ -1,0 +1,349 @@
+package io.ringsim.run;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.within;
+
+import io.ringsim.check.expectation.ScenarioMetrics;
+import io.ringsim.file.ScenarioReader;
+import io.ringsim.file.ScenarioWriter;
+import io.ringsim.history.Deviation;
+import io.ringsim.history.Limit;
+import io.ringsim.history.RunListener;
+import io.ringsim.history.RunResult;
+import io.ringsim.input.BadInput;
+import io.ringsim.input.Problems;
+import io.ringsim.input.Source;
+import io.ringsim.metric.Metric;
+import io.ringsim.report.Answer;
+import io.ringsim.scenario.Scenario;
+import io.ringsim.sim.SimulatedRing;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The metrics of real runs, the expectations and conditions on them, and the answer that they give. */
+class MetricsTest {
+    private static final String RING = """
+        ringsim: 1
+        ring: { datacenters: { dc1: { nodes: 4, num_tokens: 4 }, dc2: { nodes: 0, num_tokens: 4 } } }
+        keyspaces:
+          app:
+            replication: { class: NetworkTopologyStrategy, dc1: 3 }
+            tables: { events: { data_per_node: 600MiB } }
+        """;
+    private static final String ROWS = "keyspaces.app.tables={ probe: { rows: 10, row: 100B } }";
+    private static final String JOIN = "timeline=[{ name: join, at: 10s, do: bootstrap, node: n5 }]";
+
+    private static Scenario read(String... settings) {
+        return ScenarioReader.read(Source.of("metrics.yaml", RING), Path.of("."), List.of(settings), new Problems());
+    }
+
+    private static RunResult run(String... settings) {
+        return new RingRunner().run(read(settings), 42, RunListener.SILENT);
+    }
+
+    private static RunResult passed(String... settings) {
+        var result = run(settings);
+        assertThat(result.reason()).isEmpty();
+        return result;
+    }
+
+    private static double value(RunResult run, String column) {
+        return Objects.requireNonNull(run.metrics().get(column), column);
+    }
+
+    private static String answer(RunResult run) {
+        assertThat(Answer.of(run)).hasSizeLessThan(10);
+        return Answer.of(run).stream()
+                .map(line -> line.label() + (line.isWarning() ? "! " : ": ") + line.text())
+                .collect(Collectors.joining("\n"));
+    }
+
+    private static double seconds(Duration from, Duration until) {
+        return until.minus(from).toNanos() / 1e9;
+    }
+
+    @Test
+    void aScaleInThatFillsTheDisksFailsItsThresholdAndIsAWarning() {
+        var result = run(
+                "model.disk.capacity=850MiB",
+                "timeline=[{ name: shrink, at: 10s, do: decommission, node: n4 }]",
+                "expect=[{ metric: disk_used.peak, max: 90% }, { metric: disk_used, max: 850MiB },"
+                        + " { disk_used.peak: 75%, before: shrink }, { metric: disk_used.end, min: 90%, during: shrink }]");
+
+        assertThat(result.expectations()).map(RunResult.ExpectationRun::passed).containsExactly(false, true, true, true);
+        long fullest = result.nodes().stream().mapToLong(RunResult.NodeRun::load).max().orElseThrow();
+        assertThat(value(result, "disk_used.peak_percent")).isCloseTo(100.0 * fullest / (850 << 20), within(0.01));
+        assertThat(answer(result)).containsPattern("Fullest disk! n. at 9.*up from 70.6%: nearly full, because it received");
+    }
+
+    @Test
+    void theCopyOfACleanupCountsEvenIfNoSampleSeesIt() {
+        var result = passed(
+                "model={ compaction_throughput: unlimited, disk: { read: 100GiB/s, write: 100GiB/s } }",
+                "timeline=[{ at: 10s, do: bootstrap, node: n5 }, { name: clean, after: previous, do: cleanup, node: all }]",
+                "expect=[{ metric: disk_used.peak, min: 650MiB, during: clean }, { metric: disk_used.end, max: 600MiB }]");
+
+        assertThat(value(result, "balance")).isBetween(1.0, 1.3);
+    }
+
+    @Test
+    void everyMetricOfARunCanBeAnExpectationAlsoInAStepAndInWindows() {
+        var settings = new String[] {
+            "keyspaces.app.tables={ probe: { rows: 10, row: 100B }, events: { data_per_node: 50MiB, writes: 100/s } }",
+            "workload={ rate: 20/s, for: 15s }",
+            JOIN
+        };
+        var result = passed(settings);
+        var scenario = read(settings);
+        assertThat(ScenarioMetrics.of(scenario)).containsAll(result.values().keySet());
+        assertThat(result.values()).hasSameSizeAs(result.metrics());
+
+        var entries = new StringBuilder();
+        result.values().forEach((metric, value) -> {
+            entries.append("{ metric: " + metric.column() + ", min: 0 }, ");
+            if (!metric.name().matches("clients\\.\\w+\\..+")) {
+                entries.append("{ metric: " + metric.column() + ", min: 0, during: join, window: 2s }, ");
+            }
+        });
+        var checked = passed(settings[0], settings[1], JOIN, "expect=[" + entries + "]");
+
+        assertThat(checked.expectations()).hasSizeGreaterThan(150);
+        assertThat(checked.traceHash()).isEqualTo(result.traceHash());
+    }
+
+    @Test
+    void aWindowFindsAnOutageThatTheWholeRunHides() {
+        var result = run(
+                ROWS,
+                "workload={ rate: 10/s, for: 2m, consistency: ALL }",
+                "timeline=[{ at: 57s, fault: kill, node: n1, restart_after: 4s }]",
+                "expect=[{ error_rate: 15% }, { error_rate: 15%, window: 10s }, { clients.throughput: 8/s },"
+                        + " { clients.throughput: 8/s, window: 10s }]");
+
+        assertThat(result.expectations()).map(RunResult.ExpectationRun::passed).containsExactly(true, false, true, false);
+        assertThat(result.expectations().get(1).decided().orElseThrow())
+                .isBetween(Duration.ofSeconds(50), Duration.ofSeconds(62));
+    }
+
+    @Test
+    void anExpectationOnAMetricThatTheRunLacksFailsAndSaysWhy() {
+        var result = run(
+                JOIN,
+                "model.disk.capacity=unknown",
+                "expect=[{ disk_used.peak: 80% }, { decommission.duration: 1h }, { compaction_backlog.peak: 1GiB }]");
+
+        assertThat(result.expectations()).allMatch(RunResult.ExpectationRun::failsRun);
+        assertThat(result.expectations())
+                .map(RunResult.ExpectationRun::detail)
+                .satisfiesExactly(
+                        detail -> assertThat(detail).contains("set model.disk.capacity"),
+                        detail -> assertThat(detail).contains("no decommission has completed"),
+                        detail -> assertThat(detail).contains("only under background traffic"));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            expect=[{ metric: disk_usd.peak, max: 80% }]          | did you mean disk_used.peak?
+            expect=[{ disk_usage: 80% }]                          | did you mean disk_used.peak or disk_used.end?
+            expect=[{ metric: duration, max: 1h }]                | bootstrap.duration
+            expect=[{ metric: step.jion.duration, max: 1h }]      | did you mean step.join.duration?
+            expect=[{ metric: disk_used.peak, max: 5m }]          | use a value such as 500GiB or 80%
+            expect=[{ metric: disk_used.peak, min: 1B, max: 9% }] | cannot be compared with '1B' and '9%'
+            expect=[{ bootstrap.duration: 300 }]                  | use a value such as 5m
+            expect=[{ metric: balance }]                          | neither min nor max
+            expect=[{ metric: balance, min: 2, max: 1 }]          | max is less than min
+            expect=[{ cpu.peak: 80%, node: n1 }]                  | cannot be limited to one node
+            expect=[{ cpu.peak: 80%, type: read }]                | type selects client requests
+            expect=[{ cpu.peak: 80%, window: 1ms }]               | at least 1s
+            expect=[{ cpu.peak: 80%, balance: 2 }]                | separate expectations
+            expect=[{ p99: 5ms }]                                 | has no clients
+            timeline=[{ when: "cpu.peek > 80%", do: wait }]       | did you mean cpu.peak?
+            timeline=[{ when: "cpu.peak > 80ms", do: wait }]      | use a value such as 80%
+            timeline=[{ when: "cpu.peak = 80%", do: wait }]       | not a valid comparison
+            timeline=[{ when: "cpu > 8% for 1m within 9s", do: wait }] | can never be true
+            """)
+    void anInvalidUseOfAMetricIsOneErrorWithARemedy(String setting, String error) {
+        assertThatThrownBy(() -> read(JOIN, setting)).isInstanceOfSatisfying(BadInput.class, bad -> {
+            assertThat(bad.problems()).hasSize(1);
+            assertThat(bad).hasMessageContaining(error);
+        });
+    }
+
+    @Test
+    void theShortFormsAreAliasesThatSurviveTheLockFile() {
+        var timeline = "timeline=[{ when: 'clients.p99>1 s over 5s for 1m within 2m', do: wait }]";
+        var aliases = read(
+                ROWS,
+                "workload={}",
+                timeline,
+                "expect=[{ p99: 50ms }, { availability: 99% }, { bytes_in: n1, max: 1GiB }, { skew: app, max: 1.5 }]");
+        var named = read(
+                ROWS,
+                "workload={}",
+                timeline,
+                "expect=[{ metric: clients.p99, max: 50ms }, { metric: clients.availability, min: 99% },"
+                        + " { metric: streamed, node: n1, max: 1GiB }, { metric: skew.app, max: 1.5 }]");
+
+        assertThat(aliases).isEqualTo(named);
+        var locked = Source.of("metrics.yaml", ScenarioWriter.write(aliases));
+        assertThat(ScenarioReader.read(locked, Path.of("."), List.of(), new Problems())).isEqualTo(aliases);
+    }
+
+    @Test
+    void aConditionWaitsUntilItHasBeenTrueForItsWholeTime() {
+        var result = passed(ROWS, "workload={ rate: 10/s, for: 2m, consistency: ALL }", """
+                timeline=[
+                  { at: 10s, fault: slow-disk, node: n1, factor: 1000, for: 15s },
+                  { at: 60s, fault: slow-disk, node: n1, factor: 1000 },
+                  { name: react, when: "clients.p99 > 20ms for 30s", fault: heal }]""");
+
+        assertThat(result.steps().get(2).started()).isBetween(Duration.ofSeconds(90), Duration.ofSeconds(101));
+    }
+
+    @Test
+    void aConditionThatNeverHoldsFailsTheRunUnlessItHasATimeLimit() {
+        var failed = run("timeline=[{ when: 'disk_used.end < 1MiB', do: decommission, count: 1 }]");
+        var leftOut = passed("timeline=[{ when: 'disk_used.end < 1MiB within 0s', do: bootstrap, count: 2 },"
+                + " { after: previous, when: 'disk_used.end > 1MiB within 0s', do: flush, node: n1 }]");
+
+        assertThat(failed.reason()).contains("the closest value was 600 MiB");
+        assertThat(leftOut.operations()).map(RunResult.OperationRun::operation).containsExactly("flush");
+        assertThat(answer(leftOut)).contains("left out 2 x bootstrap, because 'disk_used.end < 1MiB within 0s'");
+    }
+
+    @Test
+    void aRunContinuesWhileHintsDrainAndMeasuresTheTime() {
+        var traffic = "keyspaces.app.tables.events={ data_per_node: 1GiB, writes: 1000/s, row: 924B }";
+        var outage = "{ at: 10s, fault: kill, node: n1, restart_after: 10m }";
+        var waited = passed(traffic, "timeline=[" + outage + ", { after: previous, when: 'pending_hints.end < 1', do: wait }]");
+        var cutShort = passed(traffic, "timeline=[" + outage + "]");
+
+        // n1 misses three quarters of the writes. Each hint is 1 KiB, and the throttle is 1 MiB/s.
+        assertThat(value(waited, "pending_hints.drain_time_s")).isCloseTo(600 * 750 / 1024.0, within(40.0));
+        assertThat(cutShort.metrics()).doesNotContainKey("pending_hints.drain_time_s");
+        assertThat(answer(cutShort)).contains("left at the end");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"'do: replace, node: n5, dead: n3'", "'do: remove, node: n3'"})
+    void aRangeIsUnderReplicatedUntilItsDeadReplicaHasASuccessor(String step) {
+        var result = passed("timeline=[{ at: 10s, fault: crash, node: n3 }, { at: 1m, " + step + " }]");
+
+        var end = result.operations().get(0).ended();
+        var streamed = result.operations().get(0).sessions().stream().map(RunResult.SessionRun::ended).max(Duration::compareTo);
+        var crash = Duration.ofSeconds(10);
+        assertThat(value(result, "under_replicated_s")).isBetween(seconds(crash, streamed.orElseThrow()), seconds(crash, end));
+        assertThat(value(result, "missing_replicas.peak")).isOne();
+        assertThat(answer(result)).contains("At risk: ", "(n3 down)");
+    }
+
+    @Test
+    void newReplicasCountOnlyOnceTheyHaveTheirData() {
+        var result = passed("""
+                timeline=[
+                  { at: 10s, do: bootstrap, node: n5, dc: dc2, auto_bootstrap: false },
+                  { after: previous, do: alter, node: n1, keyspace: app, dc: dc2, replication_factor: 1 },
+                  { after: previous, do: rebuild, node: n5, from: dc1 }]""");
+
+        var alter = result.operations().get(1);
+        var end = result.operations().get(2).ended();
+        assertThat(value(result, "under_replicated_s")).isBetween(seconds(alter.ended(), end), seconds(alter.started(), end));
+        assertThat(answer(result)).contains("n5 without data");
+    }
+
+    @Test
+    void twoReplicasDownAtOnceAreAWarningAndANodeWithoutReplicasIsNoRisk() {
+        var both = passed("timeline=[{ at: 1s, fault: pause, node: [n1, n2], for: 5s }]");
+        var idle = passed("ring.datacenters.dc2.nodes=1", "timeline=[{ at: 1s, fault: pause, node: n5, for: 5s }]");
+
+        assertThat(answer(both)).contains("At risk! 5s under-replicated", "lacked 2 replicas");
+        assertThat(value(idle, "under_replicated_s")).isZero();
+    }
+
+    /** The second setting is the remedy that the limit names. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            THROTTLE       | stream_throughput_outbound: 5MiB/s           | stream_throughput_outbound: 10MiB/s
+            REWRITING_CORE | stream_throughput_outbound: 1GiB/s           | stream_throughput_outbound: 1GiB/s, streaming_connections_per_host: 3
+            DISK_WRITE     | disk: { write: 10MiB/s }                     | disk: { write: 20MiB/s }
+            DISK_READ      | disk: { read: 2MiB/s }                       | disk: { read: 4MiB/s }
+            NETWORK_IN     | network: { bandwidth: 80Mbit/s }             | network: { bandwidth: 160Mbit/s }
+            LATENCY        | network: { latency: 400ms }                  | network: { latency: 200ms }
+            """)
+    void theNamedLimitOfABootstrapIsTheOneWhoseRemedyShortensIt(Limit.Kind kind, String model, String remedy) {
+        var data = "keyspaces.app.tables.events.data_per_node=2GiB";
+        var join = "timeline=[{ at: 1s, do: bootstrap, node: n5 }]";
+        var limited = passed(data, join, "model={ stream_entire_sstables: false, " + model + " }");
+        var raised = passed(data, join, "model={ stream_entire_sstables: false, " + remedy + " }");
+
+        assertThat(limited.operations().get(0).limits().get(0).kind()).isEqualTo(kind);
+        assertThat(value(raised, "bootstrap.duration_s")).isLessThan(0.8 * value(limited, "bootstrap.duration_s"));
+    }
+
+    @Test
+    void waitsAndMaintenanceHaveTheirLimitsToo() {
+        var result = passed("profile=\"4.1\"", "keyspaces.app.tables.events.data_per_node=100MiB", """
+                timeline=[
+                  { at: 1s, do: bootstrap, node: n5 },
+                  { after: previous, do: cleanup, node: n1 },
+                  { after: previous, do: repair, node: n1 },
+                  { after: previous, do: restart, node: n1 }]""");
+
+        assertThat(result.operations())
+                .map(operation -> operation.limits().get(0).kind())
+                .containsExactly(
+                        Limit.Kind.RING_DELAY, Limit.Kind.COMPACTION_THROTTLE, Limit.Kind.VALIDATION, Limit.Kind.DOWNTIME);
+        assertThat(answer(result)).contains("ring delay (lower model.ring_delay)", "raise model.compaction_throughput");
+    }
+
+    @Test
+    void theStepsThatARetryAddsSaySo() {
+        var result = passed("profile=\"5.0\"", """
+                timeline=[
+                  { at: 10s, do: decommission, node: n4, retry: 1m },
+                  { when: "n4 has sent 60%", fault: kill, node: n4, restart_after: 10s }]""");
+
+        assertThat(result.deviations())
+                .map(Deviation::label)
+                .containsExactly("decommission n4", "repair n1", "repair n2", "repair n3");
+        assertThat(answer(result)).contains("RingSim added 3 x repair, because a step with retry");
+    }
+
+    @Tag("full")
+    @Test
+    void anOverloadThatOutlastsItsPeakNamesTheCompactionBacklog() {
+        var result = passed(
+                "keyspaces.app.tables.events={ data_per_node: 500GiB, reads: [\"hold(30k/s, 10m)\", \"hold(12k/s, 10m)\"], writes: 5k/s }",
+                "model.disk={ read: 250MiB/s, write: 250MiB/s }",
+                "timeline=[{ at: 1s, do: wait }]");
+
+        assertThat(answer(result)).contains("Overload! ", "still under 17,000/s", "a compaction backlog of");
+    }
+
+    @Test
+    void aJavaTestReadsTheSameMetrics() {
+        try (var ring = SimulatedRing.of(3).replicating(3).start()) {
+            ring.runFor(Duration.ofSeconds(10));
+            ring.inject("pause", "node: n1").during(Duration.ofSeconds(5));
+            ring.runFor(Duration.ofSeconds(20));
+
+            assertThat(ring.metric("under_replicated")).isEqualTo(5);
+            assertThat(ring.metric("under_replicated", Duration.ofSeconds(10)).values()).containsExactly(0.0, 5.0, 0.0);
+            assertThat(ring.metrics().keySet()).map(Metric::column).contains("disk_used.peak_bytes");
+            assertThatThrownBy(() -> ring.metric("under_replication"))
+                    .isInstanceOf(IllegalArgumentException.class)
+                    .hasMessageContaining("did you mean under_replicated?");
+            assertThatThrownBy(() -> ring.metric("bootstrap.duration"))
+                    .isInstanceOf(IllegalStateException.class)
+                    .hasMessageContaining("no bootstrap has completed");
+        }
+    }
+}
