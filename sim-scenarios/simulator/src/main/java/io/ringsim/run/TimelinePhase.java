@@ -149,6 +149,7 @@ final class TimelinePhase {
             parts.operations.checkEnded();
             timeline.poll();
             parts.operations.checkEnded(); // those that were rejected at once
+            int ended = ring.endedOperations(); // before the checks, which may run the simulation past another end
             checkAfterEvents();
             if (invariants.hasFatalViolation() || isFinished.getAsBoolean()) {
                 return Optional.empty();
@@ -157,7 +158,6 @@ final class TimelinePhase {
             if (limit.isPresent()) {
                 return limit;
             }
-            int ended = ring.endedOperations();
             parts.log.clearNewEvents();
             ring.runUntil(() -> wantsAttention(ended) || wakeUp.getAsBoolean(), untilNext());
         }
