@@ -64,7 +64,7 @@ final class BaseFiles {
         return new Yaml.Mapping(base.place(), entries);
     }
 
-    private static boolean isSet(Yaml document, String path) {
+    static boolean isSet(Yaml document, String path) {
         var parts = path.split("\\.", 2);
         var entry = document instanceof Yaml.Mapping mapping ? mapping.entries().get(parts[0]) : null;
         return entry != null && (parts.length == 1 || isSet(entry.value(), parts[1]));
@@ -119,7 +119,7 @@ final class BaseFiles {
     }
 
     /** Merges mappings at any depth. Null removes an inherited key, and any other value replaces the base's. */
-    private static Yaml merge(Yaml base, Yaml own) {
+    static Yaml merge(Yaml base, Yaml own) {
         if (!(base instanceof Yaml.Mapping inherited) || !(own instanceof Yaml.Mapping changes)) {
             return own;
         }
@@ -134,7 +134,7 @@ final class BaseFiles {
         return new Yaml.Mapping(own.place(), entries);
     }
 
-    private static Yaml.Mapping without(Yaml.Mapping mapping, String... keys) {
+    static Yaml.Mapping without(Yaml.Mapping mapping, String... keys) {
         var entries = new LinkedHashMap<>(mapping.entries());
         List.of(keys).forEach(entries::remove);
         return new Yaml.Mapping(mapping.place(), entries);

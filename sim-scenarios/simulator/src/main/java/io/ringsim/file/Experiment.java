@@ -25,9 +25,10 @@ public record Experiment(List<Variant> variants, Optional<SeedRange> seeds) {
         return variants.get(0).scenario();
     }
 
-    /** Returns whether a key is varied or a range of seeds is given. */
+    /** Returns whether there are several variants, a varied key or a range of seeds. */
     public boolean isSweep() {
-        return seeds.isPresent() || !variants.get(0).values().isEmpty();
+        boolean hasVariedKey = variants.get(0).values().keySet().stream().anyMatch(key -> !key.equals(Variant.KEY));
+        return seeds.isPresent() || variants.size() > 1 || hasVariedKey;
     }
 
     /** Returns the seeds of each variant. */
@@ -44,7 +45,8 @@ public record Experiment(List<Variant> variants, Optional<SeedRange> seeds) {
     public Experiment map(UnaryOperator<Scenario> change) {
         return new Experiment(
                 variants.stream()
-                        .map(variant -> new Variant(change.apply(variant.scenario()), variant.values()))
+                        .map(variant ->
+                                new Variant(change.apply(variant.scenario()), variant.values(), variant.settings()))
                         .toList(),
                 seeds);
     }

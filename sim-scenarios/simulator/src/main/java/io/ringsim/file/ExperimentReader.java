@@ -11,7 +11,6 @@ import io.ringsim.yaml.Overrides;
 import io.ringsim.yaml.Yaml;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -20,11 +19,18 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Reads {@code vary:} and {@code seeds:} of a scenario file, and the scenario of every variant. */
+/** Reads {@code variants:}, {@code vary:} and {@code seeds:} of a scenario file, and the scenario of every variant. */
 public final class ExperimentReader {
     private static final int MAX_VARIANTS = 1_000;
+
+    /** The overrides that decide which runs there are. The others apply to each variant, after its overlay. */
+    private static final Predicate<String> SELECTS_RUNS =
+            Pattern.compile("^(seeds?|vary|variants?)[.=]").asPredicate();
+
+    private static final Predicate<String> SELECTS_BASE = setting -> setting.startsWith(BaseFiles.KEY + "=");
 
     private final Source source;
     private final Yaml written;
@@ -90,14 +96,22 @@ public final class ExperimentReader {
         return range;
     }
 
-    /** Returns a document with its base files and the overrides. An override of {@code extends} selects the base. */
+    /** Returns a document with its base files, and with the overrides that select the base and the runs. */
     private Yaml resolved(Yaml document, Problems found) {
-        Predicate<String> isBase = setting -> setting.startsWith(BaseFiles.KEY + "=");
-        Yaml rebased =
-                Overrides.apply(document, overrides.stream().filter(isBase).toList(), found);
+        Yaml rebased = Overrides.apply(
+                document, overrides.stream().filter(SELECTS_BASE).toList(), found);
         return Overrides.apply(
                 BaseFiles.resolve(rebased, folder, found),
-                overrides.stream().filter(isBase.negate()).toList(),
+                overrides.stream().filter(SELECTS_RUNS).toList(),
+                found);
+    }
+
+    private Yaml overridden(Yaml document, Problems found) {
+        return Overrides.apply(
+                document,
+                overrides.stream()
+                        .filter(SELECTS_BASE.or(SELECTS_RUNS).negate())
+                        .toList(),
                 found);
     }
 
@@ -115,6 +129,7 @@ public final class ExperimentReader {
 
     private List<VariedKey> variedKeys(Keys keys, List<String> options) {
         var byPath = new LinkedHashMap<String, VariedKey>();
+        NamedVariants.read(keys, problems).ifPresent(key -> byPath.put(key.path(), key));
         keys.map("vary")
                 .ifPresent(vary ->
                         vary.forEach((path, values) -> VariedKey.of(path, vary.placeOf(path), values, problems)
@@ -146,7 +161,9 @@ public final class ExperimentReader {
 
     private List<Variant> variants(Yaml document, List<VariedKey> keys) {
         if (keys.isEmpty()) {
-            return List.of(new Variant(ScenarioReader.read(document, source, folder, problems), new TreeMap<>()));
+            Yaml changed = overridden(document, problems);
+            problems.throwIfAny();
+            return List.of(new Variant(ScenarioReader.read(changed, source, folder, problems), Map.of(), List.of()));
         }
         List<List<Yaml>> combinations = List.of(List.of());
         for (var key : keys) {
@@ -165,31 +182,37 @@ public final class ExperimentReader {
         return variants;
     }
 
+    /** Reads one combination. Later layers win: the base, the file, the named variant, {@code --set}, the varied keys. */
     private Optional<Variant> variant(Yaml document, List<VariedKey> keys, List<Yaml> values) {
         var texts = new LinkedHashMap<String, String>();
-        var outerFirst = new TreeMap<VariedKey, Yaml>(
-                Comparator.comparing(key -> key.path().equals(BaseFiles.KEY) ? "" : key.path()));
+        var settings = new ArrayList<String>();
+        var outerFirst = new TreeMap<String, Yaml.Entry>();
         for (int i = 0; i < keys.size(); i++) {
-            texts.put(keys.get(i).path(), values.get(i).inline());
-            outerFirst.put(keys.get(i), values.get(i));
+            var key = keys.get(i);
+            texts.put(key.path(), key.label(values.get(i)));
+            settings.add(key.path() + "=" + values.get(i).inline());
+            outerFirst.put(key.path(), new Yaml.Entry(key.place(), values.get(i)));
         }
         var own = new Problems();
-        Yaml changed = document;
+        var base = outerFirst.remove(BaseFiles.KEY);
+        var name = outerFirst.remove(Variant.KEY);
+        Yaml changed = base == null
+                ? document
+                : resolved(Overrides.set(written, BaseFiles.KEY, base.value(), base.key(), own), own);
+        changed = overridden(name == null ? changed : NamedVariants.apply(changed, name.value(), own), own);
         for (var entry : outerFirst.entrySet()) {
-            var key = entry.getKey();
             var nested = overrides.stream()
-                    .filter(setting -> setting.startsWith(key.path() + "."))
+                    .filter(setting -> setting.startsWith(entry.getKey() + "."))
                     .toList();
-            changed = key.path().equals(BaseFiles.KEY)
-                    ? resolved(Overrides.set(written, key.path(), entry.getValue(), key.place(), own), own)
-                    : Overrides.apply(
-                            Overrides.set(changed, key.path(), entry.getValue(), key.place(), own), nested, own);
+            var value = entry.getValue();
+            changed = Overrides.apply(
+                    Overrides.set(changed, entry.getKey(), value.value(), value.key(), own), nested, own);
         }
         try {
             own.throwIfAny();
             var scenario = ScenarioReader.read(changed, source, folder, own);
             note(own.warnings(), texts);
-            return Optional.of(new Variant(scenario, texts));
+            return Optional.of(new Variant(scenario, texts, settings));
         } catch (BadInput invalid) {
             note(invalid.problems(), texts);
             return Optional.empty();

@@ -170,7 +170,12 @@ public final class ScenarioReader {
         List<String> tags = keys.list("tags").stream()
                 .flatMap(item -> Keys.read(item, "tags", ScenarioReader::tag, problems).stream())
                 .toList();
-        keys.present(List.of("profile", "seeds", "vary")); // marks the keys as known; the callers have read them
+        keys.present(List.of(
+                "profile",
+                "seeds",
+                "vary",
+                NamedVariants.KEY,
+                Variant.KEY)); // marks the keys as known; the callers have read them
         long seed = keys.read("seed", ScenarioReader::seed).orElse(Scenario.DEFAULT_SEED);
         Limits limits = LIMITS.get(keys, known);
         MembershipKind membership = keys.read("membership", ScenarioReader::membership)

@@ -1,6 +1,7 @@
 package io.ringsim.file;
 
 import io.ringsim.scenario.Scenario;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -9,22 +10,22 @@ import java.util.Map;
 /**
  * A scenario with one value for each varied key.
  *
- * @param values the value of each varied key as YAML, in the order of the keys; empty if nothing is varied
+ * @param values the label of each varied key's value, in the order of the keys; empty if nothing is varied
+ * @param settings the same values in full, in the form {@code KEY=VALUE} that {@code --set} accepts
  */
-public record Variant(Scenario scenario, Map<String, String> values) {
+public record Variant(Scenario scenario, Map<String, String> values, List<String> settings) {
+    /** The key whose value is the name of an entry of {@code variants:}. */
+    public static final String KEY = "variant";
+
     public Variant {
         values = Collections.unmodifiableMap(new LinkedHashMap<>(values));
-    }
-
-    /** Returns the values in the form {@code KEY=VALUE}, as {@code --set} accepts them. */
-    public List<String> settings() {
-        return values.entrySet().stream()
-                .map(value -> value.getKey() + "=" + value.getValue())
-                .toList();
+        settings = List.copyOf(settings);
     }
 
     /** Returns a name followed by the values in parentheses, or only the name if nothing is varied. */
     public String label(String name) {
-        return values.isEmpty() ? name : name + " (" + String.join(", ", settings()) + ")";
+        var parts = new ArrayList<String>();
+        values.forEach((key, value) -> parts.add(key.equals(KEY) ? value : key + "=" + value));
+        return parts.isEmpty() ? name : name + " (" + String.join(", ", parts) + ")";
     }
 }

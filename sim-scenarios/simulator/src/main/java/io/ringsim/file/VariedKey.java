@@ -6,6 +6,7 @@ import io.ringsim.input.SourceSpan;
 import io.ringsim.yaml.Yaml;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 
@@ -15,7 +16,9 @@ import java.util.Optional;
  * @param path the dotted path of the key
  */
 record VariedKey(String path, SourceSpan place, List<Yaml> values) {
-    private static final List<String> FIXED = List.of("ringsim", "name", "description", "seed", "seeds", "vary");
+    private static final List<String> FIXED =
+            List.of("ringsim", "name", "description", "seed", "seeds", "vary", "variants");
+    private static final int MAX_LABEL = 48;
 
     /** Parses {@code KEY=A,B,C}. The values are the items of a YAML list without its brackets. */
     static Optional<VariedKey> ofOption(String option, Problems problems) {
@@ -76,5 +79,25 @@ record VariedKey(String path, SourceSpan place, List<Yaml> values) {
             }
         }
         return values;
+    }
+
+    /** Returns a short and unique label for one of the values. A long value is numbered if it has no such description. */
+    String label(Yaml value) {
+        String brief = brief(value);
+        long uses = values.stream().filter(other -> brief(other).equals(brief)).count();
+        return uses == 1 && !brief.isEmpty() ? brief : (brief + " #" + (values.indexOf(value) + 1)).strip();
+    }
+
+    /** Returns a value as YAML, or the actions of a list of steps, or an empty string if those are too long. */
+    private static String brief(Yaml value) {
+        var actions = new LinkedHashSet<String>();
+        for (Yaml item : value instanceof Yaml.Sequence list ? list.items() : List.<Yaml>of()) {
+            if (item instanceof Yaml.Mapping step) {
+                var action = step.entries().getOrDefault("do", step.entries().get("fault"));
+                actions.add(action == null ? "" : action.value().inline());
+            }
+        }
+        String text = actions.isEmpty() || actions.contains("") ? value.inline() : String.join(" + ", actions);
+        return value instanceof Yaml.Scalar || text.length() <= MAX_LABEL ? text : "";
     }
 }

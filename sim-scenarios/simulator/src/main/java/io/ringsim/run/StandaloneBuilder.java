@@ -79,7 +79,7 @@ public final class StandaloneBuilder implements RingBuilder {
 
     @Override
     public RingBuilder set(String key, String value) {
-        if (List.of("seed", "seeds", "vary").contains(key)) {
+        if (List.of("seed", "seeds", "vary", "variants").contains(key)) {
             throw new IllegalArgumentException(key + " selects runs, but a ring is one run; use seed(long), or a loop");
         }
         settings.add(key + "=" + value);

@@ -74,7 +74,7 @@ public interface RingBuilder {
      * one. {@link #start} validates the key and the value.
      *
      * @param value the value in YAML flow style, with its unit
-     * @throws IllegalArgumentException if the key is {@code seed}, {@code seeds} or {@code vary}
+     * @throws IllegalArgumentException if the key is {@code seed}, {@code seeds}, {@code vary} or {@code variants}
      */
     RingBuilder set(String key, String value);
 

@@ -219,7 +219,7 @@ public final class RingScenario implements Extension {
             if (experiment.isSweep()) {
                 throw BadInput.in(
                         name,
-                        "vary and seeds are keys of scenario files",
+                        "variants, vary and seeds are keys of scenario files",
                         "use a parameterized test, or RingScenario.files");
             }
             return experiment.first();

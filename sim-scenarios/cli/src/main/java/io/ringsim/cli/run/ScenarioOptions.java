@@ -62,6 +62,13 @@ final class ScenarioOptions {
                     "Runs a sweep: one variant for each value, all with the same seeds. Repeat it to run every combination.")
     private List<String> varied = new ArrayList<>();
 
+    @Option(
+            names = "--variant",
+            paramLabel = "NAME",
+            split = ",",
+            description = "Runs only these entries of the scenario's variants.")
+    private List<String> named = new ArrayList<>();
+
     @Option(names = "--until", paramLabel = "TIME", description = "Stops the run at this virtual time.")
     private String until = "";
 
@@ -87,6 +94,10 @@ final class ScenarioOptions {
         if (!seeds.isEmpty() && seed.isPresent()) {
             throw BadInput.in("--seeds", "--seed and --seeds cannot be combined", "omit one of them");
         }
+        var options = new ArrayList<>(varied);
+        if (!named.isEmpty()) {
+            options.add(Variant.KEY + "=" + String.join(",", named));
+        }
         var errors = new LinkedHashSet<Problem>();
         var warnings = new LinkedHashSet<Problem>();
         var seen = new HashSet<Path>();
@@ -99,7 +110,7 @@ final class ScenarioOptions {
                 }
                 var problems = new Problems();
                 try {
-                    var experiment = adjusted(ScenarioFiles.readExperiment(file, settings, varied, problems, shell));
+                    var experiment = adjusted(ScenarioFiles.readExperiment(file, settings, options, problems, shell));
                     check(file, experiment, isDryRun);
                     experiments.put(file, experiment);
                     naming.add(name, file, experiment.first().name());
@@ -163,7 +174,9 @@ final class ScenarioOptions {
     private VariantFolder folder(Path out, String file, Variant variant, SeedRange range) {
         String name = variant.scenario().name();
         var all = new ArrayList<>(settings);
-        all.addAll(variant.settings());
+        variant.settings().stream()
+                .filter(setting -> !settings.contains(setting))
+                .forEach(all::add);
         String command = StoredRun.launcher() + " run " + StoredRun.quoted(file)
                 + all.stream()
                         .map(setting -> " --set " + StoredRun.quoted(setting))
