@@ -3,13 +3,10 @@ package io.ringsim.experiment;
 import io.ringsim.data.Amounts;
 import io.ringsim.history.RunResult;
 import io.ringsim.metric.Metric;
-import io.ringsim.report.DataTable;
-import io.ringsim.report.RunJson;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.function.Function;
-import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -34,18 +31,6 @@ public record ExperimentResult(List<VariantResult> variants) {
                 .flatMap(variant -> variant.folder().variant().values().keySet().stream())
                 .distinct()
                 .toList();
-    }
-
-    /** Returns the last part of a key, or the whole key if that part is ambiguous or too short to be understood. */
-    String heading(String key) {
-        String last = key.substring(key.lastIndexOf('.') + 1);
-        return last.length() > 4
-                        && keys().stream()
-                                        .filter(other -> ("." + other).endsWith("." + last))
-                                        .count()
-                                == 1
-                ? last
-                : key;
     }
 
     /** Returns the metrics that at least one run has. */
@@ -91,34 +76,21 @@ public record ExperimentResult(List<VariantResult> variants) {
                 .sum();
     }
 
-    /** Returns the number of variants, runs and outcomes: {@code 2 variants, 6 runs, 5 passed, 1 failed}. */
-    public String summary() {
+    /** Returns the number of variants and runs, or of seeds if nothing is varied: {@code 2 variants, 6 runs}. */
+    public String size() {
         long runs =
                 variants.stream().mapToLong(variant -> variant.totals().seeds()).sum();
-        return (keys().isEmpty() ? "" : Amounts.count(variants.size(), "variant") + ", ") + Amounts.count(runs, "run")
-                + ", " + outcomes(this::count);
+        return keys().isEmpty()
+                ? Amounts.count(runs, "seed")
+                : Amounts.count(variants.size(), "variant") + ", " + Amounts.count(runs, "run");
     }
 
-    /** Formats the counts of the outcomes that occurred: {@code 5 passed, 1 failed}. */
-    public static String outcomes(ToLongFunction<RunResult.Verdict> count) {
-        return outcomes(count, RunJson::word);
-    }
-
-    /** Returns the number of runs for each outcome, with the given word for each. */
-    public static String outcomes(ToLongFunction<RunResult.Verdict> count, Function<RunResult.Verdict, String> word) {
+    /** Formats the counts of the outcomes that occurred, with the given word for each: {@code 5 passed, 1 failed}. */
+    public String outcomes(Function<RunResult.Verdict, String> word) {
         String text = Stream.of(RunResult.Verdict.values())
-                .filter(outcome -> count.applyAsLong(outcome) > 0)
-                .map(outcome -> count.applyAsLong(outcome) + " " + word.apply(outcome))
+                .filter(outcome -> count(outcome) > 0)
+                .map(outcome -> count(outcome) + " " + word.apply(outcome))
                 .collect(Collectors.joining(", "));
         return text.isEmpty() ? "not run" : text;
-    }
-
-    /** Returns a table with a row for each variant, and a column for each key that varies. */
-    public DataTable<VariantResult> byKeys() {
-        var table = DataTable.of(variants());
-        for (var key : keys()) {
-            table = table.text(heading(key), variant -> variant.value(key));
-        }
-        return table;
     }
 }

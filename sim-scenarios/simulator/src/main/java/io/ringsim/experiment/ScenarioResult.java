@@ -1,9 +1,15 @@
 package io.ringsim.experiment;
 
 import io.ringsim.data.Amounts;
+import io.ringsim.explain.Offender;
+import io.ringsim.file.ScenarioWriter;
 import io.ringsim.history.EarlyEnd;
 import io.ringsim.history.RunResult;
+import io.ringsim.input.Source;
 import io.ringsim.metric.Metric;
+import io.ringsim.report.RunJson;
+import io.ringsim.report.StoredRun;
+import io.ringsim.scenario.Expectation;
 import io.ringsim.sweep.FailureGroup;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -11,7 +17,10 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The summary of the runs of one variant of a scenario.
@@ -24,6 +33,10 @@ import java.util.TreeMap;
  * @param command the shell command that runs the variant, without a seed
  * @param metrics the mean of each metric, by its {@link Metric#column}
  * @param reports the report of each seed that has one, as a URI relative to the output directory
+ * @param scenario the scenario's name without the varied values
+ * @param settings the value of each dotted key of the scenario, including defaults
+ * @param storedSeeds the seeds whose values are in the samples: all that have ended, or the first of a large sweep
+ * @param operations the duration of each single operation whose kind occurs several times; the description names it
  */
 public record ScenarioResult(
         String name,
@@ -38,7 +51,19 @@ public record ScenarioResult(
         List<Failure> failures,
 
         Map<String, Double> metrics,
-        Map<Long, String> reports) {
+        Map<Long, String> reports,
+        String scenario,
+        String description,
+        List<String> warnings,
+        Map<String, String> settings,
+        List<Long> storedSeeds,
+        List<MetricSample> samples,
+        List<MetricSample> operations) {
+    /** The number of runs of one command whose values are stored. It bounds the heap and the size of the files. */
+    private static final int STORED_RUNS = 2_000;
+
+    private static final int MIN_STORED_SEEDS = 10;
+
     /** The outcomes, worst first. Only the comparison with a baseline gives {@link #REGRESSED}. */
     public enum Status {
         ERROR,
@@ -50,19 +75,48 @@ public record ScenarioResult(
     }
 
     /** The seeds that ended in the same way without passing, with the {@link RunResult#summary}, the reason and the replay command of the first. */
-    public record Failure(Status outcome, String summary, String reason, List<Long> seeds, String replay) {}
+    public record Failure(
+            Status outcome, String summary, String reason, List<Long> seeds, String replay, Optional<String> explain) {
+        /** Returns the commands that repeat and explain the first seed. */
+        public List<String> commands() {
+            return Stream.concat(Stream.of(replay), explain.stream()).toList();
+        }
+    }
 
-    public static ScenarioResult of(VariantResult result, Path out) {
+    /**
+     * Summarizes the runs of a variant.
+     *
+     * @param variants the number of variants of the whole command
+     */
+    public static ScenarioResult of(VariantResult result, Path out, int variants) {
         var folder = result.folder();
         var failures = result.totals().failures().stream()
                 .filter(group -> !isInterrupted(group.first()))
-                .map(group -> failure(folder, group))
+                .map(group -> failure(
+                        group,
+                        folder.replay(group.first()),
+                        folder.holds(group.first())
+                                ? Optional.of(folder.run(group.first().seed()))
+                                : Optional.empty()))
                 .toList();
         long notRun = folder.seeds().count()
                 - result.totals().count(RunResult.Verdict.PASSED)
                 - failures.stream().mapToLong(failure -> failure.seeds().size()).sum();
-        var metrics = new LinkedHashMap<String, Double>();
-        result.means().forEach((metric, mean) -> metrics.put(metric.column(), mean.mean()));
+        var values = new TreeMap<Long, Map<Metric, Double>>();
+        var operations = new TreeMap<Long, Map<Metric, Double>>();
+        result.runs()
+                .filter(run -> !isInterrupted(run))
+                .limit(Math.max(MIN_STORED_SEEDS, STORED_RUNS / variants))
+                .forEach(run -> {
+                    values.put(run.seed(), result.metricsOf(run));
+                    operations.put(run.seed(), repeatedOperations(run));
+                });
+        var samples = MetricSample.of(result.means(), values);
+        var settings = ChangedSetting.valuesOf(Source.of(folder.file(), ScenarioWriter.write(folder.scenario())));
+        settings.put(
+                "seed",
+                folder.seeds().first()
+                        + (folder.seeds().count() > 1 ? ".." + folder.seeds().last() : ""));
         var reports = new TreeMap<Long, String>();
         result.runs()
                 .filter(folder::holds)
@@ -77,30 +131,98 @@ public record ScenarioResult(
                 folder.label(),
                 folder.file(),
                 folder.variant().values(),
-                failures.stream()
-                        .map(Failure::outcome)
-                        .min(Comparator.naturalOrder())
-                        .orElse(notRun > 0 ? Status.INCOMPLETE : Status.PASSED),
+                worst(failures, notRun),
                 folder.seeds().first() + ".." + folder.seeds().last(),
                 folder.seeds().count(),
                 notRun,
                 result.runs().map(RunResult::wallTime).reduce(Duration.ZERO, Duration::plus),
                 folder.command(),
                 failures,
-                metrics,
-                reports);
+                byColumn(samples),
+                reports,
+                folder.name(),
+                folder.scenario().description(),
+                result.warnings(),
+                settings,
+                List.copyOf(values.keySet()),
+                samples,
+                MetricSample.ofCommon(operations));
+    }
+
+    /** Summarizes a run folder, whose report is relative to that folder. Results with the same name are compared. */
+    public static ScenarioResult of(StoredRun stored, String name) {
+        var run = stored.result();
+        long notRun = isInterrupted(run) ? 1 : 0;
+        List<Failure> failures = notRun > 0 || run.outcome() == RunResult.Verdict.PASSED
+                ? List.of()
+                : List.of(failure(
+                        new FailureGroup(run, List.of(run.seed())), stored.replay(), Optional.of(stored.folder())));
+        var samples = MetricSample.ofCommon(Map.of(run.seed(), run.values()));
+        return new ScenarioResult(
+                name,
+                name,
+                Map.of(),
+                worst(failures, notRun),
+                run.seed() + ".." + run.seed(),
+                1,
+                notRun,
+                run.wallTime(),
+                stored.replay(),
+                failures,
+                byColumn(samples),
+                Map.of(run.seed(), "report.html"),
+                name,
+                "",
+                List.of(),
+                ChangedSetting.valuesOf(Source.read(stored.lock())),
+                List.of(run.seed()),
+                samples,
+                MetricSample.ofCommon(Map.of(run.seed(), repeatedOperations(run))));
+    }
+
+    private static Status worst(List<Failure> failures, long notRun) {
+        return failures.stream()
+                .map(Failure::outcome)
+                .min(Comparator.naturalOrder())
+                .orElse(notRun > 0 ? Status.INCOMPLETE : Status.PASSED);
+    }
+
+    private static Map<String, Double> byColumn(List<MetricSample> samples) {
+        var means = new LinkedHashMap<String, Double>();
+        samples.forEach(
+                sample -> means.put(sample.metric().column(), sample.summary().mean()));
+        return means;
+    }
+
+    /** The metric of a kind of operation is a mean, which would hide that one of several operations is slower. */
+    private static Map<Metric, Double> repeatedOperations(RunResult run) {
+        var counts = run.operations().stream()
+                .collect(Collectors.groupingBy(RunResult.OperationRun::operation, TreeMap::new, Collectors.counting()));
+        var durations = new LinkedHashMap<Metric, Double>();
+        for (var one : run.operations()) {
+            if (one.outcome() == Expectation.Outcome.COMPLETED && counts.getOrDefault(one.operation(), 0L) > 1) {
+                var metric = new Metric(
+                        one.operation() + ".duration",
+                        Metric.Unit.SECONDS,
+                        Metric.Direction.LOWER_IS_BETTER,
+                        "the duration of " + one.operation() + " " + one.node());
+                durations.merge(metric, one.ended().minus(one.started()).toNanos() / 1e9, Math::max);
+            }
+        }
+        return durations;
     }
 
     static boolean isInterrupted(RunResult run) {
         return run.isPartial() && !run.endedBy(EarlyEnd.Kind.ERROR);
     }
 
-    private static Failure failure(VariantFolder folder, FailureGroup group) {
+    private static Failure failure(FailureGroup group, String replay, Optional<Path> folder) {
         var run = group.first();
         var status = run.endedBy(EarlyEnd.Kind.ERROR)
                 ? Status.ERROR
                 : Status.valueOf(run.outcome().name());
-        return new Failure(status, run.summary(), run.reason(), group.seeds(), folder.replay(run));
+        var explain = Offender.first(run).isPresent() ? folder.map(StoredRun::explain) : Optional.<String>empty();
+        return new Failure(status, run.summary(), run.reason(), group.seeds(), replay, explain);
     }
 
     List<Long> failedSeeds() {
@@ -114,5 +236,55 @@ public record ScenarioResult(
     public String counts() {
         return (runs - notRun - failedSeeds().size()) + " of " + Amounts.count(runs, "run") + " passed"
                 + (notRun > 0 ? ", " + notRun + " did not run" : "");
+    }
+
+    /** Formats the counts of the outcomes that occurred: {@code 5 passed, 1 failed}. */
+    public String outcomes() {
+        var counts = new LinkedHashMap<String, Long>();
+        counts.put("passed", runs - notRun - failedSeeds().size());
+        failures.forEach(one ->
+                counts.merge(RunJson.word(one.outcome()), (long) one.seeds().size(), Long::sum));
+        counts.put("not run", notRun);
+        return counts.entrySet().stream()
+                .filter(count -> count.getValue() > 0)
+                .map(count -> count.getValue() + " " + count.getKey())
+                .collect(Collectors.joining(", "));
+    }
+
+    /** Returns the outcome of a seed that has a stored value or a report. */
+    Status outcomeOf(long seed) {
+        for (var failure : failures) {
+            if (failure.seeds().contains(seed)) {
+                return failure.outcome();
+            }
+        }
+        return notRun == 0 || storedSeeds.contains(seed) ? Status.PASSED : Status.INCOMPLETE;
+    }
+
+    /** Returns the mean of each metric that at least one run has. */
+    public Map<Metric, Double> means() {
+        var means = new LinkedHashMap<Metric, Double>();
+        samples.forEach(sample -> means.put(sample.metric(), sample.summary().mean()));
+        return means;
+    }
+
+    /** Finds a metric by its name and unit, because another version of RingSim may describe it in other words. */
+    Optional<MetricSample> sample(Metric metric) {
+        return samples.stream()
+                .filter(sample -> sample.metric().name().equals(metric.name())
+                        && sample.metric().unit() == metric.unit())
+                .findFirst();
+    }
+
+    /** Returns the value of a metric in each stored seed that has the metric. */
+    Map<Long, Double> values(Metric metric) {
+        return sample(metric).map(MetricSample::values).orElse(Map.of());
+    }
+
+    /** Formats the mean of a metric, or returns a dash if no run has the metric. */
+    String format(Metric metric) {
+        return sample(metric)
+                .map(sample -> sample.summary().format(metric, runs - notRun))
+                .orElse("-");
     }
 }

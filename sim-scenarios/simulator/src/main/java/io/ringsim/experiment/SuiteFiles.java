@@ -4,15 +4,11 @@ import static io.ringsim.report.Markup.element;
 
 import io.ringsim.data.Amounts;
 import io.ringsim.experiment.ScenarioResult.Status;
-import io.ringsim.report.DataTable;
 import io.ringsim.report.FolderFiles;
-import io.ringsim.report.HtmlPage;
-import io.ringsim.report.HtmlTable;
 import io.ringsim.report.Json;
 import io.ringsim.report.JunitXml;
 import io.ringsim.report.Markup.Element;
 import io.ringsim.report.RunJson;
-import io.ringsim.report.StyleSheet;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -27,11 +23,6 @@ public final class SuiteFiles {
     public static final String JUNIT = "junit.xml";
 
     private static final String SUMMARY = "summary.md";
-    private static final String CSS = """
-        h1 { font-size: 1.5rem; } header p { margin: .3rem 0 0; color: var(--ink); font-weight: 400; } table { width: 100%; }
-        article { margin: .8rem 0; padding: 0 .9rem; border-left: 3px solid var(--bad); overflow-wrap: anywhere; }
-        article p { margin: .2rem 0; white-space: pre-line; } td a { margin-right: .6em; display: inline-block; }
-        """;
 
     private final SuiteResult suite;
 
@@ -52,13 +43,13 @@ public final class SuiteFiles {
     }
 
     /** Writes the files. {@code variants} has the runs of the suite's scenarios, in the same order. */
-    public static void write(Path out, SuiteResult suite, List<VariantResult> variants) {
+    public static void write(Path out, SuiteResult suite, List<VariantResult> variants, ResultTable table) {
         var files = new SuiteFiles(suite);
         try { // FolderFiles.write would fail if concurrent commands shared the directory
             Files.writeString(out.resolve(SuiteResult.FILE), Json.pretty(suite));
             Files.writeString(out.resolve(JUNIT), files.junit(variants));
             Files.writeString(out.resolve(SUMMARY), files.summary());
-            Files.writeString(out.resolve(PAGE), files.page());
+            Files.writeString(out.resolve(PAGE), ResultsPage.html(suite, table, ""));
         } catch (IOException failed) {
             throw new UncheckedIOException(failed);
         }
@@ -120,48 +111,5 @@ public final class SuiteFiles {
 
     private static String escaped(String text) {
         return text.replaceAll("[\\\\`*_<|\\[&~]", "\\\\$0");
-    }
-
-    private String page() {
-        boolean passed =
-                !suite.interrupted() && suite.scenarios().stream().allMatch(one -> suite.status(one) == Status.PASSED);
-        var table = DataTable.of(suite.worstFirst())
-                .text("Outcome", one -> RunJson.word(suite.status(one)))
-                .html((one, text) -> element("td", suite.status(one) == Status.PASSED ? "good" : "bad")
-                        .text(text))
-                .text("Scenario", ScenarioResult::name)
-                .html((one, text) -> element("td").with("title", one.file()).text(text))
-                .text("Runs", ScenarioResult::counts)
-                .duration("Wall time", ScenarioResult::wallTime)
-                .text("Reports", one -> one.reports().keySet())
-                .html((one, text) -> element("td").add(links(one)));
-        var body = List.of(
-                element("header", passed ? "good" : "bad")
-                        .add(element("h1").text(suite.totals()))
-                        .add(suite.notes().stream().map(element("p")::text).toList()),
-                element("section")
-                        .add(suite.findings().stream().map(SuiteFiles::article).toList()),
-                element("h2").text("All scenarios"),
-                HtmlTable.of(Amounts.count(suite.scenarios().size(), "scenario"), table));
-        return HtmlPage.of(suite.totals(), StyleSheet.read("ring.css") + StyleSheet.read("report.css") + CSS, body);
-    }
-
-    private static Element article(SuiteResult.Finding finding) {
-        var report = finding.failure()
-                .map(failure -> finding.scenario().reports().get(failure.seeds().get(0)));
-        var heading = report.map(link -> element("a").with("href", link))
-                .orElse(element("span"))
-                .text(finding.heading());
-        return element("article")
-                .add(element("h3").add(heading), element("p").text(finding.text()))
-                .add(finding.failure().stream()
-                        .map(failure -> element("code").text(failure.replay()))
-                        .toList());
-    }
-
-    private static List<Element> links(ScenarioResult scenario) {
-        return scenario.reports().entrySet().stream()
-                .map(report -> element("a").with("href", report.getValue()).text("seed " + report.getKey()))
-                .toList();
     }
 }

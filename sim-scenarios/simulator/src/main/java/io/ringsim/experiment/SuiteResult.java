@@ -11,8 +11,10 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /** The results of all scenarios of one command. This is the content of {@code results.json}. */
@@ -53,6 +55,11 @@ public record SuiteResult(
         return Json.read(Source.read(file), SuiteResult.class);
     }
 
+    /** Returns this result with its differences from a baseline. */
+    public SuiteResult comparedWith(Baseline earlier) {
+        return of(scenarios, warnings, interrupted, Optional.of(earlier));
+    }
+
     public boolean hasRegression() {
         return baseline.filter(changes -> !changes.regressions().isEmpty()).isPresent();
     }
@@ -77,54 +84,88 @@ public record SuiteResult(
 
     /** Returns the failures and regressions, the worst scenario first. */
     public List<Finding> findings() {
+        boolean isSuite =
+                scenarios.stream().map(ScenarioResult::file).distinct().count() > 1;
         var findings = new ArrayList<Finding>();
         for (var scenario : worstFirst()) {
-            String place = scenario.file() + (scenario.variant().isEmpty() ? "" : " " + scenario.variant()) + ": ";
+            String place = (isSuite ? scenario.file() : scenario.scenario())
+                    + scenario.name().substring(scenario.scenario().length());
             for (var failure : scenario.failures()) {
-                int others = failure.seeds().size() - 1;
-                String heading = place + RunJson.word(failure.outcome()) + " with seed "
-                        + failure.seeds().get(0) + (others > 0 ? " and " + others + " more" : "");
+                long first = failure.seeds().get(0);
+                String seeds = failure.seeds().size() == 1
+                        ? "seed " + first
+                        : failure.seeds().size() + " of " + (scenario.runs() - scenario.notRun()) + " seeds, first "
+                                + first;
+                String heading = place + ", " + seeds + ": " + RunJson.word(failure.outcome());
                 findings.add(new Finding(scenario, heading, failure.summary(), Optional.of(failure)));
             }
             if (!regressions(scenario).isEmpty()) {
                 findings.add(new Finding(
-                        scenario, place + "regressed", String.join("\n", regressions(scenario)), Optional.empty()));
+                        scenario, place + ": regressed", String.join("\n", regressions(scenario)), Optional.empty()));
             }
         }
         return findings;
     }
 
-    /** Returns the lines that name the scenarios that did not finish, and the differences from the baseline. */
+    /** Returns the warnings, the scenarios that did not finish, and the differences from the baseline. */
     public List<String> notes() {
         var notes = new ArrayList<String>();
         warnings.stream().limit(NAMES_SHOWN).forEach(warning -> notes.add("Warning: " + warning));
         if (warnings.size() > NAMES_SHOWN) {
             notes.add(FILE + " has " + Amounts.count(warnings.size() - NAMES_SHOWN, "more warning"));
         }
-        note(
-                notes,
-                "Not run or not finished",
-                scenarios.stream()
-                        .filter(one -> one.notRun() > 0)
-                        .map(ScenarioResult::name)
-                        .toList());
+        if (scenarios.size() > 1) {
+            note(notes, "Not run or not finished:", names(one -> one.notRun() > 0));
+        }
         baseline.ifPresent(changes -> {
+            differences(changes).forEach((title, names) -> {
+                if (names.size() < scenarios.size()) {
+                    note(notes, title + "; in", names);
+                } else {
+                    notes.add(title + (names.size() > 1 ? "; in all scenarios" : ""));
+                }
+            });
             note(
                     notes,
-                    "Warning: the baseline has other seeds, so metrics also differ at random",
+                    "Warning: the baseline has other seeds, so fewer changes can be detected:",
                     changes.otherSeeds());
-            note(notes, "Not in the baseline (new)", changes.added());
-            note(notes, "Only in the baseline (missing)", changes.missing());
-            note(notes, "Fixed since the baseline", changes.fixed());
+            note(
+                    notes,
+                    "Metrics are compared only for the first seeds of",
+                    names(one -> one.storedSeeds().size() < one.runs() - one.notRun()));
+            note(notes, "Not in the baseline (new):", changes.added());
+            note(notes, "Only in the baseline (missing):", changes.missing());
+            note(notes, "Fixed since the baseline:", changes.fixed());
             notes.add("Baseline: " + Amounts.count(changes.regressions().size(), "scenario") + " regressed");
         });
         return notes;
     }
 
+    /** Returns the scenarios that have each undecided metric and, unless they have regressed, each change of settings. */
+    private static Map<String, List<String>> differences(Baseline.Comparison comparison) {
+        var names = new TreeMap<String, List<String>>();
+        comparison.differences().forEach((name, differences) -> {
+            var titles = new ArrayList<String>();
+            if (!differences.settings().isEmpty() && !comparison.regressions().containsKey(name)) {
+                titles.add(ChangedSetting.describe(differences.settings()));
+            }
+            differences.metrics().stream()
+                    .filter(change -> change.verdict() != MetricChange.Verdict.REGRESSED)
+                    .forEach(change -> titles.add(change.metric().name() + " is " + change.verdict().text));
+            titles.forEach(title ->
+                    names.computeIfAbsent(title, any -> new ArrayList<>()).add(name));
+        });
+        return names;
+    }
+
+    private List<String> names(Predicate<ScenarioResult> filter) {
+        return scenarios.stream().filter(filter).map(ScenarioResult::name).toList();
+    }
+
     private static void note(List<String> notes, String title, List<String> names) {
         if (!names.isEmpty()) {
             int more = names.size() - NAMES_SHOWN;
-            notes.add(title + ": " + names.stream().limit(NAMES_SHOWN).collect(Collectors.joining(", "))
+            notes.add(title + " " + names.stream().limit(NAMES_SHOWN).collect(Collectors.joining(", "))
                     + (more > 0 ? " and " + more + " more" : ""));
         }
     }

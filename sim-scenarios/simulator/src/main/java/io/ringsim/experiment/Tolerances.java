@@ -5,7 +5,6 @@ import io.ringsim.metric.Metric;
 import io.ringsim.metric.MetricSelection;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.regex.Pattern;
 
 /** The amounts by which metrics may get worse than in a baseline, as given by {@code --tolerance}. */
@@ -15,13 +14,16 @@ public final class Tolerances {
 
     private static final Pattern OPTION = Pattern.compile("(?:(.+)=)?(?:(\\d+(?:\\.\\d+)?)%|off)");
     private static final double DEFAULT_PERCENT = 10;
+    /** Compared besides the operations. The run and its steps are not, because the timeline dictates their times. */
     private static final List<String> DEFAULT_METRICS =
-            List.of("*.duration", "run_time", "streamed", "clients.p50", "clients.p99", "clients.error_rate");
+            List.of("streamed", "clients.p50", "clients.p99", "clients.error_rate");
 
     private record Rule(MetricSelection metrics, double percent) {}
 
     /** The first rule that matches a metric applies. */
     private final List<Rule> rules = new ArrayList<>();
+
+    private double general = DEFAULT_PERCENT;
 
     /**
      * Parses the values of {@code --tolerance}. A value for a metric overrides the general one, and earlier values.
@@ -29,7 +31,7 @@ public final class Tolerances {
      * @throws BadInput if a value is malformed, or names none of the known metrics
      */
     public Tolerances(List<String> options, List<Metric> known) {
-        double general = DEFAULT_PERCENT;
+
         for (String option : options) {
             var parts = OPTION.matcher(option);
             if (!parts.matches()) {
@@ -47,24 +49,16 @@ public final class Tolerances {
                 rules.add(0, new Rule(metrics, percent));
             }
         }
-        rules.add(new Rule(new MetricSelection(DEFAULT_METRICS), general));
     }
 
-    /** Describes the change of a metric if it is for the worse and exceeds the tolerance. */
-    public Optional<String> regression(RunComparison.Change change) {
-        var metric = change.metric();
-        int worse = metric.name().matches(".*\\.(availability|requests)") ? -1 : 1;
-        if (worse * change.absolute().orElse(0.0) <= 0) {
-            return Optional.empty();
+    /** Returns the tolerance of a metric in percent, which is infinite if the metric is not compared. */
+    double of(Metric metric) {
+        for (var rule : rules) {
+            if (!rule.metrics().orAll(List.of(metric)).isEmpty()) {
+                return rule.percent();
+            }
         }
-        double percent = change.percent().map(Math::abs).orElse(Double.MAX_VALUE); // any increase from zero
-        return rules.stream()
-                .filter(rule -> !rule.metrics().orAll(List.of(metric)).isEmpty())
-                .findFirst()
-                .filter(rule -> percent > rule.percent())
-                .map(rule -> metric.name() + " changed from "
-                        + metric.format(change.first().orElseThrow()) + " to "
-                        + metric.format(change.second().orElseThrow()) + ", by more than "
-                        + Metric.plain(rule.percent()) + "%");
+        boolean isDefault = MetricSelection.isOperation(metric) || DEFAULT_METRICS.contains(metric.name());
+        return isDefault ? general : Double.POSITIVE_INFINITY;
     }
 }

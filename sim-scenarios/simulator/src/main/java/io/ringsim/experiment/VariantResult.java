@@ -50,10 +50,6 @@ public final class VariantResult {
         return folder;
     }
 
-    public int runCount() {
-        return seeds.size();
-    }
-
     /** Returns the results in seed order. */
     public Stream<RunResult> runs() {
         return seeds.stream().map(results::apply);
@@ -81,12 +77,6 @@ public final class VariantResult {
     /** Returns the mean of each metric that at least one run has. */
     public Map<Metric, SampleMean> means() {
         return Collections.unmodifiableMap(means);
-    }
-
-    /** Formats the mean of a metric, or returns a dash if no run has the metric. */
-    public String format(Metric metric) {
-        var mean = means.get(metric);
-        return mean == null ? "-" : mean.format(metric, seeds.size());
     }
 
     /** Returns the value of a key of {@link ExperimentResult#keys}, or an empty string if only another file varies the key. */

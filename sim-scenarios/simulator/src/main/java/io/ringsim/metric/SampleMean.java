@@ -22,7 +22,7 @@ public record SampleMean(long count, double mean, Optional<Double> ci95, double 
     }
 
     /** Formats the mean and its interval, followed by the count if only some of the runs have the metric. */
-    public String format(Metric metric, int runs) {
+    public String format(Metric metric, long runs) {
         return metric.format(mean)
                 + ci95.map(margin -> " +/- " + (margin == 0 ? "0" : metric.format(margin)))
                         .orElse("")

@@ -2,11 +2,7 @@ package io.ringsim.sweep;
 
 import io.ringsim.history.RequestCounts;
 import io.ringsim.history.RunResult;
-import io.ringsim.history.RunResult.NodeRun;
 import io.ringsim.probe.Probe;
-import io.ringsim.scenario.Expectation;
-import io.ringsim.workload.Percentiles;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumMap;
@@ -17,34 +13,17 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** The totals of one scenario over many seeds. Keeps a few numbers per run, not the run's result. Not thread-safe. */
+/** The totals of one scenario over many seeds. Keeps only the first result of each failure. Not thread-safe. */
 public final class SweepResult {
     private final Map<RunResult.Verdict, Long> outcomes = new EnumMap<>(RunResult.Verdict.class);
     private final Map<FailurePattern, Failures> failures = new LinkedHashMap<>();
     private final Map<String, RequestCounts> requests = new LinkedHashMap<>();
     private final Map<String, CheckCoverage> checks = new LinkedHashMap<>();
     private final Set<String> reached = new HashSet<>();
-    private final Map<String, List<Long>> times = new LinkedHashMap<>();
-    private final List<Long> streamed = new ArrayList<>();
-    private final List<Long> retries = new ArrayList<>();
-    private final List<Long> runTimes = new ArrayList<>();
     private boolean hasFaults;
+    private int seeds;
 
     private record Failures(RunResult first, List<Long> seeds) {}
-
-    /**
-     * The distribution of one quantity across all runs.
-     *
-     * @param name the label, such as {@code bootstrap time}
-     */
-    public record Metric(String name, Unit unit, Percentiles<Long> percentiles) {}
-
-    /** The unit of a metric. */
-    public enum Unit {
-        NANOSECONDS,
-        BYTES,
-        COUNT
-    }
 
     /** Adds the run of the next seed, and returns this object. */
     public SweepResult add(RunResult run) {
@@ -57,23 +36,16 @@ public final class SweepResult {
         run.invariants().forEach(check -> checks.merge(check.name(), CheckCoverage.of(check), CheckCoverage::plus));
         hasFaults |= !run.faults().isEmpty();
         reached.addAll(run.probes().keySet());
-        addTimes(run, times);
-        run.clients().ifPresent(clients -> {
-            clients.requests().forEach(counts -> requests.merge(counts.kind(), counts, RequestCounts::plus));
-            addTime(times, "write p99", clients.writes().p99());
-            addTime(times, "read p99", clients.reads().p99());
-        });
-        streamed.add(run.nodes().stream().mapToLong(NodeRun::bytesIn).sum());
-        retries.add(run.operations().stream()
-                .flatMap(operation -> operation.sessions().stream())
-                .mapToLong(RunResult.SessionRun::retries)
-                .sum());
-        runTimes.add(run.virtualTime().toNanos());
+        run.clients()
+                .map(RunResult.ClientsRun::requests)
+                .orElse(List.of())
+                .forEach(counts -> requests.merge(counts.kind(), counts, RequestCounts::plus));
+        seeds++;
         return this;
     }
 
     public int seeds() {
-        return runTimes.size();
+        return seeds;
     }
 
     public long count(RunResult.Verdict outcome) {
@@ -103,36 +75,5 @@ public final class SweepResult {
         return Stream.of(Probe.values())
                 .filter(probe -> hasFaults && !reached.contains(probe.toString()))
                 .toList();
-    }
-
-    /**
-     * Returns the distributions of durations, streamed bytes and retries. Each run contributes its 99th percentile to
-     * the request latencies.
-     */
-    public List<Metric> metrics() {
-        if (runTimes.isEmpty()) {
-            return List.of();
-        }
-        var metrics = new ArrayList<Metric>();
-        times.forEach((name, each) -> metrics.add(new Metric(name, Unit.NANOSECONDS, new Percentiles<>(each))));
-        metrics.add(new Metric("run time", Unit.NANOSECONDS, new Percentiles<>(runTimes)));
-        metrics.add(new Metric("streamed", Unit.BYTES, new Percentiles<>(streamed)));
-        metrics.add(new Metric("file retries", Unit.COUNT, new Percentiles<>(retries)));
-        return metrics;
-    }
-
-    private static void addTimes(RunResult run, Map<String, List<Long>> times) {
-        for (var operation : run.operations()) {
-            if (operation.outcome() == Expectation.Outcome.COMPLETED) {
-                addTime(
-                        times,
-                        operation.operation() + " time",
-                        operation.ended().minus(operation.started()));
-            }
-        }
-    }
-
-    private static void addTime(Map<String, List<Long>> times, String name, Duration time) {
-        times.computeIfAbsent(name, any -> new ArrayList<>()).add(time.toNanos());
     }
 }

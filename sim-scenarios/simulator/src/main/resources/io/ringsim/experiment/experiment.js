@@ -1,4 +1,4 @@
-// Plots the metrics of an experiment. The input is ExperimentPage.Plots.
+// Plots the metrics of a results page. The input is ResultsPage.Plots.
 (() => {
   'use strict';
   const { keys, metrics, shown, variants } = JSON.parse(document.getElementById('data').textContent);
@@ -15,7 +15,7 @@
     milliseconds: [['ms', 1], ['s', 1000]],
     bytes: ['B', 'KiB', 'MiB', 'GiB', 'TiB'].map((name, power) => [name, 1024 ** power]),
     percent: [['%', 1]],
-    count: [['', 1]],
+    per_second: [['per second', 1]],
   };
 
   // One key is on the axis, one has a line for each value, and every other key is fixed at one value.
@@ -56,7 +56,7 @@
       const values = keys[index].values.map(value => [value, value]);
       addSelect(bar, 'key-' + index, name, values, view.fixed[index], value => (view.fixed[index] = value));
     }
-    const more = metrics.map((metric, index) => [index, metric.name]).filter(([index]) => !view.metrics.includes(index));
+    const more = metrics.map((metric, index) => [index, metric.name + (metric.unit === 'percent' ? ' (%)' : '')]).filter(([index]) => !view.metrics.includes(index));
     addSelect(bar, 'metric', 'Add a plot', [[null, 'Choose a metric'], ...more], null, index => view.metrics.unshift(index));
   }
 
@@ -78,7 +78,8 @@
   function verticalAxis(unit, values, highest) {
     const lowest = Math.min(...values.filter(value => value > 0));
     const isLog = Math.max(...values) >= LOG_RATIO * lowest;
-    const [unitName, size] = UNITS[unit].findLast(([, one]) => (isLog ? lowest >= one : highest >= 3 * one)) ?? UNITS[unit][0];
+    const units = UNITS[unit] ?? [['', 1]];
+    const [unitName, size] = units.findLast(([, one]) => (isLog ? lowest >= one : highest >= 3 * one)) ?? units[0];
     if (!isLog) return { unitName, size, position: value => Math.max(0, value / size), range: [0, (highest / size) * 1.08 || 1], label: round };
     const hasZero = values.includes(0);
     const [bottom, top] = [Math.floor(Math.log10(lowest / size)) - hasZero, Math.log10(highest / size) + 0.15];
@@ -98,20 +99,20 @@
     const lines = keys[view.line]?.values.length ?? 1;
     // The points of one category lie side by side. Joined points do not, because equal values would give different curves.
     const spread = axis.isCategorical ? 0.4 : 0;
-    return variants.flatMap((variant, index) => {
+    return variants.flatMap(variant => {
       const mean = variant.means[metric];
       if (!mean || !isVisible(variant)) return [];
       const line = lineOf(variant);
       if (view.axis === SEED) {
         return variant.runs.filter(run => metric in run.values).map(run => ({
           x: position.get(run.seed), y: run.values[metric], margin: 0, line, passed: run.outcome === 'passed',
-          label: [...variant.values, 'seed ' + run.seed].join(', '), outcome: run.outcome, link: run.link ?? '#variant-' + index,
+          label: [...variant.values, 'seed ' + run.seed].join(', '), outcome: run.outcome, link: run.link ?? variant.link,
         }));
       }
       const shift = ((line - (lines - 1) / 2) * spread) / lines;
       return {
         x: position.get(variant.values[view.axis]) + shift, y: mean.mean, margin: mean.ci95 ?? 0, line, passed: variant.passed,
-        label: variant.values.join(', '), text: mean.text, outcome: variant.outcomes, link: '#variant-' + index,
+        label: variant.values.join(', '), text: mean.text, outcome: variant.outcomes, link: variant.link,
       };
     }).sort((a, b) => a.x - b.x);
   }
@@ -181,7 +182,7 @@
   }
 
   function plot(figure, metric, axis) {
-    const { name, unit } = metrics[metric];
+    const { name, unit, description } = metrics[metric];
     const points = pointsOf(metric, axis);
     const bands = variants.filter(variant => view.axis === SEED && isVisible(variant) && variant.means[metric])
       .map(variant => ({ ...variant.means[metric], line: lineOf(variant) }));
@@ -189,8 +190,8 @@
     const vertical = verticalAxis(unit, points.map(point => point.y), highest);
     const { unitName, size, position } = vertical;
     const notes = [unitName, vertical.isLog && 'log scale'].filter(Boolean).join(', ');
-    const title = name + (notes && ` (${notes})`);
-    const heading = add(figure, 'h3', { textContent: title });
+    const title = description.replace(/^[a-z](?=[a-z]* )/, first => first.toUpperCase()) + (notes && ` (${notes})`);
+    const heading = add(figure, 'h3', { textContent: title, title: name });
     if (!points.length) {
       const textContent = bands.length
         ? `Mean: ${bands.map(band => band.text).join('; ')}. To plot each seed, run the sweep again with --metric ${name}.`
@@ -221,7 +222,7 @@
           splits: self => ticks(self, axis),
           values: (self, splits) => splits.map(position => labels[axis.positions.indexOf(position)]),
         },
-        { ...style, size: 58, splits: vertical.splits, values: (self, splits) => splits.map(vertical.label) },
+        { ...style, size: 64, splits: vertical.splits, values: (self, splits) => splits.map(vertical.label) },
       ],
       series: [{}, ...lines.map(line => ({
         label: keys[view.line] ? `${keys[view.line].name} ${keys[view.line].values[line]}` : ' ',

@@ -1,16 +1,15 @@
 package io.ringsim.cli.run;
 
-import io.ringsim.metric.MetricTable;
 import io.ringsim.cli.terminal.ExitCode;
 import io.ringsim.cli.terminal.Format;
 import io.ringsim.cli.terminal.OutputOptions;
 import io.ringsim.cli.terminal.Printout;
 import io.ringsim.cli.terminal.Shell;
 import io.ringsim.cli.terminal.Terminal;
-import io.ringsim.cli.terminal.TextTable;
-import io.ringsim.data.Amounts;
 import io.ringsim.experiment.Baseline;
-import io.ringsim.experiment.RunComparison;
+import io.ringsim.experiment.MetricChange;
+import io.ringsim.experiment.ResultTable;
+import io.ringsim.experiment.ResultsPage;
 import io.ringsim.experiment.ScenarioResult;
 import io.ringsim.experiment.SuiteResult;
 import io.ringsim.experiment.Tolerances;
@@ -19,15 +18,16 @@ import io.ringsim.input.BadInput;
 import io.ringsim.metric.Metric;
 import io.ringsim.metric.MetricSelection;
 import io.ringsim.report.DataTable;
+import io.ringsim.report.FolderFiles;
 import io.ringsim.report.RunJson;
 import io.ringsim.report.StoredRun;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
-import java.util.function.Function;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -40,7 +40,7 @@ import picocli.CommandLine.Parameters;
         description = "Shows the metrics of two stored runs side by side, or the regressions between two suites.",
         footer = {
             "",
-            "Exits with 1 on a regression: a run no longer passes, or a metric is worse by more than its tolerance. For two single runs, metrics count only with --tolerance.",
+            "Exits with 1 on a regression: a run no longer passes, or a metric is worse by more than both its tolerance and the noise.",
             "",
             "A difference between two single runs may be due to the seed. For confidence intervals, use run --vary with --seeds.",
             "",
@@ -48,7 +48,6 @@ import picocli.CommandLine.Parameters;
             "  ringsim run bootstrap --seeds 1..2 && ringsim compare out/bootstrap/1 out/bootstrap/2"
         })
 public final class CompareCommand implements Callable<Integer> {
-    private static final int SETTINGS_SHOWN = 30;
 
     private final Shell shell;
 
@@ -70,6 +69,9 @@ public final class CompareCommand implements Callable<Integer> {
 
     @Option(names = "--tolerance", paramLabel = "[METRIC=]N%", split = ",", description = Tolerances.DESCRIPTION)
     private List<String> tolerances = new ArrayList<>();
+
+    @Option(names = "--report", paramLabel = "FILE", description = "Also writes the comparison to this HTML page.")
+    private String page = "";
 
     @Mixin
     private OutputOptions output = new OutputOptions();
@@ -112,108 +114,77 @@ public final class CompareCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         if (Stream.of(first, second).anyMatch(name -> Files.exists(Path.of(name, SuiteResult.FILE)))) {
-            return compareSuites(SuiteResult.read(Path.of(first)), SuiteResult.read(Path.of(second)));
+            if (output.format() == Format.CSV) {
+                throw BadInput.in("--format csv", "this option requires two single runs", "use --format json");
+            }
+            var earlier = SuiteResult.read(Path.of(first));
+            var later = SuiteResult.read(Path.of(second));
+            var baseline = baseline(earlier, later);
+            var suite = later.comparedWith(baseline);
+            if (output.format() != Format.TEXT) {
+                shell.out().print(output.format().json(suite));
+            }
+            return report(suite, baseline, Path.of(second));
         }
         StoredRun one = Replays.read(first);
         StoredRun other = Replays.read(second);
-        var comparison = RunComparison.of(one, other, this::select);
-        var regressions = regressions(one, other);
-        printout(new Side(one), new Side(other), comparison).print(shell, output.format());
-        regressions.forEach(regression -> shell.printErr("Regression: " + regression));
-        return regressions.isEmpty() ? ExitCode.OK : ExitCode.FAILED;
+        var later = asSuite(other, other.result().scenario());
+        var baseline = baseline(asSuite(one, other.result().scenario()), later);
+        var differences = baseline.differences(later.scenarios().get(0))
+                .orElseThrow(() -> BadInput.in(first, "the run was interrupted, so it has no metrics", "run it again"));
+        printout(new Side(one), new Side(other), differences).print(shell, output.format());
+        return report(later.comparedWith(baseline), baseline, other.folder());
     }
 
-    private List<String> regressions(StoredRun one, StoredRun other) {
-        var changes = RunComparison.of(one, other, all -> all).metrics();
-        var limits = new Tolerances(
-                tolerances, changes.stream().map(RunComparison.Change::metric).toList());
-        if (one.result().outcome() == RunResult.Verdict.PASSED
-                && other.result().outcome() != RunResult.Verdict.PASSED) {
-            return List.of("the run no longer passes");
-        }
-        return tolerances.isEmpty()
-                ? List.of()
-                : changes.stream()
-                        .flatMap(change -> limits.regression(change).stream())
-                        .toList();
+    private static SuiteResult asSuite(StoredRun run, String name) {
+        return SuiteResult.of(List.of(ScenarioResult.of(run, name)), List.of(), run.isPartial(), Optional.empty());
     }
 
-    private int compareSuites(SuiteResult earlier, SuiteResult later) {
-        if (!metrics.isEmpty() || output.format() == Format.CSV) {
-            throw BadInput.in(
-                    metrics.isEmpty() ? "--format csv" : "--metric",
-                    "this option requires two single runs",
-                    "omit it; --tolerance chooses the metrics of suites");
-        }
-        var known = later.scenarios().stream()
-                .flatMap(one -> one.metrics().keySet().stream())
+    private Baseline baseline(SuiteResult earlier, SuiteResult later) {
+        var known = Stream.concat(earlier.scenarios().stream(), later.scenarios().stream())
+                .flatMap(one -> one.means().keySet().stream())
                 .distinct()
-                .map(c -> MetricTable.BUILT_IN.ofColumn(c).orElseThrow())
                 .toList();
-        var baseline = new Baseline(
+        new MetricSelection(metrics).requireAmong(known, "--metric");
+        return new Baseline(
                 earlier,
                 new Tolerances(tolerances, known),
                 later.scenarios().stream().map(ScenarioResult::file).toList());
-        var suite = SuiteResult.of(later.scenarios(), later.warnings(), later.interrupted(), Optional.of(baseline));
-        if (output.format() != Format.TEXT) {
-            shell.out().print(output.format().json(suite));
+    }
+
+    /** Prints the comparison, writes its page if asked to, and returns the exit code. */
+    private int report(SuiteResult suite, Baseline baseline, Path folder) {
+        var table = new ResultTable(suite.scenarios(), Optional.of(baseline), new MetricSelection(metrics));
+        var printer = new ResultsPrinter(shell, output.format());
+        printer.printFindings(suite);
+        printer.printTable(table);
+        printer.printNotes(suite, true);
+        if (!page.isEmpty()) {
+            FolderFiles.write(
+                    Path.of(page).toAbsolutePath(),
+                    ResultsPage.html(suite, table, folder.toUri().toString()));
+            printer.printReport(Path.of(page));
         }
-        new SuitePrinter(shell, output.format()).printSummary(suite);
         return suite.hasRegression() ? ExitCode.FAILED : suite.interrupted() ? ExitCode.UNDECIDED : ExitCode.OK;
     }
 
-    private List<Metric> select(List<Metric> available) {
-        var selection = new MetricSelection(metrics);
-        selection.requireAmong(available, "--metric");
-        return output.format() == Format.TEXT ? selection.orOverview(available) : selection.orAll(available);
-    }
-
-    private String text(Side one, Side other, RunComparison comparison) {
-        var settings = DataTable.of(
-                        comparison.settings().stream().limit(SETTINGS_SHOWN).toList())
-                .text("Setting", setting -> setting.key())
-                .text("A", setting -> setting.first().orElse("-"))
-                .text("B", setting -> setting.second().orElse("-"));
-        int more = comparison.settings().size() - SETTINGS_SHOWN;
-        var table = DataTable.of(comparison.metrics())
-                .text("Metric", change -> change.metric().name())
-                .number(
-                        "A",
-                        change -> change.first().map(change.metric()::format).orElse("-"))
-                .number(
-                        "B",
-                        change -> change.second().map(change.metric()::format).orElse("-"))
-                .number(
-                        "Change",
-                        change -> signed(
-                                change.absolute(),
-                                value -> change.metric().format(value).replace("%", " points")))
-                .number("", change -> signed(change.percent(), percent -> Amounts.decimal(percent, 1) + "%"));
-        return "A  " + one.text(shell.terminal()) + "\nB  " + other.text(shell.terminal()) + "\n\n"
-                + (comparison.settings().isEmpty() ? "The settings are equal.\n" : TextTable.of(settings))
-                + (more > 0 ? "... and " + more + " more; --format csv lists all of them\n" : "") + "\n"
-                + TextTable.of(table);
-    }
-
-    private static String signed(Optional<Double> change, Function<Double, String> format) {
-        return change.filter(value -> value != 0)
-                .map(value -> (value < 0 ? "-" : "+") + format.apply(Math.abs(value)))
-                .orElse("");
-    }
-
-    private Printout printout(Side one, Side other, RunComparison comparison) {
+    private Printout printout(Side one, Side other, Baseline.Differences comparison) {
         var settings = comparison.settings().stream()
                 .map(setting -> new Row("setting", setting.key(), setting.first(), setting.second()))
                 .toList();
-        var changes = comparison.metrics().stream()
-                .map(change -> new Row(
-                        "metric",
-                        change.metric().column(),
-                        change.first(),
-                        change.second(),
-                        change.absolute(),
-                        change.percent()))
-                .toList();
+        var byMetric = new LinkedHashMap<Metric, MetricChange>();
+        comparison.metrics().forEach(change -> byMetric.put(change.metric(), change));
+        var changes = new MetricSelection(metrics)
+                .orAll(List.copyOf(byMetric.keySet())).stream()
+                        .map(byMetric::get)
+                        .map(change -> new Row(
+                                "metric",
+                                change.metric().column(),
+                                change.first(),
+                                change.second(),
+                                change.absolute(),
+                                change.percent()))
+                        .toList();
         var outcome = new Row(
                 "run", "outcome", Optional.of(RunJson.word(one.outcome())), Optional.of(RunJson.word(other.outcome())));
         var rows = Stream.of(List.of(outcome), settings, changes)
@@ -227,7 +198,8 @@ public final class CompareCommand implements Callable<Integer> {
                 .csv("change", row -> cell(row.change()))
                 .csv("change_percent", row -> cell(row.changePercent()));
         return Printout.of(table)
-                .withText(() -> text(one, other, comparison))
+                .withText(() ->
+                        "Baseline " + one.text(shell.terminal()) + "\nResult   " + other.text(shell.terminal()) + "\n")
                 .withDocument(() -> new Document("ringsim/compare/1", one, other, settings, changes));
     }
 

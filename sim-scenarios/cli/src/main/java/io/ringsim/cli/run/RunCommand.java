@@ -10,8 +10,9 @@ import io.ringsim.cli.terminal.ProgressStyle;
 import io.ringsim.cli.terminal.Shell;
 import io.ringsim.data.Amounts;
 import io.ringsim.experiment.Baseline;
-import io.ringsim.experiment.ExperimentPage;
 import io.ringsim.experiment.ExperimentResult;
+import io.ringsim.experiment.ResultTable;
+import io.ringsim.experiment.ResultsPage;
 import io.ringsim.experiment.ScenarioResult;
 import io.ringsim.experiment.SuiteFiles;
 import io.ringsim.experiment.SuiteResult;
@@ -22,7 +23,7 @@ import io.ringsim.history.RunResult;
 import io.ringsim.input.BadInput;
 import io.ringsim.metric.Metric;
 import io.ringsim.metric.MetricSelection;
-import io.ringsim.metric.RunMetrics;
+import io.ringsim.report.FolderFiles;
 import io.ringsim.scenario.Scenario;
 import io.ringsim.scenario.generate.ConfigurationGenerator;
 import java.nio.file.Path;
@@ -48,7 +49,7 @@ import picocli.CommandLine.Option;
                     + " A directory is searched recursively, except for run folders and names that begin with '_' or '.'."
                     + " The results for CI are junit.xml, summary.md, index.html and results.json in OUT.",
             "",
-            "With --set or --vary, the folder is OUT/NAME/VARIANT/SEED. A sweep prints means with confidence intervals, plots them in OUT/NAME/experiment.html, and resumes when it is run again.",
+            "With --set, --vary or variants, the folder is OUT/NAME/VARIANT/SEED. A sweep prints means with confidence intervals, plots them in OUT/NAME/experiment.html, and resumes when it is run again.",
             "",
             "With --seeds, seeds that fail in the same way are grouped, and a run folder is written for the first seed of a group."
                     + " --stop-at-first finds the smallest failing seed, regardless of --jobs.",
@@ -99,7 +100,7 @@ public final class RunCommand implements Callable<Integer> {
             names = "--baseline",
             paramLabel = "DIR",
             description =
-                    "Compares outcomes and metrics with the --out directory of an earlier run. A regression exits with 1.")
+                    "Compares outcomes and metrics with the --out directory of an earlier run. A regression, which exceeds both the tolerance and the noise, exits with 1.")
     private Optional<String> baselineDirectory = Optional.empty();
 
     @Option(names = "--tolerance", paramLabel = "[METRIC=]N%", split = ",", description = Tolerances.DESCRIPTION)
@@ -146,7 +147,7 @@ public final class RunCommand implements Callable<Integer> {
         boolean isSuite = scenarios.isSuite();
         boolean isSweep = isSuite || files.get(0).experiment().isSweep();
         ProgressStyle style = progress.style(shell.terminal());
-        sweep.check(isSweep);
+        sweep.check();
         if (!metrics.isEmpty()) {
             new MetricSelection(metrics).requireAmong(possibleMetrics(files), "--metric");
         }
@@ -166,22 +167,27 @@ public final class RunCommand implements Callable<Integer> {
         }
         try (var interrupt = Interrupt.watch()) {
             var recorder = new RecordingRunner(shell, Path.of(out), interrupt::isRequested);
-            var pool = isSweep
+            var pool = isSweep || sweep.needsPool()
                     ? Optional.of(new ScenarioSweep(recorder, sweep, files, isSuite))
                     : Optional.<ScenarioSweep>empty();
             var results = pool.map(runs -> runAll(runs, style, baseline))
                     .orElseGet(() -> List.of(runSingle(files.get(0).variants().get(0), recorder, style, interrupt)));
+            var summaries = results.stream()
+                    .map(variant -> ScenarioResult.of(variant, Path.of(out), results.size()))
+                    .toList();
             var suite = SuiteResult.of(
-                    results.stream()
-                            .map(variant -> ScenarioResult.of(variant, Path.of(out)))
-                            .toList(),
-                    new ExperimentResult(results).warnings(),
-                    interrupt.isRequested(),
-                    baseline);
+                    summaries, new ExperimentResult(results).warnings(), interrupt.isRequested(), baseline);
+            var table = new ResultTable(summaries, baseline, new MetricSelection(metrics));
             if (writesResults) {
-                SuiteFiles.write(Path.of(out), suite, results);
+                SuiteFiles.write(Path.of(out), suite, results, table);
             }
-            print(files, results, suite, isSuite);
+            var pages = writePages(files, results, suite, baseline);
+            print(new ExperimentResult(results), suite, table, isSweep);
+            var printer = new ResultsPrinter(shell, output.format());
+            pages.forEach(printer::printReport);
+            if (isSuite || baseline.isPresent()) {
+                printer.printReport(Path.of(out, SuiteFiles.PAGE));
+            }
             int errorCode = pool.map(ScenarioSweep::errorCode).orElse(ExitCode.OK);
             if (errorCode == ExitCode.BUG) {
                 shell.printErr("Please report the internal error. Its stack trace is in "
@@ -212,37 +218,106 @@ public final class RunCommand implements Callable<Integer> {
                 files.stream().map(ScenarioOptions.Loaded::path).toList()));
     }
 
-    /** Prints the results, and writes the plots of each sweep. In a suite, a file has its own text only if there is more to show than its outcome. */
-    private void print(
-            List<ScenarioOptions.Loaded> files, List<VariantResult> results, SuiteResult suite, boolean isSuite) {
-        var selection = new MetricSelection(metrics);
-        var printer = new SuitePrinter(shell, output.format());
-        boolean isText = output.format() == Format.TEXT;
-        if (!isText) {
-            new ExperimentPrinter(shell, output.format(), isVerbose, new ExperimentResult(results), selection)
-                    .print(isSuite || files.get(0).experiment().isSweep(), Optional.of(suite));
-        }
+    /** Writes the page of each file that is a sweep. Returns the pages that add something to the page of a suite. */
+    private List<Path> writePages(
+            List<ScenarioOptions.Loaded> files,
+            List<VariantResult> results,
+            SuiteResult suite,
+            Optional<Baseline> baseline) {
+        var pages = new ArrayList<Path>();
         for (var file : files) {
-            var own = new ExperimentResult(results.stream()
+            if (!file.experiment().isSweep()) {
+                continue;
+            }
+            var rows = suite.scenarios().stream()
+                    .filter(row -> row.file().equals(file.path()))
+                    .toList();
+            var runs = results.stream()
                     .filter(variant -> variant.folder().file().equals(file.path()))
-                    .toList());
-            boolean isSweep = file.experiment().isSweep();
-            boolean isShown =
-                    !isSuite || isVerbose || !metrics.isEmpty() || !own.keys().isEmpty();
-            if (isText && isShown) {
-                new ExperimentPrinter(shell, Format.TEXT, isVerbose, own, selection).print(isSweep, Optional.empty());
-            }
-            if (isSweep) {
-                Path page = ExperimentPage.write(Path.of(out), own, selection);
-                if (isShown) {
-                    printer.printReport(page);
-                }
+                    .toList();
+            var own = SuiteResult.of(rows, new ExperimentResult(runs).warnings(), suite.interrupted(), baseline);
+            Path page = Path.of(out, FolderFiles.name(rows.get(0).scenario()), "experiment.html");
+            FolderFiles.write(
+                    page, ResultsPage.html(own, new ResultTable(rows, baseline, new MetricSelection(metrics)), "../"));
+            if (!scenarios.isSuite() || rows.size() > 1) {
+                pages.add(page);
             }
         }
-        if (isSuite || suite.baseline().isPresent()) {
-            printer.printSummary(suite);
-            printer.printReport(Path.of(out, SuiteFiles.PAGE));
+        return pages;
+    }
+
+    private void print(ExperimentResult result, SuiteResult suite, ResultTable table, boolean isSweep) {
+        var selection = new MetricSelection(metrics);
+        selection
+                .unmatched(result.metrics())
+                .forEach(name -> shell.printErr("--metric: warning: no run has a value for " + name));
+        boolean isCompared = suite.baseline().isPresent();
+        if (isSweep) {
+            new RunData(shell, output.format(), result, selection).print(true, suite);
+            printSweep(result, suite, table);
+            return;
         }
+        var variant = result.variants().get(0);
+        if (output.format() == Format.TEXT || (metrics.isEmpty() && output.format() != Format.CSV)) {
+            variant.runs().forEach(runPrinter(variant)::print);
+        } else {
+            new RunData(shell, output.format(), result, selection).print(false, suite);
+            variant.runs().forEach(runPrinter(variant)::printSummary);
+        }
+        var printer = new ResultsPrinter(shell, output.format());
+        if (isCompared) {
+            printer.printFindings(suite);
+        }
+        if (isCompared || !metrics.isEmpty()) {
+            printer.printTable(table);
+        }
+        if (isCompared) {
+            printer.printNotes(suite, true);
+        }
+    }
+
+    /** Prints a sweep or a suite. A plain sweep with failures omits its tables, so that the failures stay on the screen. */
+    private void printSweep(ExperimentResult result, SuiteResult suite, ResultTable table) {
+        var printer = new ResultsPrinter(shell, output.format());
+        boolean isText = output.format() == Format.TEXT;
+        boolean isSuite = scenarios.isSuite();
+        boolean isPlain = !isSuite && result.keys().isEmpty();
+        boolean isBrief =
+                isPlain && !isVerbose && !suite.scenarios().get(0).failures().isEmpty();
+        var first = result.variants().get(0);
+        if (isText && isVerbose && !isPlain) {
+            result.variants().forEach(variant -> printDetails(variant, printer));
+        }
+        if (isText && !isSuite) {
+            printer.printHeadline(first.folder().name(), result);
+        }
+        if (isText && isBrief) {
+            printer.printChecks(first.totals());
+        }
+        printer.printFindings(suite);
+        if (isText && isPlain && !isBrief) {
+            printer.printCoverage(first.totals(), isVerbose);
+        }
+        if (!isBrief || !metrics.isEmpty()) {
+            printer.printTable(table);
+        }
+        printer.printNotes(suite, isSuite || suite.baseline().isPresent());
+    }
+
+    /** Prints all checks of one variant of an experiment or a suite. */
+    private void printDetails(VariantResult variant, ResultsPrinter printer) {
+        if (variant.folder().seeds().count() == 1
+                && variant.folder().variant().values().isEmpty()) {
+            variant.runs().forEach(runPrinter(variant)::print);
+        } else {
+            printer.printHeadline(variant.folder().label(), new ExperimentResult(List.of(variant)));
+            printer.printCoverage(variant.totals(), true);
+        }
+    }
+
+    private RunPrinter runPrinter(VariantResult variant) {
+        return new RunPrinter(
+                shell, output.format(), isVerbose, run -> variant.folder().run(run.seed()));
     }
 
     private VariantResult runSingle(
@@ -259,8 +334,8 @@ public final class RunCommand implements Callable<Integer> {
 
     private List<VariantResult> runAll(ScenarioSweep runs, ProgressStyle style, Optional<Baseline> baseline) {
         Consumer<VariantResult> ended = variant -> {
-            var result = ScenarioResult.of(variant, Path.of(out));
-            new SuitePrinter(shell, output.format())
+            var result = ScenarioResult.of(variant, Path.of(out), runs.variants());
+            new ResultsPrinter(shell, output.format())
                     .printLine(
                             result,
                             baseline.map(earlier -> earlier.regressions(result)).orElse(List.of()));

@@ -1,5 +1,6 @@
 package io.ringsim.cli.run;
 
+import java.time.Duration;
 import io.ringsim.report.Answer;
 import io.ringsim.cli.terminal.Color;
 import io.ringsim.cli.terminal.Format;

@@ -140,6 +140,10 @@ final class ScenarioSweep {
         return results;
     }
 
+    int variants() {
+        return members.size();
+    }
+
     /** Returns the exit code for the exceptions that runs have thrown, or 0 if none has. */
     int errorCode() {
         return errorCode.get();

@@ -5,7 +5,7 @@ import io.ringsim.scenario.Scenario;
 import java.util.Optional;
 import picocli.CommandLine.Option;
 
-/** The options of {@code run} that apply only to sweeps and suites. */
+/** The options of {@code run} that control many runs. A single run accepts them too, so that one command serves a file and a directory. */
 final class SweepOptions {
     private static final int KEPT_SEEDS = 20;
     private static final int KEPT_RUNS = 240;
@@ -41,17 +41,10 @@ final class SweepOptions {
                     + KEPT_SEEDS + ").")
     private Optional<Integer> keep = Optional.empty();
 
-    void check(boolean isSweep) {
+    void check() {
         jobs.ifPresent(SweepOptions::checkJobs);
         if (keep.orElse(0) < 0) {
             throw BadInput.in("--keep", "the number of seeds is negative", "use for example --keep 5");
-        }
-        if (!isSweep) {
-            reject("--jobs", jobs.isPresent());
-            reject("--stop-at-first", stopsAtFirst);
-            reject("--listen", !listen.isEmpty());
-            reject("--fresh", isFresh);
-            reject("--keep", keep.isPresent());
         }
         if (!secretFile.isEmpty() && listen.isEmpty()) {
             throw BadInput.in("--secret-file", "this option requires --listen", "add --listen HOST:PORT, or omit it");
@@ -71,13 +64,9 @@ final class SweepOptions {
         return jobs.orElse(Runtime.getRuntime().availableProcessors());
     }
 
-    private static void reject(String option, boolean isGiven) {
-        if (isGiven) {
-            throw BadInput.in(
-                    option,
-                    "this option requires --seeds, --vary or several scenarios",
-                    "add for example --seeds 1..200");
-        }
+    /** Returns whether even a single run needs a sweep's pool: to be offered to workers, or to leave no run folder. */
+    boolean needsPool() {
+        return !listen.isEmpty() || keep.equals(Optional.of(0));
     }
 
     /** Returns the number of seeds of each variant that get a run folder even if they pass. */

@@ -48,6 +48,12 @@ class ExperimentTest {
       - { at: 1s, do: bootstrap, node: n4 }
     """;
 
+    private static final String VARIANTS = """
+            variants:
+              short: { model: { ring_delay: 10s } }
+              long: { model.ring_delay: 20s, timeline: [{ at: 2s, do: bootstrap, node: n5 }] }
+            """;
+
     private final AtomicInteger runs = new AtomicInteger();
     private final Path folder;
     private final Path file;
@@ -112,7 +118,8 @@ class ExperimentTest {
         return Pattern.compile("href=\"([^#\"]+)\"")
                 .matcher(Files.readString(path))
                 .results()
-                .map(link -> path.resolveSibling(link.group(1)))
+                .map(link -> path.resolveSibling(link.group(1)).normalize())
+                .distinct()
                 .toList();
     }
 
@@ -304,11 +311,11 @@ class ExperimentTest {
     void thePageLinksToTheKeptSeedsAndTheFailures() throws IOException {
         run(DELAYS, "--seeds=1..15", "--keep=2");
 
-        assertThat(links("grow/experiment.html"))
-                .hasSize(6)
-                .doesNotHaveDuplicates()
-                .allMatch(Files::exists);
-        assertThat(folder.resolve("grow/experiment.html")).content().doesNotContain("unlucky </script>");
+        assertThat(links("grow/experiment.html")).hasSize(6).allMatch(Files::exists);
+        assertThat(folder.resolve("grow/experiment.html"))
+                .content()
+                .doesNotContain("unlucky </script>")
+                .containsSubsequence("seed 13: failed", "<h2>Results", "<h2>Plots", "<h2>Runs");
     }
 
     @Test
@@ -360,9 +367,8 @@ class ExperimentTest {
         Path other =
                 Files.writeString(folder.resolve("other.yaml"), SCENARIO + "name: grow\nmodel: { ring_delay: 5s }");
 
-        assertThat(run(other.toString(), "--metric=bootstrap.duration").out())
-                .containsPattern("(?s)other, seed 42: passed.*bootstrap.duration +47s");
-        assertThat(links("index.html")).hasSize(2).doesNotHaveDuplicates().allMatch(Files::exists);
+        assertThat(run(other.toString(), "--metric=bootstrap.duration").out()).containsPattern("other +1 passed +47s");
+        assertThat(links("index.html")).hasSize(2).allMatch(Files::exists);
     }
 
     @Test
@@ -373,7 +379,7 @@ class ExperimentTest {
         String second = latest().toString();
 
         assertThat(CommandResult.with("compare", first, second).out())
-                .containsPattern("model.ring_delay +8s +13s")
+                .contains("model.ring_delay from 8s to 13s")
                 .containsPattern("bootstrap.duration +50s +55s +\\+5s +\\+10%")
                 .doesNotContain("tokens");
         assertThat(CommandResult.with("compare", first, second, "-Fcsv").out())
@@ -386,5 +392,88 @@ class ExperimentTest {
         assertThat(CommandResult.with("compare", first, second, "--metric=nothing")
                         .exitCode())
                 .isEqualTo(2);
+    }
+
+    @Test
+    void namedVariantsCombineWithVariedKeysAndOverrides() throws IOException {
+        Files.writeString(file, SCENARIO + VARIANTS + "seeds: 12..13");
+
+        assertThat(run("--vary=timeline.0.at=3s,4s").out())
+                .containsPattern("variant +timeline.0.at +Runs +bootstrap.duration")
+                .containsPattern("short +3s +1 passed, 1 failed +22s")
+                .containsPattern("long +4s +1 passed, 1 failed +32s")
+                .contains("grow (long, timeline.0.at=4s), seed 13: failed");
+        assertThat(run("--set=model.ring_delay=5s", "--seed=1").out()).containsPattern("long +1 passed +6s");
+        assertThat(run("--set=variants.short.model.ring_delay=7s", "--seed=1").out())
+                .containsPattern("short +1 passed +8s");
+        assertThat(CommandResult.with("validate", file.toString()).out()).contains("2 variants with 2 seeds");
+        assertThat(run("--dry-run").out()).contains("grow (long), seed 12", "node: n5");
+        assertThat(RingScenario.files(file.toString()).tests().map(DynamicTest::getDisplayName))
+                .contains("grow.yaml (short), seed 12");
+    }
+
+    @Test
+    void oneVariantRunsByNameInItsOwnFolderAndFindsItsBaseline() throws IOException {
+        Files.writeString(folder.resolve("_base.yaml"), SCENARIO + VARIANTS);
+        Files.writeString(file, "extends: _base.yaml\nvariants: { third: {} }");
+        assertThat(run("--jobs=1", "--variant=third,long", "-Fjson")
+                        .json()
+                        .at("/suite/scenarios/1/command")
+                        .asText())
+                .endsWith("grow.yaml --set variant=long");
+        Path inSweep = latest();
+
+        assertThat(run("--variant=long").out()).startsWith("grow, seed 42: passed");
+        assertThat(latest()).isEqualTo(inSweep);
+        assertThat(run("--set=variant=long", "--baseline=" + folder).out()).doesNotContain("(new)");
+        assertThat(latest()).isEqualTo(inSweep);
+        assertThat(runs).hasValue(1);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "--variant=shrot|did you mean short?",
+                "--set=variants.short.seeds=1..2|a variant cannot set seeds",
+                "--set=variants.short=5|must be a mapping",
+                "--set=variants.short.modle={}|in the variant {variant=short}",
+                "--set=variants={a b: {}}|not a valid folder name",
+                "--set=variants=[a, b]|variants"
+            })
+    void anInvalidVariantIsBadInput(String option, String error) throws IOException {
+        Files.writeString(file, SCENARIO + VARIANTS);
+
+        var ran = run(option);
+
+        assertThat(ran.exitCode()).isEqualTo(2);
+        assertThat(ran.err()).contains(error);
+    }
+
+    @Test
+    void aVariedTimelineIsLabelledWithItsActions() throws IOException {
+        Files.writeString(file, SCENARIO + """
+                vary:
+                  timeline:
+                    - [{ at: 1s, do: bootstrap, node: n4 }]
+                    - [{ at: 2s, do: bootstrap, node: n4 }]
+                    - [{ at: 1s, fault: crash, node: n3 }, { at: 2m, do: replace, node: n4, dead: n3 }]
+                """);
+
+        assertThat(run().out())
+                .contains("bootstrap #1", "bootstrap #2", "crash + replace")
+                .doesNotContain("at: ");
+    }
+
+    @Test
+    void theSpreadBetweenSeedsCancelsOutOnlyIfTheyArePaired() {
+        String baseline = "--baseline=" + folder;
+        run("--seeds=14..40");
+        assertThat(run("--seeds=20..22", "--set=model.ring_delay=41s", baseline).out())
+                .contains("bootstrap.duration changed from 51s to 1m2s (+11s, +21.6%)");
+
+        run("--seeds=1..10");
+        assertThat(run("--seeds=14..14", "--set=model.ring_delay=27s", baseline).out())
+                .contains("bootstrap.duration is undecided, within the noise", "0 scenarios regressed");
     }
 }

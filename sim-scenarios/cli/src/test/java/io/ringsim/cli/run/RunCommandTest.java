@@ -301,12 +301,23 @@ class RunCommandTest {
     }
 
     @Test
+    void aSingleFileAcceptsTheOptionsOfASuite() {
+        CommandResult unkept = run(SMALL, "--keep", "0");
+        assertThat(unkept.out()).startsWith("small, seed 42: passed");
+        assertThat(folder.resolve("out/small/42")).doesNotExist();
+
+        CommandResult ran = run(SMALL, "--jobs", "3", "--fresh", "--stop-at-first", "--keep", "2");
+        assertThat(ran.exitCode()).as(ran.err()).isZero();
+        assertThat(folder.resolve("out/small/42/report.html")).exists();
+    }
+
+    @Test
     void rejectsInvalidOptions() {
         assertThat(List.of(
                         run(SMALL, "--seeds", "5"),
                         run(SMALL, "--seeds", "9..1"),
                         run(SMALL, "--seeds", "1..3", "--seed", "4"),
-                        run(SMALL, "--jobs", "3"),
+                        run(SMALL, "--jobs", "0"),
                         run(SMALL, "--seeds", "1..2", "--jobs", "0"),
                         run(SMALL, "--seed", "x"),
                         run(SMALL, "--until", "5"),

@@ -64,7 +64,7 @@ class SuiteRunTest {
         assertThat((ran.out() + ran.err()).lines()).hasSizeLessThanOrEqualTo(40);
         assertThat(ran.out())
                 .contains(
-                        "basic.yaml: failed with seed 42",
+                        "basic.yaml, seed 42: failed",
                         "NORMAL within 5s",
                         "a.basic/42/scenario.lock.yaml",
                         "5 scenarios: 4 failed, 1 passed");

@@ -1,0 +1,239 @@
+package io.ringsim.cli.run;
+
+import io.ringsim.cli.terminal.Format;
+import io.ringsim.cli.terminal.Shell;
+import io.ringsim.experiment.ExperimentResult;
+import io.ringsim.experiment.SuiteResult;
+import io.ringsim.experiment.VariantResult;
+import io.ringsim.history.RequestCounts;
+import io.ringsim.history.RunResult;
+import io.ringsim.metric.Metric;
+import io.ringsim.metric.MetricSelection;
+import io.ringsim.metric.SampleMean;
+import io.ringsim.probe.Probe;
+import io.ringsim.report.Csv;
+import io.ringsim.report.DataTable;
+import io.ringsim.report.Json;
+import io.ringsim.report.RunJson;
+import io.ringsim.sweep.CheckCoverage;
+import io.ringsim.sweep.FailureGroup;
+import io.ringsim.workload.Percentiles;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BiConsumer;
+import java.util.function.IntFunction;
+import java.util.regex.Pattern;
+
+/** Prints the results of {@code run} as JSON, NDJSON or CSV, with one row of data for each run. */
+final class RunData {
+    private static final int SEEDS_LISTED = 100;
+
+    /** The metrics of the field {@code figures}. */
+    private static final Pattern FIGURE =
+            Pattern.compile("[^.]+\\.duration|clients\\.type\\.(read|write)\\.p99|run_time|streamed|file_retries");
+
+    private final Shell shell;
+    private final Format format;
+    private final ExperimentResult result;
+    private final List<Metric> metrics;
+
+    RunData(Shell shell, Format format, ExperimentResult result, MetricSelection selection) {
+        this.shell = shell;
+        this.format = format;
+        this.result = result;
+        metrics = selection.orAll(result.metrics());
+    }
+
+    /** Prints all runs, unless the format is text. */
+    void print(boolean isSweep, SuiteResult suite) {
+        switch (format) {
+            case TEXT -> {}
+            case JSON -> json(isSweep, suite);
+            case NDJSON -> forEachRun((variant, run) -> shell.out().print(line(variant, run) + "\n"));
+            case CSV -> csv();
+        }
+    }
+
+    /** Prints a line for each run. Only one run at a time is in memory. */
+    private void csv() {
+        var table = csvFields();
+        shell.out().print(Csv.header(table));
+        forEachRun((variant, run) -> shell.out().print(Csv.line(table, new Row(variant, run, variant.metricsOf(run)))));
+    }
+
+    private record Row(VariantResult variant, RunResult run, Map<Metric, Double> values) {}
+
+    private DataTable<Row> csvFields() {
+        var table = DataTable.<Row>of(List.of())
+                .csv("scenario", row -> row.variant.folder().name())
+                .csv("seed", row -> row.run.seed())
+                .csv("outcome", row -> RunJson.word(row.run.outcome()))
+                .csv("reason", row -> row.run.reason())
+                .csv("virtual_time", row -> row.run.virtualTime())
+                .csv("wall_time", row -> row.run.wallTime())
+                .csv("events", row -> row.run.events())
+                .csv("trace_hash", row -> row.run.traceHash());
+        for (var key : result.keys()) {
+            table = table.csv(key, row -> row.variant.value(key));
+        }
+        for (var metric : metrics) {
+            table = table.csv(
+                    metric.column(),
+                    row -> Optional.ofNullable(row.values.get(metric)).map(Metric::plain));
+        }
+        return table;
+    }
+
+    /** Prints an indented document in which each run takes one line. Only one run at a time is in memory. */
+    private void json(boolean isSweep, SuiteResult suite) {
+        record Head(String schema, List<String> warnings, SuiteResult suite, Optional<List<SweepJson>> sweeps) {}
+        var sweeps = result.variants().stream().map(this::json);
+        shell.out()
+                .print(unclosed(Json.pretty(new Head(
+                                "ringsim/runs/1",
+                                result.warnings(),
+                                suite,
+                                isSweep ? Optional.of(sweeps.toList()) : Optional.empty())))
+                        + ",\n  \"runs\": [");
+        var isFirst = new AtomicBoolean(true);
+        forEachRun((variant, run) ->
+                shell.out().print((isFirst.getAndSet(false) ? "" : ",") + "\n    " + line(variant, run)));
+        shell.out().print("\n  ]\n}\n");
+    }
+
+    private String line(VariantResult variant, RunResult run) {
+        return unclosed(RunJson.compact(run)) + ",\"variant\":"
+                + Json.compact(variant.folder().variant().values()) + ",\"metrics\":"
+                + Json.compact(byColumn(variant.metricsOf(run))) + "}";
+    }
+
+    private static String unclosed(String object) {
+        return object.substring(0, object.lastIndexOf('}')).stripTrailing();
+    }
+
+    private <T> Map<String, T> byColumn(Map<Metric, T> values) {
+        var columns = new LinkedHashMap<String, T>();
+        metrics.stream()
+                .filter(values::containsKey)
+                .forEach(metric -> columns.put(metric.column(), values.get(metric)));
+        return columns;
+    }
+
+    private void forEachRun(BiConsumer<VariantResult, RunResult> action) {
+        result.variants().forEach(variant -> variant.runs().forEach(run -> action.accept(variant, run)));
+    }
+
+    record SweepJson(
+            String scenario,
+            Map<String, String> variant,
+            int seeds,
+            long passed,
+            long failed,
+            long undecided,
+            List<FailureJson> failures,
+            List<String> warnings,
+            List<String> unseen,
+            List<RequestsJson> requests,
+            List<CheckCoverage> checks,
+            List<MetricJson> figures,
+            Map<String, SampleMean> metrics) {}
+
+    /** The counts of one kind of request, and the fraction that succeeded, from 0 to 1. */
+    record RequestsJson(
+            String kind,
+            long sent,
+            long succeeded,
+            double successRate,
+            long required,
+            long overloaded,
+            long contended) {
+        static RequestsJson of(RequestCounts counts) {
+            return new RequestsJson(
+                    counts.kind(),
+                    counts.sent(),
+                    counts.succeeded(),
+                    (double) counts.succeeded() / counts.sent(),
+                    counts.required(),
+                    counts.overloaded(),
+                    counts.contended());
+        }
+    }
+
+    record FailureJson(
+            RunResult.Verdict outcome,
+            Optional<String> headline,
+            String reason,
+            int count,
+            List<Long> seeds,
+            String replay) {}
+
+    /** The percentiles are durations or numbers, depending on the unit of the metric. */
+    record MetricJson(String name, int count, Object p50, Object p90, Object p99, Object max) {}
+
+    private SweepJson json(VariantResult variant) {
+        var sweep = variant.totals();
+        return new SweepJson(
+                variant.folder().scenario().name(),
+                variant.folder().variant().values(),
+                sweep.seeds(),
+                sweep.count(RunResult.Verdict.PASSED),
+                sweep.count(RunResult.Verdict.FAILED),
+                sweep.count(RunResult.Verdict.UNDECIDED),
+                sweep.failures().stream().map(group -> json(variant, group)).toList(),
+                variant.warnings(),
+                sweep.unreached().stream().map(Probe::toString).toList(),
+                sweep.requests().stream().map(RequestsJson::of).toList(),
+                sweep.checks(),
+                figures(variant),
+                byColumn(variant.means()));
+    }
+
+    private static FailureJson json(VariantResult variant, FailureGroup group) {
+        var first = group.first();
+        var listed = group.seeds().stream().limit(SEEDS_LISTED).toList();
+        return new FailureJson(
+                first.outcome(),
+                first.headline(),
+                first.reason(),
+                group.seeds().size(),
+                listed,
+                variant.folder().replay(first));
+    }
+
+    /** Returns the percentiles of a few metrics over the seeds, under names such as {@code bootstrap time}. */
+    private static List<MetricJson> figures(VariantResult variant) {
+        var samples = new LinkedHashMap<Metric, List<Double>>();
+        variant.runs()
+                .map(variant::metricsOf)
+                .forEach(values -> values.forEach((metric, value) -> {
+                    if (FIGURE.matcher(metric.name()).matches()) {
+                        samples.computeIfAbsent(metric, any -> new ArrayList<>())
+                                .add(value);
+                    }
+                }));
+        var figures = new ArrayList<MetricJson>();
+        samples.forEach((metric, values) -> {
+            String name = metric.name()
+                    .replace("clients.type.", "")
+                    .replace("duration", "time")
+                    .replaceAll("[._]", " ");
+            var percentiles = new Percentiles<>(values);
+            IntFunction<Object> at = percent -> typed(metric, percentiles.at(percent));
+            figures.add(new MetricJson(name, values.size(), at.apply(50), at.apply(90), at.apply(99), at.apply(100)));
+        });
+        return figures;
+    }
+
+    private static Object typed(Metric metric, double value) {
+        return switch (metric.unit()) {
+            case SECONDS -> Duration.ofNanos(Math.round(value * 1e9));
+            case MILLISECONDS -> Duration.ofNanos(Math.round(value * 1e6));
+            default -> Math.round(value);
+        };
+    }
+}

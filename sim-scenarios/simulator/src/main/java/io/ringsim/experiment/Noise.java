@@ -1,0 +1,138 @@
+package io.ringsim.experiment;
+
+import io.ringsim.metric.Metric;
+import io.ringsim.metric.MetricSelection;
+import io.ringsim.setup.MembershipKind;
+import java.util.List;
+import org.apache.commons.math3.distribution.NormalDistribution;
+
+/**
+ * The amount by which a metric of one run can differ from that of an equivalent run with the same seed. Any edit of a
+ * scenario shifts the random latencies of its messages and disk operations, so even equal seeds give different values.
+ *
+ * <p>The constants were measured with harmless edits of the recipes; {@code BaselineTest} repeats that measurement.
+ */
+final class Noise {
+    /** The number of requests that must be slower than a percentile. With fewer, single outliers decide its value. */
+    private static final int TAIL_REQUESTS = 10;
+
+    /** In seconds: of several operations, a different one may have to flush a memtable or to stream a recent write. */
+    static final double SINGLE_OPERATION = 0.5;
+
+    /** In seconds: the round trips and fsyncs of an operation. */
+    private static final double OPERATION = 0.05;
+
+    /** The random delays of a longer operation add up to this factor times the square root of its seconds. */
+    private static final double RANDOM_WALK = 0.09;
+
+    /** The fraction by which a very short operation is slower in all seeds if the clients leave it more to flush. */
+    private static final double FLUSH_BIAS = 0.18;
+
+    /** In seconds: how often a repair meets a write depends on the clients, and so is the same in all seeds. */
+    private static final double REPAIR_BIAS = 0.1;
+
+    /** In seconds: a repair also opens stream sessions if a write happens to be in flight during its validation. */
+    private static final double REPAIR = 0.15;
+
+    /** In seconds: any other time can depend on a round of gossip, or on a condition that is polled. */
+    private static final double GOSSIP_ROUND = 1;
+
+    /** In seconds: a node that joins by gossip waits for a few rounds, whose phase depends on when it starts. */
+    private static final double GOSSIP_JOIN = 1.5;
+
+    /** Whether a few rows are flushed or repaired depends on the timing of single writes. */
+    private static final double BYTES = 1 << 20;
+
+    /** The standard errors that a count may differ by. */
+    private static final double COUNT_ERRORS = 3;
+
+    /** The standard errors that a percentile may differ by. That error is only an estimate, hence the larger number. */
+    private static final double PERCENTILE_ERRORS = 4;
+
+    private static final List<String> PERCENTILES = List.of("p50", "p95", "p99", "p999");
+    private static final NormalDistribution NORMAL = new NormalDistribution(null, 0, 1);
+
+    private Noise() {}
+
+    /** Returns a run's share of the noise. The shares of the two runs that are compared add up as squares. */
+    static double of(Metric metric, ScenarioResult result, long seed, double value) {
+        double requests = sibling(metric, "requests", result, seed);
+        String statistic = statistic(metric);
+        if (requests > 0 && PERCENTILES.contains(statistic)) {
+            return PERCENTILE_ERRORS * value * relativeError(metric, result, seed, requests);
+        }
+        if (requests > 0 && metric.unit() == Metric.Unit.PERCENT) {
+            return COUNT_ERRORS * 100 * Math.sqrt(sibling(metric, "failed", result, seed)) / requests;
+        }
+        return switch (metric.unit()) {
+            case COUNT -> COUNT_ERRORS * Math.sqrt(value);
+            case SECONDS -> granularity(metric, result, value) / Math.sqrt(2);
+            case BYTES -> BYTES / Math.sqrt(2);
+            default -> 0;
+        };
+    }
+
+    /** Returns the noise that does not shrink with the number of seeds, given the mean in the baseline. */
+    static double systematic(Metric metric, double mean) {
+        if (isRepair(metric)) {
+            return REPAIR_BIAS;
+        }
+        return MetricSelection.isOperation(metric) ? Math.min(OPERATION, FLUSH_BIAS * mean) : 0;
+    }
+
+    private static boolean isRepair(Metric metric) {
+        return metric.name().equals("repair.duration");
+    }
+
+    /** Returns whether the metric is a percentile, and the run has too few requests for it. */
+    static boolean hasTooFewRequests(Metric metric, ScenarioResult result, long seed) {
+        String statistic = statistic(metric);
+        return PERCENTILES.contains(statistic)
+                && sibling(metric, "requests", result, seed) < Math.round(TAIL_REQUESTS / (1 - quantile(statistic)));
+    }
+
+    private static double granularity(Metric metric, ScenarioResult result, double seconds) {
+        if (!MetricSelection.isOperation(metric)) {
+            return GOSSIP_ROUND;
+        }
+        boolean usesGossip =
+                MembershipKind.GOSSIP.toString().equals(result.settings().get("membership"));
+        if (usesGossip && metric.name().matches("(bootstrap|replace)\\..*")) {
+            return GOSSIP_JOIN;
+        }
+        return Math.max(isRepair(metric) ? REPAIR : OPERATION, RANDOM_WALK * Math.sqrt(seconds));
+    }
+
+    /**
+     * Returns the standard error of a sample quantile as a fraction of its value. The density is that of a log-normal
+     * distribution through the median and the next higher percentile.
+     */
+    private static double relativeError(Metric metric, ScenarioResult result, long seed, double requests) {
+        String higher = PERCENTILES.get(Math.min(PERCENTILES.indexOf(statistic(metric)) + 1, PERCENTILES.size() - 1));
+        double median = sibling(metric, "p50", result, seed);
+        double spread = median > 0 ? Math.log(sibling(metric, higher, result, seed) / median) : 0;
+        double sigma = spread / NORMAL.inverseCumulativeProbability(quantile(higher));
+        double quantile = quantile(statistic(metric));
+        double density = NORMAL.density(NORMAL.inverseCumulativeProbability(quantile));
+        return sigma * Math.sqrt(quantile * (1 - quantile) / requests) / density;
+    }
+
+    private static double quantile(String percentile) {
+        return Double.parseDouble("0." + percentile.substring(1));
+    }
+
+    private static String statistic(Metric metric) {
+        return metric.name().substring(metric.name().lastIndexOf('.') + 1);
+    }
+
+    /** Returns another statistic of the same group of requests, or 0 if the run lacks it. */
+    private static double sibling(Metric metric, String statistic, ScenarioResult result, long seed) {
+        String name = metric.name().substring(0, metric.name().lastIndexOf('.') + 1) + statistic;
+        for (var sample : result.samples()) {
+            if (sample.metric().name().equals(name)) {
+                return sample.values().getOrDefault(seed, 0.0);
+            }
+        }
+        return 0;
+    }
+}

@@ -1,0 +1,155 @@
+package io.ringsim.experiment;
+
+import io.ringsim.experiment.MetricChange.Verdict;
+import io.ringsim.metric.Metric;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import org.apache.commons.math3.distribution.TDistribution;
+import org.apache.commons.math3.stat.descriptive.SummaryStatistics;
+
+/** The statistical test that decides whether a metric has regressed: its change must exceed the tolerance and the noise. */
+final class RegressionRule {
+    /** One-sided. A suite makes hundreds of comparisons, so the usual 95 % would fail it at random. */
+    private static final double CONFIDENCE = 0.999;
+
+    /** The relative difference that is assumed between two single runs of different seeds, whose tokens may differ. */
+    private static final double BETWEEN_SEEDS = 0.5;
+
+    private final Metric metric;
+    private final Side before;
+    private final Side after;
+    private final boolean isPaired;
+
+    /** The value of the metric in each seed of a result that takes part in the comparison. */
+    private record Side(ScenarioResult result, Map<Long, Double> values) {
+        SummaryStatistics statistics() {
+            return MetricSample.statistics(values.values());
+        }
+
+        Optional<Double> mean() {
+            return values.isEmpty()
+                    ? Optional.empty()
+                    : Optional.of(statistics().getMean());
+        }
+
+        Side only(Set<Long> seeds) {
+            var selected = new TreeMap<>(values);
+            selected.keySet().retainAll(seeds);
+            return new Side(result, selected);
+        }
+
+        double value(long seed) {
+            return Objects.requireNonNull(values.get(seed));
+        }
+    }
+
+    /** Pairs the seeds that both sides have, and then ignores the others. Without such seeds, all seeds are compared. */
+    RegressionRule(
+            Metric metric, ScenarioResult old, Map<Long, Double> from, ScenarioResult result, Map<Long, Double> to) {
+        this.metric = metric;
+        isPaired = !Collections.disjoint(from.keySet(), to.keySet());
+        before = new Side(old, from).only(isPaired ? to.keySet() : from.keySet());
+        after = new Side(result, to).only(isPaired ? from.keySet() : to.keySet());
+    }
+
+    /**
+     * Returns the change and its verdict.
+     *
+     * @param tolerance in percent; infinite if the metric is not judged
+     */
+    MetricChange judge(double tolerance) {
+        return judge(tolerance, Noise.systematic(metric, before.mean().orElse(0.0)));
+    }
+
+    /** Judges one of several operations of a kind, which varies more than their mean. */
+    MetricChange judgeSingleOperation(double tolerance) {
+        return judge(tolerance, Noise.SINGLE_OPERATION);
+    }
+
+    private MetricChange judge(double tolerance, double leastNoise) {
+        if (Double.isInfinite(tolerance) || before.values.isEmpty() || after.values.isEmpty()) {
+            return change(Verdict.ACCEPTED, Optional.empty());
+        }
+        if (hasTooFewRequests(before) || hasTooFewRequests(after)) {
+            return change(Verdict.TOO_FEW_REQUESTS, Optional.empty());
+        }
+        if (!exceeds(before, after, tolerance, 0)) {
+            return change(Verdict.ACCEPTED, Optional.empty());
+        }
+        double noise = Math.max(leastNoise, withinRuns(before, after));
+        // The t-test has no power with two or three seeds, and must not hide what each of them shows by itself.
+        if (!isPaired || !regressesInEverySeed(tolerance)) {
+            noise = Math.max(noise, isPaired ? betweenPairs() : betweenSeeds());
+        }
+        return change(
+                exceeds(before, after, tolerance, noise) ? Verdict.REGRESSED : Verdict.WITHIN_NOISE,
+                Optional.of(noise));
+    }
+
+    private MetricChange change(Verdict verdict, Optional<Double> noise) {
+        return new MetricChange(metric, before.mean(), after.mean(), verdict, noise);
+    }
+
+    private boolean hasTooFewRequests(Side side) {
+        return side.values.keySet().stream().anyMatch(seed -> Noise.hasTooFewRequests(metric, side.result, seed));
+    }
+
+    private boolean exceeds(Side from, Side to, double tolerance, double noise) {
+        double old = from.statistics().getMean();
+        double increase = to.statistics().getMean() - old;
+        double worsening = metric.direction() == Metric.Direction.LOWER_IS_BETTER ? increase : -increase;
+        return worsening > noise && 100 * worsening > tolerance * old;
+    }
+
+    private boolean regressesInEverySeed(double tolerance) {
+        for (long seed : before.values.keySet()) {
+            var from = new Side(before.result, Map.of(seed, before.value(seed)));
+            var to = new Side(after.result, Map.of(seed, after.value(seed)));
+            if (!exceeds(from, to, tolerance, withinRuns(from, to))) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /** Returns the noise that the single runs give the difference of the means. It shrinks with the number of seeds. */
+    private double withinRuns(Side from, Side to) {
+        double squares = 0;
+        for (var side : List.of(from, to)) {
+            for (long seed : side.values.keySet()) {
+                squares += Math.pow(Noise.of(metric, side.result, seed, side.value(seed)) / side.values.size(), 2);
+            }
+        }
+        return Math.sqrt(squares);
+    }
+
+    /** Returns the margin of the paired t-test. What a seed decides on both sides, such as its tokens, cancels out. */
+    private double betweenPairs() {
+        var differences = new SummaryStatistics();
+        before.values.forEach((seed, value) -> differences.addValue(after.value(seed) - value));
+        return margin(differences.getN() - 1, differences.getVariance() / (double) differences.getN());
+    }
+
+    /** Returns the margin of the two-sample t-test with pooled variance. */
+    private double betweenSeeds() {
+        var from = before.statistics();
+        var to = after.statistics();
+        long freedom = from.getN() + to.getN() - 2;
+        if (freedom == 0) {
+            return BETWEEN_SEEDS * from.getMean();
+        }
+        double pooled = (from.getSecondMoment() + to.getSecondMoment()) / (double) freedom;
+        return margin(freedom, pooled / (double) from.getN() + pooled / (double) to.getN());
+    }
+
+    private static double margin(long freedom, double variance) {
+        return freedom == 0
+                ? 0
+                : new TDistribution((double) freedom).inverseCumulativeProbability(CONFIDENCE) * Math.sqrt(variance);
+    }
+}

@@ -1,0 +1,281 @@
+package io.ringsim.experiment;
+
+import static io.ringsim.report.Markup.element;
+
+import io.ringsim.data.Amounts;
+import io.ringsim.experiment.ScenarioResult.Status;
+import io.ringsim.metric.Metric;
+import io.ringsim.report.DataTable;
+import io.ringsim.report.HtmlPage;
+import io.ringsim.report.HtmlTable;
+import io.ringsim.report.Json;
+import io.ringsim.report.Markup;
+import io.ringsim.report.Markup.Element;
+import io.ringsim.report.RunJson;
+import io.ringsim.report.StyleSheet;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/**
+ * The self-contained page of a sweep, an experiment, a suite or a comparison: the failures and regressions, the
+ * {@link ResultTable}, the plots, and links to single runs.
+ */
+public final class ResultsPage {
+    /** Above this number of values, the page has the values of single runs only for the metrics of its table. */
+    private static final int MAX_RUN_VALUES = 50_000;
+
+    private static final String RESOURCE = "/io/ringsim/experiment/experiment";
+
+    private final SuiteResult suite;
+    private final ResultTable table;
+    private final String root;
+    private final List<Metric> metrics;
+
+    /** The input of the script. Metrics are referred to by their index, and the first {@code shown} are plotted initially. */
+    record Plots(List<KeyAxis> keys, List<Metric> metrics, int shown, List<PlottedVariant> variants) {}
+
+    record PlottedVariant(
+            List<String> values,
+            String outcomes,
+            boolean passed,
+            String link,
+            Map<Integer, PlottedMean> means,
+            List<PlottedRun> runs) {}
+
+    record PlottedMean(float mean, Optional<Float> ci95, String text) {}
+
+    /** The seed is a string, because JavaScript would round a large number. */
+    record PlottedRun(String seed, Status outcome, Optional<String> link, Map<Integer, Float> values) {}
+
+    private ResultsPage(SuiteResult suite, ResultTable table, String root) {
+        this.suite = suite;
+        this.table = table;
+        this.root = root;
+        metrics = Stream.concat(table.shown.stream(), table.metrics.stream())
+                .distinct()
+                .toList();
+    }
+
+    /**
+     * Returns the page.
+     *
+     * @param root the URI of the output directory as seen from the page: empty, or ending with a slash
+     */
+    public static String html(SuiteResult suite, ResultTable table, String root) {
+        return new ResultsPage(suite, table, root).html();
+    }
+
+    private String html() {
+        String title = table.isSuite() ? suite.totals() : table.rows.get(0).scenario();
+        var body = new ArrayList<Element>();
+        body.add(header(title));
+        suite.findings().forEach(finding -> body.add(article(finding)));
+        body.add(element("h2").text("Results"));
+        body.add(results());
+        body.add(element("p", "note").text(String.join(" ", table.legend())));
+        String css = StyleSheet.read("ring.css") + StyleSheet.read("report.css") + StyleSheet.read(RESOURCE + ".css");
+        if (table.isPlain() && table.rows.get(0).runs() == 1) {
+            body.add(runs(table.rows.get(0)));
+            return HtmlPage.of(title, css, body);
+        }
+        body.add(element("h2").text("Plots"));
+        body.add(element("section", table.isSuite() ? "suite" : "experiment").with("id", "plots"));
+        body.add(element("h2").text("Runs"));
+        table.rows.forEach(row -> body.add(runs(row)));
+        body.add(element("script")
+                .with("id", "data")
+                .with("type", "application/json")
+                .add(new Markup.Verbatim(Json.compact(plots()).replace("<", "\\u003c"))));
+        return HtmlPage.withCharts(title, css, body, StyleSheet.read(RESOURCE + ".js"));
+    }
+
+    private Element header(String title) {
+        boolean passed = !suite.interrupted() && table.rows.stream().allMatch(this::passed);
+        String style = style(passed, suite.warnings());
+        var header = element("header", style).add(element("h1").text(title));
+        if (!table.isSuite()) {
+            var descriptions = table.rows.stream()
+                    .map(ScenarioResult::description)
+                    .distinct()
+                    .toList();
+            header = header.add(
+                    element("p").text(descriptions.size() == 1 ? descriptions.get(0) : ""),
+                    element("p", style).text(table.isPlain() ? outcomes(table.rows.get(0)) : suite.totals()));
+        }
+        return header.add(element("ul")
+                .add(suite.notes().stream().map(element("li")::text).toList()));
+    }
+
+    private Element article(SuiteResult.Finding finding) {
+        var report = finding.failure()
+                .flatMap(failure -> report(finding.scenario(), failure.seeds().get(0)));
+        var commands = finding.failure().map(ScenarioResult.Failure::commands).orElse(List.of());
+        return element("article")
+                .add(
+                        element("h3").add(link(report, finding.heading())),
+                        element("p").text(finding.text()))
+                .add(commands.stream()
+                        .map(command -> element("p").add(element("code").text(command)))
+                        .toList());
+    }
+
+    private Element results() {
+        if (table.isPlain()) {
+            return HtmlTable.of(Amounts.count(table.shown.size(), "metric"), table.rowPerMetric());
+        }
+        var labels = table.labels()
+                .text("Runs", this::outcomes)
+                .html((row, text) -> element("td")
+                        .add(element("a", style(passed(row), row.warnings()))
+                                .with("href", target(row))
+                                .text(text)));
+        return HtmlTable.of(
+                Amounts.count(table.rows.size(), table.isSuite() ? "scenario" : "variant"), table.withMetrics(labels));
+    }
+
+    private Element runs(ScenarioResult row) {
+        var seeds = listedSeeds(row);
+        var details = element("details")
+                .with("id", id(row))
+                .add(element("summary")
+                        .text(row.name() + ": ")
+                        .add(element("span", style(passed(row), row.warnings())).text(outcomes(row))))
+                .add(element("p").text(table.isPlain() ? "" : row.description()));
+        long finished = row.runs() - row.notRun();
+        if (row.storedSeeds().size() < finished) {
+            details = details.add(element("p")
+                    .text("This page has the values of " + row.storedSeeds().size() + " of " + finished
+                            + " runs. The means and --format csv include all of them."));
+        }
+        if (row.reports().size() < finished) {
+            details = details.add(element("p")
+                    .text("To write the report of a seed without a link, run ")
+                    .add(element("code").text(row.command() + " --seed N")));
+        }
+        var runs = DataTable.of(seeds)
+                .text("Run", seed -> "seed " + seed)
+                .html((seed, text) -> element("td").add(link(report(row, seed), text)))
+                .text("Outcome", seed -> RunJson.word(row.outcomeOf(seed)))
+                .html((seed, text) -> element("td", row.outcomeOf(seed) == Status.PASSED ? "" : "bad")
+                        .text(text));
+        for (var metric : table.shown) {
+            var values = row.values(metric);
+            runs = runs.number(metric.name(), seed -> values.containsKey(seed) ? metric.format(values.get(seed)) : "-");
+        }
+        details = details.add(HtmlTable.of(Amounts.count(seeds.size(), "run"), runs));
+        return table.isPlain() || !passed(row) ? details.with("open", "open") : details;
+    }
+
+    private static List<Long> listedSeeds(ScenarioResult row) {
+        var seeds = new TreeSet<>(row.storedSeeds());
+        seeds.addAll(row.reports().keySet());
+        return List.copyOf(seeds);
+    }
+
+    /** A suite is plotted by scenario, and an experiment by its keys. A baseline adds a key with two values. */
+    private Plots plots() {
+        var names = new ArrayList<>(
+                table.isSuite()
+                        ? List.of("scenario")
+                        : table.keys.stream().map(table::heading).toList());
+        var variants = new ArrayList<PlottedVariant>();
+        for (var row : table.rows) {
+            var values = table.isSuite()
+                    ? List.of(row.name())
+                    : List.copyOf(row.variant().values());
+            if (table.baseline.isEmpty()) {
+                variants.add(plotted(row, row, values));
+            } else {
+                table.baseline
+                        .get()
+                        .find(row)
+                        .ifPresent(old -> variants.add(plotted(old, row, with(values, "baseline"))));
+                variants.add(plotted(row, row, with(values, "current")));
+            }
+        }
+        table.baseline.ifPresent(any -> names.add("result"));
+        var axes = new ArrayList<KeyAxis>();
+        for (String name : names) {
+            int index = axes.size();
+            var values = variants.stream().map(variant -> variant.values().get(index));
+            axes.add(KeyAxis.of(name, values.distinct().toList()));
+        }
+        return new Plots(axes, metrics, table.shown.size(), variants);
+    }
+
+    private static List<String> with(List<String> values, String last) {
+        return Stream.concat(values.stream(), Stream.of(last)).toList();
+    }
+
+    /** Returns the points of a row, or of its baseline, whose reports are in another directory. */
+    private PlottedVariant plotted(ScenarioResult result, ScenarioResult row, List<String> values) {
+        boolean isLarge = (long) result.storedSeeds().size() * table.rows.size() * metrics.size() > MAX_RUN_VALUES;
+        boolean isCurrent = result.equals(row);
+        var runs = new TreeMap<Long, PlottedRun>();
+        for (long seed : result.storedSeeds()) {
+            var link = isCurrent ? report(row, seed) : Optional.<String>empty();
+            runs.put(seed, new PlottedRun(Long.toString(seed), result.outcomeOf(seed), link, new TreeMap<>()));
+        }
+        var means = new TreeMap<Integer, PlottedMean>();
+        for (int i = 0; i < metrics.size(); i++) {
+            int index = i;
+            var sample = result.sample(metrics.get(index));
+            if (sample.isEmpty()) {
+                continue;
+            }
+            var mean = sample.get().summary();
+            String text = result.format(metrics.get(index)).replace("+/-", "±");
+            means.put(index, new PlottedMean((float) mean.mean(), mean.ci95().map(Double::floatValue), text));
+            if (!isLarge || index < table.shown.size()) {
+                sample.get()
+                        .values()
+                        .forEach((seed, value) ->
+                                Objects.requireNonNull(runs.get(seed)).values().put(index, value.floatValue()));
+            }
+        }
+        boolean passed = result.outcome() == Status.PASSED;
+        return new PlottedVariant(values, result.outcomes(), passed, target(row), means, List.copyOf(runs.values()));
+    }
+
+    /** Returns the link to the report of a single run, or else to the list of runs. */
+    private String target(ScenarioResult row) {
+        boolean isSingle = row.runs() == 1 && row.reports().size() == 1;
+        return isSingle ? root + row.reports().values().iterator().next() : "#" + id(row);
+    }
+
+    private String id(ScenarioResult row) {
+        return "variant-" + table.rows.indexOf(row);
+    }
+
+    private Optional<String> report(ScenarioResult row, long seed) {
+        return Optional.ofNullable(row.reports().get(seed)).map(report -> root + report);
+    }
+
+    private static Element link(Optional<String> target, String text) {
+        return target.map(href -> element("a").with("href", href))
+                .orElse(element("span"))
+                .text(text);
+    }
+
+    private String outcomes(ScenarioResult row) {
+        return row.outcomes()
+                + (suite.status(row) == Status.REGRESSED ? ", regressed" : "")
+                + (row.warnings().isEmpty()
+                        ? ""
+                        : ", " + Amounts.count(row.warnings().size(), "warning"));
+    }
+
+    private boolean passed(ScenarioResult row) {
+        return suite.status(row) == Status.PASSED;
+    }
+
+    private static String style(boolean passed, List<String> warnings) {
+        return !passed ? "bad" : warnings.isEmpty() ? "good" : "warned";
+    }
+}
