@@ -1,9 +1,9 @@
 package io.ringsim.experiment;
 
-import io.ringsim.metric.Metric;
 import io.ringsim.data.Amounts;
 import io.ringsim.experiment.MetricChange.Verdict;
 import io.ringsim.experiment.ScenarioResult.Status;
+import io.ringsim.metric.Metric;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,9 +1,9 @@
 package io.ringsim.experiment;
 
-import io.ringsim.report.Answer;
 import io.ringsim.data.Amounts;
 import io.ringsim.history.RequestCounts;
 import io.ringsim.history.RunResult;
+import io.ringsim.report.Answer;
 import io.ringsim.scenario.Fault;
 import io.ringsim.setup.TokenAllocation;
 import io.ringsim.verdict.Check;
@@ -20,7 +20,6 @@ import java.util.Set;
  * Of several runs, keeps the worst case of each kind. Not thread-safe.
  */
 public final class RunWarnings {
-
 
     private static final String BALANCED =
             "the initial nodes have evenly spaced tokens instead of those of Cassandra's allocator, because they are more than "
@@ -58,9 +57,14 @@ public final class RunWarnings {
         run.tokenAllocation().ifPresent(any -> own.put(BALANCED, new Warning(BALANCED, 0, run.seed(), 1)));
         outage(run).ifPresent(warning -> own.put("outage", warning));
         for (var overload : run.overloads()) {
-            own.put(overload.resource().label(), new Warning(Answer.overload(overload, run), overload.peak(), run.seed(), 1));
+            own.put(
+                    overload.resource().label(),
+                    new Warning(Answer.overload(overload, run), overload.peak(), run.seed(), 1));
         }
-        run.fullestDisk().filter(Answer::isNearlyFull).ifPresent(disk -> own.put("disk space", new Warning(Answer.disk(disk, run), (double) disk.peak(), run.seed(), 1)));
+        run.fullestDisk()
+                .filter(Answer::isNearlyFull)
+                .ifPresent(disk -> own.put(
+                        "disk space", new Warning(Answer.disk(disk, run), (double) disk.peak(), run.seed(), 1)));
         own.forEach((kind, warning) -> byKind.merge(kind, warning, Warning::plus));
     }
 
@@ -82,7 +86,6 @@ public final class RunWarnings {
                                 : ""))
                 .toList();
     }
-
 
     /** Returns a warning if at least half of the attempts of a kind failed and no check reports that. */
     private static Optional<Warning> outage(RunResult run) {

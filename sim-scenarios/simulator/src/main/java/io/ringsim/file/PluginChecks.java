@@ -1,6 +1,5 @@
 package io.ringsim.file;
 
-import io.ringsim.scenario.CustomMetric;
 import io.ringsim.input.Problems;
 import io.ringsim.plugin.InstalledPlugin;
 import io.ringsim.plugin.PluginException;
@@ -8,6 +7,7 @@ import io.ringsim.plugin.PluginKind;
 import io.ringsim.ring.CustomStrategy;
 import io.ringsim.ring.movement.SourcePolicies;
 import io.ringsim.scenario.CustomInvariant;
+import io.ringsim.scenario.CustomMetric;
 import io.ringsim.scenario.ModelPlugins;
 import io.ringsim.scenario.Scenario;
 import io.ringsim.scenario.fault.Faults;

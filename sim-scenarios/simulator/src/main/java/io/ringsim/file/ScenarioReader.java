@@ -1,6 +1,5 @@
 package io.ringsim.file;
 
-import io.ringsim.scenario.CustomMetric;
 import io.ringsim.check.expectation.Expectations;
 import io.ringsim.host.Profile;
 import io.ringsim.input.MalformedText;
@@ -11,6 +10,7 @@ import io.ringsim.input.Units;
 import io.ringsim.nodetool.ImportedRing;
 import io.ringsim.ring.NodeId;
 import io.ringsim.scenario.CustomInvariant;
+import io.ringsim.scenario.CustomMetric;
 import io.ringsim.scenario.Expectation;
 import io.ringsim.scenario.KeyspaceSpec;
 import io.ringsim.scenario.Limits;
@@ -69,7 +69,16 @@ public final class ScenarioReader {
 
     /** The top-level keys that are read after the ring. */
     private static final List<String> SECTIONS = List.of(
-            "keyspaces", "model", "workload", "workloads", "timeline", "operations", "faults", "invariants", "metrics", "expect");
+            "keyspaces",
+            "model",
+            "workload",
+            "workloads",
+            "timeline",
+            "operations",
+            "faults",
+            "invariants",
+            "metrics",
+            "expect");
 
     private final Problems problems;
     private final ScenarioSymbols known;

@@ -1,6 +1,5 @@
 package io.ringsim.file;
 
-import io.ringsim.scenario.condition.MetricCondition;
 import io.ringsim.check.expectation.ScenarioMetrics;
 import io.ringsim.data.Amounts;
 import io.ringsim.input.MalformedText;
@@ -23,6 +22,7 @@ import io.ringsim.scenario.SettingChange;
 import io.ringsim.scenario.Statement;
 import io.ringsim.scenario.Step;
 import io.ringsim.scenario.condition.Conditions;
+import io.ringsim.scenario.condition.MetricCondition;
 import io.ringsim.scenario.fault.Faults;
 import io.ringsim.scenario.fault.Start;
 import io.ringsim.setup.MembershipKind;

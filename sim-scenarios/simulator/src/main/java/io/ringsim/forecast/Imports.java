@@ -196,7 +196,7 @@ public final class Imports {
                 Optional.empty(),
                 List.of(),
                 Limits.DEFAULTS,
-List.of(),
+                List.of(),
                 List.of(),
                 List.of(),
                 List.of());

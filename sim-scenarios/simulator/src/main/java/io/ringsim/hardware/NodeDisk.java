@@ -1,6 +1,5 @@
 package io.ringsim.hardware;
 
-import java.util.OptionalLong;
 import akka.actor.typed.Behavior;
 import io.ringsim.data.Key;
 import io.ringsim.data.Partition;
@@ -40,11 +39,6 @@ public interface NodeDisk {
 
     /** {@return the size of all tables, in bytes} */
     long bytes();
-
-    /** {@return the same as {@link #bytes}, or empty if that would have to open the storage engine} */
-    default OptionalLong liveBytes() {
-        return OptionalLong.of(bytes());
-    }
 
     /** {@return the cumulative busy time of the disk, in nanoseconds} The count restarts at 0 on a new disk. */
     long busyNanos();

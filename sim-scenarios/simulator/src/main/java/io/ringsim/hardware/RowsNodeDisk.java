@@ -1,6 +1,5 @@
 package io.ringsim.hardware;
 
-import java.util.OptionalLong;
 import akka.actor.typed.Behavior;
 import io.ringsim.coordinator.PartitionId;
 import io.ringsim.coordinator.StoredHint;
@@ -213,11 +212,6 @@ public final class RowsNodeDisk implements NodeDisk {
     @Override
     public long bytes() {
         return inspect(StorageEngine::bytes).orElse(0L) + sized.bytes();
-    }
-
-    @Override
-    public OptionalLong liveBytes() {
-        return running && openEngine().isPresent() ? OptionalLong.of(bytes()) : OptionalLong.empty();
     }
 
     @Override

@@ -1,8 +1,8 @@
 package io.ringsim.history;
 
 import io.ringsim.ring.NodeId;
-import java.util.Optional;
 import java.time.Duration;
+import java.util.Optional;
 
 /**
  * A step that the run added to the timeline, or a step of the timeline whose condition expired.

@@ -22,8 +22,7 @@ public record Limit(Kind kind, NodeId node, long bytesPerSecond, Duration time) 
         ENTIRE_THROTTLE("entire-SSTable throttle of %s", "raise", "model.entire_sstable_stream_throughput_outbound"),
         ENTIRE_INTER_DC_THROTTLE(
                 "inter-DC entire-SSTable throttle of %s",
-                "raise",
-                "model.entire_sstable_inter_dc_stream_throughput_outbound"),
+                "raise", "model.entire_sstable_inter_dc_stream_throughput_outbound"),
         REWRITING_CORE("one core of %s per stream, rewriting rows", "raise", "model.streaming_connections_per_host"),
         COPYING_CORE("one core of %s per stream", "lower", "model.cpu.per_streamed_mib"),
         LINK("bandwidth of the link to %s", "raise", "bandwidth in model.overrides"),

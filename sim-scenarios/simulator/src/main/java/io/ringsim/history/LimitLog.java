@@ -62,7 +62,8 @@ public final class LimitLog implements RingObserver, NetworkObserver {
             var flow = flow(ended.plan(), node, result.peer());
             flow.onSessionEnded();
             var period = new Period(flow.period().from(), now);
-            sessions.add(new Measurements.Session(node, period, result.bytesReceived(), result.bytesSent(), result.retries()));
+            sessions.add(new Measurements.Session(
+                    node, period, result.bytesReceived(), result.bytesSent(), result.retries()));
         }
     }
 
@@ -90,21 +91,27 @@ public final class LimitLog implements RingObserver, NetworkObserver {
     List<Limit> limitsOf(RingOperation operation, RunResult.OperationRun run) {
         var duration = run.ended().minus(run.started());
         var own = new ArrayList<StreamFlow>();
-        run.sessions().stream().map(RunResult.SessionRun::plan).distinct().forEach(plan -> own.addAll(flowsByPlan.getOrDefault(plan, List.of())));
+        run.sessions().stream()
+                .map(RunResult.SessionRun::plan)
+                .distinct()
+                .forEach(plan -> own.addAll(flowsByPlan.getOrDefault(plan, List.of())));
         own.removeIf(flow -> !flow.hasData());
 
         var limits = new ArrayList<Limit>();
-        var streaming = Period.total(Period.union(own.stream().map(StreamFlow::period).toList()));
+        var streaming =
+                Period.total(Period.union(own.stream().map(StreamFlow::period).toList()));
         var rest = duration.minus(streaming);
         var request = operation.request(Request.class);
-        var delay = request.map(any -> any.fixedDelay(ring.settings().operations())).orElse(Duration.ZERO);
+        var delay =
+                request.map(any -> any.fixedDelay(ring.settings().operations())).orElse(Duration.ZERO);
         var waited = Collections.min(List.of(delay, rest));
         limits.add(new Limit(delayOf(operation, delay), operation.node(), 0, waited));
         limits.add(workOf(operation).lasting(rest.minus(waited)));
 
         limits.removeIf(limit -> limit.time().toNanos() <= SHARE_MIN * duration.toNanos());
         if (!own.isEmpty()) {
-            var longest = Collections.max(own, Comparator.comparing(flow -> flow.period().length()));
+            var longest = Collections.max(
+                    own, Comparator.comparing(flow -> flow.period().length()));
             var limit = longest.limit(List.copyOf(flows.values())).lasting(streaming);
             // Even a short stream shows what would limit more data.
             if (limit.kind() != Kind.SESSION_OVERHEAD || streaming.toNanos() > SHARE_MIN * duration.toNanos()) {
@@ -117,7 +124,8 @@ public final class LimitLog implements RingObserver, NetworkObserver {
 
     private Kind delayOf(RingOperation operation, Duration delay) {
         var settings = ring.settings().operations();
-        if (operation.is(Replace.class) && settings.replaceDelay().multipliedBy(2).compareTo(delay) > 0) {
+        if (operation.is(Replace.class)
+                && settings.replaceDelay().multipliedBy(2).compareTo(delay) > 0) {
             return Kind.REPLACE_DELAY;
         }
         return delay.compareTo(settings.ringDelay()) >= 0 ? Kind.RING_DELAY : Kind.FIXED_DELAY;
@@ -129,13 +137,17 @@ public final class LimitLog implements RingObserver, NetworkObserver {
         if (operation.is(Cleanup.class)) {
             var node = ring.node(id);
             var disk = node.settings().storage();
-            long throttle = node.tuningAt(operation.started()).engine().compaction().throughput();
-            boolean isThrottled = throttle > 0 && disk.copyNanos(throttle) < Duration.ofSeconds(1).toNanos();
+            long throttle =
+                    node.tuningAt(operation.started()).engine().compaction().throughput();
+            boolean isThrottled = throttle > 0
+                    && disk.copyNanos(throttle) < Duration.ofSeconds(1).toNanos();
             return isThrottled
                     ? new Limit(Kind.COMPACTION_THROTTLE, id, throttle, Duration.ZERO)
                     : new Limit(Kind.DISK_COPY, id, 0, Duration.ZERO);
         }
-        var kind = operation.isRestart() ? Kind.DOWNTIME : operation.is(Repair.class) ? Kind.VALIDATION : Kind.COORDINATION;
+        var kind = operation.isRestart()
+                ? Kind.DOWNTIME
+                : operation.is(Repair.class) ? Kind.VALIDATION : Kind.COORDINATION;
         return new Limit(kind, id, 0, Duration.ZERO);
     }
 }

@@ -1,7 +1,5 @@
 package io.ringsim.history;
 
-import java.util.Optional;
-import io.ringsim.runtime.VirtualClock;
 import io.ringsim.deployment.RingNode;
 import io.ringsim.deployment.RunningRing;
 import io.ringsim.hardware.NodeBacklog;
@@ -10,11 +8,13 @@ import io.ringsim.metric.Gauge;
 import io.ringsim.metric.Gauges;
 import io.ringsim.metric.Period;
 import io.ringsim.ring.NodeId;
+import io.ringsim.runtime.VirtualClock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
@@ -93,7 +93,10 @@ public final class LoadLog {
             idleAtEvents = sampleAll(now - sampledAt) ? -1 : eventCount;
         }
         sampledAt = now;
-        if (++samples >= Math.min(SAMPLES_PER_PERIOD, NODE_SAMPLES_PER_PERIOD / ring.nodes().size())) {
+        if (++samples
+                >= Math.min(
+                        SAMPLES_PER_PERIOD,
+                        NODE_SAMPLES_PER_PERIOD / ring.nodes().size())) {
             samples = 0;
             period = Math.min(2 * period, periodMax);
         }
@@ -167,8 +170,10 @@ public final class LoadLog {
         var backlogs = new ArrayList<BacklogSize>();
         for (var backlog : NodeBacklog.values()) {
             var gauge = gauges.of(backlog);
-            gauge.peak(whole()).ifPresent(peak -> backlogs.add(new BacklogSize(
-                    backlog, (long) peak.highest(), peak.node().orElseThrow(), (long) gauge.end(whole()).orElseThrow().highest())));
+            gauge.peak(whole())
+                    .ifPresent(peak -> backlogs.add(new BacklogSize(
+                            backlog, (long) peak.highest(), peak.node().orElseThrow(), (long)
+                                    gauge.end(whole()).orElseThrow().highest())));
         }
         return backlogs;
     }
@@ -179,8 +184,13 @@ public final class LoadLog {
         for (var resource : NodeResource.values()) {
             var gauge = gauges.of(resource);
             var saturated = Period.total(gauge.atLeast(Gauges.SATURATED, whole()));
-            gauge.peak(whole()).ifPresent(peak -> uses.add(new ResourceUse(
-                    resource, share(gauge.mean(whole())), share(peak.highest()), peak.node().orElseThrow(), saturated)));
+            gauge.peak(whole())
+                    .ifPresent(peak -> uses.add(new ResourceUse(
+                            resource,
+                            share(gauge.mean(whole())),
+                            share(peak.highest()),
+                            peak.node().orElseThrow(),
+                            saturated)));
         }
         return uses;
     }
@@ -198,7 +208,9 @@ public final class LoadLog {
                 var last = periods.get(periods.size() - 1);
                 var loaded = backgroundRates.atLeast(Double.MIN_VALUE, periods);
                 // The traffic may stop at the end of a period, so the last rate is the one just before that.
-                var beforeEnd = loaded.stream().map(period -> new Period(period.from(), period.until().minusNanos(1))).toList();
+                var beforeEnd = loaded.stream()
+                        .map(period -> new Period(period.from(), period.until().minusNanos(1)))
+                        .toList();
                 overloads.add(new Overload(
                         use.resource(),
                         use.node(),

@@ -65,7 +65,8 @@ public final class RunActivity {
                     start.at(),
                     end.map(OperationEnded::at).orElse(now),
                     sessions,
-                    start.dead(), List.of());
+                    start.dead(),
+                    List.of());
         }
     }
 

@@ -1,7 +1,7 @@
 package io.ringsim.history;
 
-import io.ringsim.metric.Measurements;
 import io.ringsim.deployment.RunningRing;
+import io.ringsim.metric.Measurements;
 import io.ringsim.ring.NodeId;
 import io.ringsim.workload.History;
 import java.time.Duration;

@@ -1,10 +1,10 @@
 package io.ringsim.history;
 
-import io.ringsim.metric.Gauges;
 import io.ringsim.deployment.RingNode;
 import io.ringsim.deployment.RingObserver;
 import io.ringsim.deployment.RingOperation;
 import io.ringsim.deployment.RunningRing;
+import io.ringsim.metric.Gauges;
 import io.ringsim.node.Mode;
 import io.ringsim.node.Node;
 import io.ringsim.operation.Operation;
@@ -357,7 +357,6 @@ public final class RunLog implements RingObserver {
     public List<Deviation> deviations() {
         return List.copyOf(deviations);
     }
-
 
     /** Returns the record of the faults, which the fault injector writes. */
     public FaultHistory faults() {

@@ -1,11 +1,5 @@
 package io.ringsim.history;
 
-import java.util.LinkedHashMap;
-import java.util.Map;
-import io.ringsim.metric.Metric;
-import io.ringsim.metric.MetricTable;
-import io.ringsim.metric.StepTimes;
-import io.ringsim.metric.RequestGroup;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
@@ -13,6 +7,10 @@ import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
 import io.ringsim.data.Amounts;
+import io.ringsim.metric.Metric;
+import io.ringsim.metric.MetricTable;
+import io.ringsim.metric.RequestGroup;
+import io.ringsim.metric.StepTimes;
 import io.ringsim.ring.Location;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Token;
@@ -33,7 +31,9 @@ import java.io.StringWriter;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -184,7 +184,14 @@ public record RunResult(
                 List.of(),
                 Optional.of(end),
                 Optional.empty(),
-                new TreeMap<>(), Optional.empty(), Map.of(), List.of(), Optional.empty(), Optional.empty(), List.of(), List.of());
+                new TreeMap<>(),
+                Optional.empty(),
+                Map.of(),
+                List.of(),
+                Optional.empty(),
+                Optional.empty(),
+                List.of(),
+                List.of());
     }
 
     /** Returns the metrics that have a value, in the order of reports. A run without a verdict has none. */
@@ -269,7 +276,8 @@ public record RunResult(
         }
 
         OperationRun with(boolean isExpected, String newReason, List<Limit> found) {
-            return new OperationRun(operation, node, outcome, isExpected, newReason, started, ended, sessions, dead, found);
+            return new OperationRun(
+                    operation, node, outcome, isExpected, newReason, started, ended, sessions, dead, found);
         }
     }
 

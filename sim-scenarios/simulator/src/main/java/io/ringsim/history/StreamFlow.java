@@ -137,8 +137,12 @@ final class StreamFlow {
         }
         var chunks = ring.settings().streaming().chunks();
         ring.network().delaysIfClear(sender.id(), receiver.id()).ifPresent(delays -> {
-            double nanosPerByte = (double) delays.roundTrip() / chunks.windowBytes() + delays.retransmission() / chunks.bytesMax();
-            own.merge(new Limit(Kind.LATENCY, receiver.id(), 0, Duration.ZERO), uncharged * nanosPerByte / 1e9 / parallel, Double::sum);
+            double nanosPerByte =
+                    (double) delays.roundTrip() / chunks.windowBytes() + delays.retransmission() / chunks.bytesMax();
+            own.merge(
+                    new Limit(Kind.LATENCY, receiver.id(), 0, Duration.ZERO),
+                    uncharged * nanosPerByte / 1e9 / parallel,
+                    Double::sum);
         });
     }
 
@@ -176,11 +180,14 @@ final class StreamFlow {
         for (var flow : flows) {
             double overlap = flow.period().fractionIn(period());
             if (overlap > 0) {
-                shared.keySet().forEach(limit -> seconds.merge(limit, overlap * flow.secondsOf(limit, this), Double::sum));
+                shared.keySet()
+                        .forEach(limit -> seconds.merge(limit, overlap * flow.secondsOf(limit, this), Double::sum));
             }
         }
         double duration = period().seconds();
-        double busiest = Math.min(duration, seconds.values().stream().mapToDouble(time -> time).max().orElse(0));
+        double busiest = Math.min(
+                duration,
+                seconds.values().stream().mapToDouble(time -> time).max().orElse(0));
         var limit = new Limit(Kind.SESSION_OVERHEAD, receiver.id(), 0, Duration.ZERO);
         for (var entry : seconds.entrySet()) {
             boolean isBusy = entry.getValue() >= Math.max(BUSY_MIN * duration, TIE * busiest);
@@ -196,8 +203,13 @@ final class StreamFlow {
         if (limit.kind() != Kind.LINK) {
             return shared.getOrDefault(limit, 0.0);
         }
-        boolean isSameRoute = sender.location().datacenter().equals(other.sender.location().datacenter())
-                && receiver.location().datacenter().equals(other.receiver.location().datacenter());
-        return isSameRoute ? shared.getOrDefault(new Limit(Kind.LINK, receiver.id(), limit.bytesPerSecond(), Duration.ZERO), 0.0) : 0;
+        boolean isSameRoute =
+                sender.location().datacenter().equals(other.sender.location().datacenter())
+                        && receiver.location()
+                                .datacenter()
+                                .equals(other.receiver.location().datacenter());
+        return isSameRoute
+                ? shared.getOrDefault(new Limit(Kind.LINK, receiver.id(), limit.bytesPerSecond(), Duration.ZERO), 0.0)
+                : 0;
     }
 }

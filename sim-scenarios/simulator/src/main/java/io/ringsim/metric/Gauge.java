@@ -1,11 +1,11 @@
 package io.ringsim.metric;
 
-import org.jspecify.annotations.Nullable;
 import io.ringsim.ring.NodeId;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** The time series of a quantity that the run samples. Each sample holds until the next one. Not thread-safe. */
 public final class Gauge {

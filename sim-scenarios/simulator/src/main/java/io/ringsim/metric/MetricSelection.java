@@ -62,7 +62,8 @@ public record MetricSelection(List<String> patterns) {
             }
         }
         var fullness = named("disk_used\\.peak", metrics).stream()
-                .filter(metric -> metric.unit() == Metric.Unit.PERCENT)
+                .filter(metric -> metric.unit() == Metric.Unit.PERCENT
+                        && range(metric, rows).getMax() >= 1)
                 .toList();
         main.addAll(fullness);
         for (var metric : named(SHOWN_IF_DIFFERENT + (fullness.isEmpty() ? "|disk_used\\.peak" : ""), metrics)) {

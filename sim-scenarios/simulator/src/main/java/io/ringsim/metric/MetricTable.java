@@ -92,69 +92,206 @@ public final class MetricTable {
         addClients();
         addLoad();
         for (var metric : plugins) {
-            rows.add(new Row(metric, Source.GAUGES, Growth.NONE, (scope, any) -> scope.end(scope.gauges().ofPlugin(metric.name()), NO_SAMPLE)));
+            rows.add(new Row(
+                    metric,
+                    Source.GAUGES,
+                    Growth.NONE,
+                    (scope, any) -> scope.end(scope.gauges().ofPlugin(metric.name()), NO_SAMPLE)));
         }
     }
 
     private void addDurations() {
-        add("operations.duration", SECONDS, "Time from the first operation to the end of the last", Source.RUN, Growth.TOTAL, Scope::operationsDuration);
-        addOfSubject("OPERATION.duration", SECONDS, "Mean duration of a completed OPERATION", Source.OPERATIONS, Scope::operationDuration);
+        add(
+                "operations.duration",
+                SECONDS,
+                "Time from the first operation to the end of the last",
+                Source.RUN,
+                Growth.TOTAL,
+                Scope::operationsDuration);
+        addOfSubject(
+                "OPERATION.duration",
+                SECONDS,
+                "Mean duration of a completed OPERATION",
+                Source.OPERATIONS,
+                Scope::operationDuration);
         addOfSubject("step.STEP.duration", SECONDS, "Duration of the step STEP", Source.STEPS, Scope::stepDuration);
         add("run_time", SECONDS, "Virtual time of the run", Source.RUN, Growth.TOTAL, Scope::length);
     }
 
     private void addStreams() {
-        addOfSubject("streamed", BYTES, "Data received by streaming", Source.SESSIONS, (scope, node) -> scope.ofSessions(node, Session::bytesReceived));
-        addOfSubject("streamed_out", BYTES, "Data sent by streaming", Source.SESSIONS, (scope, node) -> scope.ofSessions(node, Session::bytesSent));
+        addOfSubject(
+                "streamed",
+                BYTES,
+                "Data received by streaming",
+                Source.SESSIONS,
+                (scope, node) -> scope.ofSessions(node, Session::bytesReceived));
+        addOfSubject(
+                "streamed_out",
+                BYTES,
+                "Data sent by streaming",
+                Source.SESSIONS,
+                (scope, node) -> scope.ofSessions(node, Session::bytesSent));
         addOfSubject("file_retries", COUNT, "Streamed files that were sent again", Source.SESSIONS, Scope::retries);
     }
 
     private void addSafety() {
         addLevel("disk_used", BYTES, "disk space used on a node", gauges -> gauges.diskBytes, NO_SAMPLE);
-        addLevel("disk_used", PERCENT, "share of a disk in use", gauges -> gauges.diskPercent, "no disk has a capacity; set model.disk.capacity");
-        addGauge("balance", RATIO, "Highest load against the mean of its datacenter", Growth.NONE, scope -> scope.end(scope.gauges().balance, "no node has data"));
-        addOfSubject("skew.KEYSPACE", RATIO, "Highest ownership of KEYSPACE against the mean of its datacenter", Source.KEYSPACES, (scope, keyspace) -> scope.end(scope.gauges().skewOf(keyspace), "no member is running"));
-        addGauge("under_replicated", SECONDS, "Time during which a range lacked a live replica", Growth.TOTAL, scope -> scope.timeAtLeast(1, scope.gauges().missingReplicas, NO_SAMPLE));
-        addLevel("missing_replicas", COUNT, "number of live replicas that a range lacked", gauges -> gauges.missingReplicas, NO_SAMPLE);
+        addLevel(
+                "disk_used",
+                PERCENT,
+                "share of a disk in use",
+                gauges -> gauges.diskPercent,
+                "no disk has a capacity; set model.disk.capacity");
+        addGauge(
+                "balance",
+                RATIO,
+                "Highest load that the tokens give a node, against the mean of its datacenter",
+                Growth.NONE,
+                scope -> scope.end(scope.gauges().balance, "no member is running"));
+        addOfSubject(
+                "skew.KEYSPACE",
+                RATIO,
+                "Highest ownership of KEYSPACE against the mean of its datacenter",
+                Source.KEYSPACES,
+                (scope, keyspace) -> scope.end(scope.gauges().skewOf(keyspace), "no member is running"));
+        addGauge(
+                "under_replicated",
+                SECONDS,
+                "Time during which a range lacked a live replica",
+                Growth.TOTAL,
+                scope -> scope.timeAtLeast(1, scope.gauges().missingReplicas, NO_SAMPLE));
+        addLevel(
+                "missing_replicas",
+                COUNT,
+                "number of live replicas that a range lacked",
+                gauges -> gauges.missingReplicas,
+                NO_SAMPLE);
     }
 
     private void addClients() {
-        addOfClients("requests", COUNT, "Number of requests", Direction.HIGHER_IS_BETTER, Growth.TOTAL, Scope::requestCount);
-        addOfClients("throughput", PER_SECOND, "Successful requests per second", Direction.HIGHER_IS_BETTER, Growth.NONE, Scope::throughput);
-        addOfClients("failed", COUNT, "Failed requests", Direction.LOWER_IS_BETTER, Growth.TOTAL, scope -> scope.ofRequests(RequestStats::failed, stats -> "of " + Amounts.count(stats.count(), "request")));
-        addOfClients("error_rate", PERCENT, "Share of failed requests", Direction.LOWER_IS_BETTER, Growth.NONE, scope -> scope.ofRequests(stats -> 100 * stats.errorRate(), MetricTable::failures));
-        addOfClients("availability", PERCENT, "Share of successful requests", Direction.HIGHER_IS_BETTER, Growth.NONE, scope -> scope.ofRequests(stats -> 100 - 100 * stats.errorRate(), MetricTable::failures));
-        addOfClients("outage", SECONDS, "Time during which every request failed", Direction.LOWER_IS_BETTER, Growth.TOTAL, Scope::outage);
+        addOfClients(
+                "requests", COUNT, "Number of requests", Direction.HIGHER_IS_BETTER, Growth.TOTAL, Scope::requestCount);
+        addOfClients(
+                "throughput",
+                PER_SECOND,
+                "Successful requests per second",
+                Direction.HIGHER_IS_BETTER,
+                Growth.NONE,
+                Scope::throughput);
+        addOfClients(
+                "failed",
+                COUNT,
+                "Failed requests",
+                Direction.LOWER_IS_BETTER,
+                Growth.TOTAL,
+                scope -> scope.ofRequests(
+                        RequestStats::failed, stats -> "of " + Amounts.count(stats.count(), "request")));
+        addOfClients(
+                "error_rate",
+                PERCENT,
+                "Share of failed requests",
+                Direction.LOWER_IS_BETTER,
+                Growth.NONE,
+                scope -> scope.ofRequests(stats -> 100 * stats.errorRate(), MetricTable::failures));
+        addOfClients(
+                "availability",
+                PERCENT,
+                "Share of successful requests",
+                Direction.HIGHER_IS_BETTER,
+                Growth.NONE,
+                scope -> scope.ofRequests(stats -> 100 - 100 * stats.errorRate(), MetricTable::failures));
+        addOfClients(
+                "outage",
+                SECONDS,
+                "Time during which every request failed",
+                Direction.LOWER_IS_BETTER,
+                Growth.TOTAL,
+                Scope::outage);
         addLatency("mean", "Mean", Growth.NONE, RequestStats::mean);
         addLatency("p50", "Median", Growth.NONE, RequestStats::p50);
         addLatency("p95", "p95", Growth.NONE, RequestStats::p95);
         addLatency("p99", "p99", Growth.NONE, RequestStats::p99);
         addLatency("p999", "p99.9", Growth.NONE, RequestStats::p999);
         addLatency("max", "Highest", Growth.PEAK, RequestStats::max);
-        addOfClients("stale_reads", COUNT, "Reads that missed an acknowledged write", Direction.LOWER_IS_BETTER, Growth.TOTAL, scope -> scope.ofStaleness(Scope.Staleness::stale));
-        addOfClients("stale_rate", PERCENT, "Share of stale reads", Direction.LOWER_IS_BETTER, Growth.NONE, scope -> scope.ofStaleness(reads -> 100.0 * reads.stale() / reads.reads()));
-        addOfClients("stale_age", MILLISECONDS, "Highest age of a write that a read missed", Direction.LOWER_IS_BETTER, Growth.PEAK, scope -> scope.ofStaleness(reads -> millis(reads.oldest())));
+        addOfClients(
+                "stale_reads",
+                COUNT,
+                "Reads that missed an acknowledged write",
+                Direction.LOWER_IS_BETTER,
+                Growth.TOTAL,
+                scope -> scope.ofStaleness(Scope.Staleness::stale));
+        addOfClients(
+                "stale_rate",
+                PERCENT,
+                "Share of stale reads",
+                Direction.LOWER_IS_BETTER,
+                Growth.NONE,
+                scope -> scope.ofStaleness(reads -> 100.0 * reads.stale() / reads.reads()));
+        addOfClients(
+                "stale_age",
+                MILLISECONDS,
+                "Highest age of a write that a read missed",
+                Direction.LOWER_IS_BETTER,
+                Growth.PEAK,
+                scope -> scope.ofStaleness(reads -> millis(reads.oldest())));
     }
 
     private void addLoad() {
         for (var resource : NodeResource.values()) {
             var name = resource.name().toLowerCase(Locale.ROOT);
             var utilization = resource.label() + " utilization";
-            addGauge(name + ".peak", PERCENT, "Highest " + utilization + " of a node", Growth.PEAK, scope -> scope.peak(scope.gauges().of(resource), NO_SAMPLE));
-            addGauge(name + ".mean", PERCENT, "Mean " + utilization + " of all nodes", Growth.NONE, scope -> scope.mean(scope.gauges().of(resource), NO_SAMPLE));
-            addGauge(name + ".saturated", SECONDS, "Time with a " + utilization + " of at least 98% on any node", Growth.TOTAL, scope -> scope.timeAtLeast(Gauges.SATURATED, scope.gauges().of(resource), NO_SAMPLE));
+            addGauge(
+                    name + ".peak",
+                    PERCENT,
+                    "Highest " + utilization + " of a node",
+                    Growth.PEAK,
+                    scope -> scope.peak(scope.gauges().of(resource), NO_SAMPLE));
+            addGauge(
+                    name + ".mean",
+                    PERCENT,
+                    "Mean " + utilization + " of all nodes",
+                    Growth.NONE,
+                    scope -> scope.mean(scope.gauges().of(resource), NO_SAMPLE));
+            addGauge(
+                    name + ".saturated",
+                    SECONDS,
+                    "Time with a " + utilization + " of at least 98% on any node",
+                    Growth.TOTAL,
+                    scope -> scope.timeAtLeast(Gauges.SATURATED, scope.gauges().of(resource), NO_SAMPLE));
         }
-        addLevel("compaction_backlog", BYTES, "compaction backlog of a node", gauges -> gauges.of(NodeBacklog.COMPACTION_BACKLOG), "compaction is measured only under background traffic; give a size-only table writes");
-        addLevel("pending_hints", COUNT, "number of hints on a node", gauges -> gauges.of(NodeBacklog.PENDING_HINTS), NO_SAMPLE);
-        addGauge("pending_hints.drain_time", SECONDS, "Time to deliver the hints after the faults", Growth.TOTAL, Scope::drainTime);
+        addLevel(
+                "compaction_backlog",
+                BYTES,
+                "compaction backlog of a node",
+                gauges -> gauges.of(NodeBacklog.COMPACTION_BACKLOG),
+                "compaction is measured only under background traffic; give a size-only table writes");
+        addLevel(
+                "pending_hints",
+                COUNT,
+                "number of hints on a node",
+                gauges -> gauges.of(NodeBacklog.PENDING_HINTS),
+                NO_SAMPLE);
+        addGauge(
+                "pending_hints.drain_time",
+                SECONDS,
+                "Time to deliver the hints after the faults",
+                Growth.TOTAL,
+                Scope::drainTime);
     }
 
-    private void add(String name, Unit unit, String description, Source source, Growth growth, Function<Scope, Reading> formula) {
+    private void add(
+            String name,
+            Unit unit,
+            String description,
+            Source source,
+            Growth growth,
+            Function<Scope, Reading> formula) {
         var metric = new Metric(name, unit, Direction.LOWER_IS_BETTER, description);
         rows.add(new Row(metric, source, growth, (scope, any) -> formula.apply(scope)));
     }
 
-    private void addOfSubject(String name, Unit unit, String description, Source source, BiFunction<Scope, String, Reading> formula) {
+    private void addOfSubject(
+            String name, Unit unit, String description, Source source, BiFunction<Scope, String, Reading> formula) {
         var metric = new Metric(name, unit, Direction.LOWER_IS_BETTER, description);
         rows.add(new Row(metric, source, source == Source.SESSIONS ? Growth.TOTAL : Growth.NONE, formula));
     }
@@ -164,17 +301,41 @@ public final class MetricTable {
     }
 
     private void addLevel(String name, Unit unit, String what, Function<Gauges, Gauge> gauge, String otherwise) {
-        addGauge(name + ".peak", unit, "Highest " + what, Growth.PEAK, scope -> scope.peak(gauge.apply(scope.gauges()), otherwise));
-        addGauge(name + ".end", unit, "Highest " + what + ", at the end", Growth.NONE, scope -> scope.end(gauge.apply(scope.gauges()), otherwise));
+        addGauge(
+                name + ".peak",
+                unit,
+                "Highest " + what,
+                Growth.PEAK,
+                scope -> scope.peak(gauge.apply(scope.gauges()), otherwise));
+        addGauge(
+                name + ".end",
+                unit,
+                "Highest " + what + ", at the end",
+                Growth.NONE,
+                scope -> scope.end(gauge.apply(scope.gauges()), otherwise));
     }
 
-    private void addOfClients(String name, Unit unit, String description, Direction direction, Growth growth, Function<Scope, Reading> formula) {
+    private void addOfClients(
+            String name,
+            Unit unit,
+            String description,
+            Direction direction,
+            Growth growth,
+            Function<Scope, Reading> formula) {
         var metric = new Metric(CLIENTS + name, unit, direction, description);
         rows.add(new Row(metric, Source.REQUESTS, growth, (scope, any) -> formula.apply(scope)));
     }
 
     private void addLatency(String name, String title, Growth growth, Function<RequestStats, Duration> latency) {
-        addOfClients(name, MILLISECONDS, title + " latency", Direction.LOWER_IS_BETTER, growth, scope -> scope.ofRequests(stats -> millis(latency.apply(stats)), stats -> "over " + Amounts.count(stats.count(), "request")));
+        addOfClients(
+                name,
+                MILLISECONDS,
+                title + " latency",
+                Direction.LOWER_IS_BETTER,
+                growth,
+                scope -> scope.ofRequests(
+                        stats -> millis(latency.apply(stats)),
+                        stats -> "over " + Amounts.count(stats.count(), "request")));
     }
 
     private static String failures(RequestStats stats) {
@@ -223,7 +384,10 @@ public final class MetricTable {
 
     /** Returns the metric with a {@link Metric#column}; empty for one that another version of RingSim has written. */
     public Optional<Metric> ofColumn(String column) {
-        return find(column).stream().map(MetricQuery::metric).filter(metric -> metric.column().equals(column)).findFirst();
+        return find(column).stream()
+                .map(MetricQuery::metric)
+                .filter(metric -> metric.column().equals(column))
+                .findFirst();
     }
 
     private List<MetricQuery> named(String name) {
@@ -275,7 +439,8 @@ public final class MetricTable {
                 examples.add(candidate.metric().unit().example);
             }
         }
-        throw new MalformedText(name + " cannot be compared with '" + String.join("' and '", bounds) + "'", examples.toString());
+        throw new MalformedText(
+                name + " cannot be compared with '" + String.join("' and '", bounds) + "'", examples.toString());
     }
 
     /**
@@ -309,7 +474,8 @@ public final class MetricTable {
         Suggestion.closest(name, names).ifPresent(similar::add);
         for (var known : names) {
             var family = known.substring(0, Math.max(0, known.lastIndexOf('.')));
-            boolean isOfFamily = name.startsWith(family + ".") || Suggestion.closest(name, List.of(family)).isPresent();
+            boolean isOfFamily = name.startsWith(family + ".")
+                    || Suggestion.closest(name, List.of(family)).isPresent();
             boolean isRelated = known.endsWith("." + name) || (!family.isEmpty() && isOfFamily);
             if (isRelated && !OF_GROUP.matcher(known).matches() && !similar.contains(known)) {
                 similar.add(known);
@@ -326,7 +492,11 @@ public final class MetricTable {
         var metric = row.metric;
         var placeholder = row.source.placeholder;
         if (!placeholder.isEmpty()) {
-            metric = new Metric(metric.name().replace(placeholder, subject), metric.unit(), metric.direction(), metric.description().replace(placeholder, subject));
+            metric = new Metric(
+                    metric.name().replace(placeholder, subject),
+                    metric.unit(),
+                    metric.direction(),
+                    metric.description().replace(placeholder, subject));
         }
         return new MetricQuery(row, metric, subject, new TreeMap<>());
     }
@@ -334,7 +504,8 @@ public final class MetricTable {
     private static MetricQuery query(Row row, Dimension by, String group) {
         var plain = row.metric;
         var name = CLIENTS + by.word() + "." + group + "." + plain.name().substring(CLIENTS.length());
-        var metric = new Metric(name, plain.unit(), plain.direction(), plain.description() + ", " + by.word() + " " + group);
+        var metric =
+                new Metric(name, plain.unit(), plain.direction(), plain.description() + ", " + by.word() + " " + group);
         return new MetricQuery(row, metric, "", new TreeMap<>(Map.of(by, group)));
     }
 
@@ -346,10 +517,12 @@ public final class MetricTable {
     private List<MetricQuery> queries(Subjects subjects) {
         var all = new ArrayList<MetricQuery>();
         for (var row : rows) {
-            var names = row.source.placeholder.isEmpty() ? List.of("") : subjects.names.getOrDefault(row.source, List.of());
+            var names =
+                    row.source.placeholder.isEmpty() ? List.of("") : subjects.names.getOrDefault(row.source, List.of());
             names.forEach(name -> all.add(query(row, RequestGroup.word(name))));
         }
-        var ofClients = rows.stream().filter(row -> row.source == Source.REQUESTS).toList();
+        var ofClients =
+                rows.stream().filter(row -> row.source == Source.REQUESTS).toList();
         subjects.groups.forEach((by, names) -> {
             for (var name : names) {
                 ofClients.forEach(row -> all.add(query(row, by, RequestGroup.word(name))));
@@ -377,7 +550,10 @@ public final class MetricTable {
 
     private static Subjects subjectsOf(Measurements run) {
         var steps = run.steps().stream().map(StepTimes::label).distinct().toList();
-        var operations = run.operations().stream().map(Measurements.Operation::name).distinct().toList();
+        var operations = run.operations().stream()
+                .map(Measurements.Operation::name)
+                .distinct()
+                .toList();
         var requests = run.requests().stream().flatMap(List::stream).toList();
         var groups = new TreeMap<Dimension, List<String>>();
         for (var by : Dimension.values()) {
@@ -387,6 +563,7 @@ public final class MetricTable {
             }
         }
         var keyspaces = List.copyOf(run.gauges().skews.keySet());
-        return new Subjects(Map.of(Source.STEPS, steps, Source.OPERATIONS, operations, Source.KEYSPACES, keyspaces), groups);
+        return new Subjects(
+                Map.of(Source.STEPS, steps, Source.OPERATIONS, operations, Source.KEYSPACES, keyspaces), groups);
     }
 }

@@ -78,14 +78,20 @@ public record RequestGroup(Dimension by, String name, RequestStats stats, List<O
             if (this == DURING || during.isEmpty()) {
                 return during;
             }
-            return List.of(this == BEFORE
-                    ? new Period(Duration.ZERO, during.get(0).from())
-                    : new Period(during.get(during.size() - 1).until(), now));
+            return List.of(
+                    this == BEFORE
+                            ? new Period(Duration.ZERO, during.get(0).from())
+                            : new Period(during.get(during.size() - 1).until(), now));
         }
 
         /** Returns the sorted values that the requests have for a property that is not a phase. */
         List<String> namesIn(List<MeasuredRequest> requests) {
-            return requests.stream().map(this::of).distinct().filter(name -> !name.isEmpty()).sorted().toList();
+            return requests.stream()
+                    .map(this::of)
+                    .distinct()
+                    .filter(name -> !name.isEmpty())
+                    .sorted()
+                    .toList();
         }
 
         private static Dimension phase(MeasuredRequest request, StepTimes step) {

@@ -43,7 +43,8 @@ final class Scope {
         all.sort(Comparator.comparing(MeasuredRequest::arrival));
         var active = all.isEmpty()
                 ? run.whole()
-                : List.of(new Period(all.get(0).arrival(), all.get(all.size() - 1).arrival()));
+                : List.of(
+                        new Period(all.get(0).arrival(), all.get(all.size() - 1).arrival()));
         return new Scope(run, active, all);
     }
 
@@ -236,7 +237,8 @@ final class Scope {
         var draining = gauges().drainingHints;
         boolean isCutShort = contains(run.now()) && end(draining, "").value() > 0;
         return isCutShort
-                ? Reading.none("hints are still being delivered; add a step that waits, with when: \"pending_hints.end < 1\"")
+                ? Reading.none(
+                        "hints are still being delivered; add a step that waits, with when: \"pending_hints.end < 1\"")
                 : timeAtLeast(1, draining, "the ring has not started");
     }
 
@@ -264,7 +266,9 @@ final class Scope {
 
     Reading outage() {
         var outages = RequestGroup.outagesOf(requests);
-        double seconds = outages.stream().mapToDouble(outage -> outage.length().toNanos() / 1e9).sum();
+        double seconds = outages.stream()
+                .mapToDouble(outage -> outage.length().toNanos() / 1e9)
+                .sum();
         return ofRequests(any -> seconds, any -> "in " + Amounts.count(outages.size(), "outage"));
     }
 
@@ -276,7 +280,9 @@ final class Scope {
         long stale = 0;
         var oldest = Duration.ZERO;
         for (var request : requests) {
-            if (request.type() == RequestType.READ && request.isSuccess() && request.content().isPresent()) {
+            if (request.type() == RequestType.READ
+                    && request.isSuccess()
+                    && request.content().isPresent()) {
                 var age = request.staleness().orElse(Duration.ZERO);
                 reads++;
                 stale += request.staleness().isPresent() ? 1 : 0;

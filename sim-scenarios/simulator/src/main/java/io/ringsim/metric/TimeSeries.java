@@ -33,7 +33,8 @@ public record TimeSeries(Duration window, Map<String, List<Double>> values) {
         var values = new LinkedHashMap<String, List<Double>>();
         var all = Scope.ofClients(run).narrow(queries.get(0).groups());
         for (var start = Duration.ZERO; start.compareTo(run.now()) < 0; start = start.plus(window)) {
-            var period = new Period(start, start.plus(window)).intersect(run.whole().get(0));
+            var period =
+                    new Period(start, start.plus(window)).intersect(run.whole().get(0));
             var scope = all.in(period, start.plus(window));
             for (var query : queries) {
                 values.computeIfAbsent(query.metric().column(), any -> new ArrayList<>())

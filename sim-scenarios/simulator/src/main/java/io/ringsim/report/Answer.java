@@ -1,9 +1,7 @@
 package io.ringsim.report;
 
-import io.ringsim.scenario.Impact;
-import io.ringsim.hardware.NodeResource;
-import io.ringsim.operation.OperationKind;
 import io.ringsim.data.Amounts;
+import io.ringsim.hardware.NodeResource;
 import io.ringsim.history.Deviation;
 import io.ringsim.history.DiskUse;
 import io.ringsim.history.Limit;
@@ -14,7 +12,9 @@ import io.ringsim.history.RunResult.FaultRun;
 import io.ringsim.history.RunResult.OperationRun;
 import io.ringsim.metric.MetricTable;
 import io.ringsim.metric.Period;
+import io.ringsim.operation.OperationKind;
 import io.ringsim.scenario.Expectation;
+import io.ringsim.scenario.Impact;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -63,9 +63,13 @@ public final class Answer {
             lines.add(new Line("Data moved", moved(), false));
         }
         int limitsAt = lines.size();
-        run.fullestDisk().ifPresent(disk -> lines.add(new Line("Fullest disk", disk(disk, run) + balance(), isNearlyFull(disk))));
+        run.fullestDisk()
+                .ifPresent(
+                        disk -> lines.add(new Line("Fullest disk", disk(disk, run) + balance(), isNearlyFull(disk))));
         lines.add(risk());
-        run.clients().ifPresent(clients -> lines.add(new Line("Clients", clients(clients), clients.total().failed() > 0)));
+        run.clients()
+                .ifPresent(clients -> lines.add(
+                        new Line("Clients", clients(clients), clients.total().failed() > 0)));
         run.overloads().stream()
                 .max(Comparator.comparing(overload -> overload.until().minus(overload.from())))
                 .ifPresent(longest -> lines.add(new Line("Overload", overload(longest, run), true)));
@@ -111,10 +115,16 @@ public final class Answer {
         var parts = new ArrayList<String>();
         var kinds = grouped(run.operations(), OperationRun::operation).values();
         for (var ofKind : kinds) {
-            var busy = Period.total(Period.union(ofKind.stream().map(one -> new Period(one.started(), one.ended())).toList()));
-            long unfinished = ofKind.stream().filter(one -> one.outcome() != Expectation.Outcome.COMPLETED).count();
+            var busy = Period.total(Period.union(ofKind.stream()
+                    .map(one -> new Period(one.started(), one.ended()))
+                    .toList()));
+            long unfinished = ofKind.stream()
+                    .filter(one -> one.outcome() != Expectation.Outcome.COMPLETED)
+                    .count();
             var outcome = ofKind.size() == 1 ? RunJson.word(ofKind.get(0).outcome()) : unfinished + " not completed";
-            parts.add(title(ofKind) + (kinds.size() > 1 ? " in " + Amounts.duration(busy) : "") + (unfinished > 0 ? " (" + outcome + ")" : ""));
+            parts.add(title(ofKind)
+                    + (kinds.size() > 1 ? " in " + Amounts.duration(busy) : "")
+                    + (unfinished > 0 ? " (" + outcome + ")" : ""));
         }
         return format("operations.duration") + " for " + names(parts);
     }
@@ -122,21 +132,31 @@ public final class Answer {
     private String moved() {
         var sender = Collections.max(run.nodes(), Comparator.comparingLong(RunResult.NodeRun::bytesOut));
         var receiver = Collections.max(run.nodes(), Comparator.comparingLong(RunResult.NodeRun::bytesIn));
-        return format("streamed") + "; most from " + sender.node() + " (" + Amounts.bytes(sender.bytesOut()) + "), most to "
+        return format("streamed") + "; most from " + sender.node() + " (" + Amounts.bytes(sender.bytesOut())
+                + "), most to "
                 + receiver.node() + " (" + Amounts.bytes(receiver.bytesIn()) + ")"
-                + (value("file_retries") > 0 ? "; " + Amounts.count(Math.round(value("file_retries")), "file") + " sent again" : "");
+                + (value("file_retries") > 0
+                        ? "; " + Amounts.count(Math.round(value("file_retries")), "file") + " sent again"
+                        : "");
     }
 
     /** Returns a line for each kind of operation and of limit, the longest first. The longest operation stands for its line. */
     private List<Line> limits(int linesMax) {
-        var limited = run.operations().stream().filter(operation -> !operation.limits().isEmpty()).toList();
-        var groups = new ArrayList<>(grouped(limited, one -> List.of(one.operation(), one.limits().get(0).kind())).values());
-        groups.sort(Comparator.comparingLong(group -> -group.stream().mapToLong(one -> length(one).toNanos()).sum()));
+        var limited = run.operations().stream()
+                .filter(operation -> !operation.limits().isEmpty())
+                .toList();
+        var groups = new ArrayList<>(grouped(
+                        limited,
+                        one -> List.of(one.operation(), one.limits().get(0).kind()))
+                .values());
+        groups.sort(Comparator.comparingLong(
+                group -> -group.stream().mapToLong(one -> length(one).toNanos()).sum()));
         var lines = new ArrayList<Line>();
         for (var group : groups.subList(0, Math.min(linesMax, groups.size()))) {
             var longest = Collections.max(group, Comparator.comparing(Answer::length));
             boolean omitsRest = lines.size() == linesMax - 1 && groups.size() > linesMax;
-            var text = title(group) + ": " + limits(longest, run) + (omitsRest ? "; --verbose has the other operations" : "");
+            var text = title(group) + ": " + limits(longest, run)
+                    + (omitsRest ? "; --verbose has the other operations" : "");
             lines.add(new Line(lines.isEmpty() ? "Limited by" : "", text, false));
         }
         return lines;
@@ -146,34 +166,45 @@ public final class Answer {
     public static String limits(OperationRun operation, RunResult run) {
         var text = new StringJoiner("; ");
         for (Limit limit : operation.limits()) {
-            long percent = Math.round(100.0 * limit.time().toNanos() / length(operation).toNanos());
+            long percent = Math.round(
+                    100.0 * limit.time().toNanos() / length(operation).toNanos());
             text.add((percent == 0 ? "<1" : percent) + "% " + limit.describe());
         }
         // A node that was down before the operation began is its reason, and not an obstacle.
         var faults = faults(run, operation.started(), operation.ended()).stream()
-                .filter(fault -> fault.impact() != Impact.STOPPED || fault.started().compareTo(operation.started()) > 0);
+                .filter(fault ->
+                        fault.impact() != Impact.STOPPED || fault.started().compareTo(operation.started()) > 0);
         return text + during(faults.toList());
     }
 
     private static List<FaultRun> faults(RunResult run, Duration from, Duration until) {
         return run.faults().stream()
-                .filter(fault -> fault.impact() != Impact.NONE && fault.started().compareTo(until) < 0 && fault.ended().compareTo(from) > 0)
+                .filter(fault -> fault.impact() != Impact.NONE
+                        && fault.started().compareTo(until) < 0
+                        && fault.ended().compareTo(from) > 0)
                 .toList();
     }
 
     private static String during(List<FaultRun> faults) {
-        return faults.isEmpty() ? "" : "; during " + names(faults.stream().map(fault -> fault.fault() + " " + fault.detail()).toList());
+        return faults.isEmpty()
+                ? ""
+                : "; during "
+                        + names(faults.stream()
+                                .map(fault -> fault.fault() + " " + fault.detail())
+                                .toList());
     }
 
     public static boolean isNearlyFull(DiskUse disk) {
-        return disk.capacity().isPresent() && disk.peak() >= NEARLY_FULL * disk.capacity().get();
+        return disk.capacity().isPresent()
+                && disk.peak() >= NEARLY_FULL * disk.capacity().get();
     }
 
     /** Describes a disk and, if it was nearly full, what has filled it. */
     public static String disk(DiskUse disk, RunResult run) {
         long capacity = disk.capacity().orElse(Long.MAX_VALUE);
         boolean isInPercent = disk.peak() >= capacity / 100;
-        Function<Long, String> fill = bytes -> isInPercent ? Amounts.decimal(100.0 * bytes / capacity, 1) + "%" : Amounts.bytes(bytes);
+        Function<Long, String> fill =
+                bytes -> isInPercent ? Amounts.decimal(100.0 * bytes / capacity, 1) + "%" : Amounts.bytes(bytes);
         var peak = fill.apply(disk.peak());
         var text = disk.node() + " at " + peak + (disk.capacity().isPresent() ? " of " + Amounts.bytes(capacity) : "");
         if (!fill.apply(disk.initial()).equals(peak)) {
@@ -190,12 +221,16 @@ public final class Answer {
         if (growth <= disk.peak() / 100) {
             return "it started that way";
         }
-        long received = run.nodes().stream().filter(node -> node.node().equals(disk.node())).mapToLong(RunResult.NodeRun::bytesIn).sum();
+        long received = run.nodes().stream()
+                .filter(node -> node.node().equals(disk.node()))
+                .mapToLong(RunResult.NodeRun::bytesIn)
+                .sum();
         if (2 * received >= growth) {
             return "it received " + Amounts.bytes(received) + " by streaming";
         }
         boolean wasCleaned = run.operations().stream()
-                .anyMatch(one -> one.operation().equals(OperationKind.CLEANUP.toString()) && one.node().equals(disk.node()));
+                .anyMatch(one -> one.operation().equals(OperationKind.CLEANUP.toString())
+                        && one.node().equals(disk.node()));
         return wasCleaned && 2 * (disk.peak() - disk.end()) >= growth
                 ? "cleanup writes a copy of each SSTable before it deletes the original"
                 : "writes added " + Amounts.bytes(growth - received);
@@ -209,7 +244,9 @@ public final class Answer {
         var hints = "";
         if (value("pending_hints.peak") > 0) {
             hints = "; up to " + format("pending_hints.peak") + " hints on a node, "
-                    + (value("pending_hints.end") > 0 ? format("pending_hints.end") + " left at the end" : "delivered in " + format("pending_hints.drain_time"));
+                    + (value("pending_hints.end") > 0
+                            ? format("pending_hints.end") + " left at the end"
+                            : "delivered in " + format("pending_hints.drain_time"));
         }
         if (run.risk().isEmpty()) {
             return new Line("At risk", "never: every range had all its replicas" + hints, false);
@@ -228,14 +265,16 @@ public final class Answer {
         boolean remains = value("missing_replicas.end") > 0;
         long worst = Math.round(value("missing_replicas.peak"));
         var text = format("under_replicated") + " under-replicated, between " + Amounts.duration(risk.from()) + " and "
-                + (remains ? "the end" : Amounts.duration(risk.until())) + " (" + causes + "); at worst, a range lacked " + Amounts.count(worst, "replica");
+                + (remains ? "the end" : Amounts.duration(risk.until())) + " (" + causes
+                + "); at worst, a range lacked " + Amounts.count(worst, "replica");
         return new Line("At risk", text + hints, remains || worst > 1);
     }
 
     private String clients(RunResult.ClientsRun clients) {
         var text = clients.summary();
         if (value("clients.stale_reads") > 0) {
-            text += " Stale reads: " + format("clients.stale_reads") + " (" + format("clients.stale_rate") + "), up to " + format("clients.stale_age") + " old.";
+            text += " Stale reads: " + format("clients.stale_reads") + " (" + format("clients.stale_rate") + "), up to "
+                    + format("clients.stale_age") + " old.";
         } else if (run.metrics().containsKey("clients.stale_reads")) {
             text += " No stale read.";
         }
@@ -244,8 +283,9 @@ public final class Answer {
 
     /** Describes an overload, with its causes. */
     public static String overload(Overload overload, RunResult run) {
-        var text = overload.node() + " was overloaded between " + Amounts.duration(overload.from()) + " and " + Amounts.duration(overload.until())
-                + ": the demand for its " + overload.resource().label() + " reached " + Amounts.percentage(overload.peak()) + " of the capacity";
+        var text = overload.node() + " was overloaded between " + Amounts.duration(overload.from()) + " and "
+                + Amounts.duration(overload.until()) + ": the demand for its "
+                + overload.resource().label() + " reached " + Amounts.percentage(overload.peak()) + " of the capacity";
         if (overload.peakRate() > 0) {
             text += ", under " + Amounts.count(Math.round(overload.peakRate())) + " background requests/s";
             if (overload.lastRate() < overload.peakRate()) {
@@ -254,7 +294,8 @@ public final class Answer {
         }
         boolean servesReads = overload.resource() == NodeResource.DISK || overload.resource() == NodeResource.CPU;
         if (servesReads && overload.sstablesPerRead() >= MANY_SSTABLES) {
-            text += "; a compaction backlog of " + Amounts.bytes(overload.compactionBacklog()) + " made each read visit up to " + Amounts.decimal(overload.sstablesPerRead(), 1) + " SSTables";
+            text += "; a compaction backlog of " + Amounts.bytes(overload.compactionBacklog())
+                    + " made each read visit up to " + Amounts.decimal(overload.sstablesPerRead(), 1) + " SSTables";
         }
         return text + during(faults(run, overload.from(), overload.until()));
     }
@@ -267,9 +308,11 @@ public final class Answer {
                 var first = ofAction.get(0);
                 steps.add(ofAction.size() == 1 ? first.label() : ofAction.size() + " x " + first.action());
             }
-            parts.add((same.get(0).isAdded() ? "RingSim added " : "left out ") + names(steps) + ", because " + same.get(0).reason());
+            parts.add((same.get(0).isAdded() ? "RingSim added " : "left out ") + names(steps) + ", because "
+                    + same.get(0).reason());
         }
         int shown = Math.min(parts.size(), NAMED_MAX - 1);
-        return String.join("; ", parts.subList(0, shown)) + (parts.size() > shown ? "; the log has " + (parts.size() - shown) + " more" : "");
+        return String.join("; ", parts.subList(0, shown))
+                + (parts.size() > shown ? "; the log has " + (parts.size() - shown) + " more" : "");
     }
 }

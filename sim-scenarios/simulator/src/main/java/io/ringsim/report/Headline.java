@@ -51,7 +51,8 @@ final class Headline {
     private static Element answer(RunResult run) {
         var list = element("dl", "answer");
         for (var line : Answer.of(run)) {
-            var text = element("dd", line.isWarning() ? "warning" : "").text((line.isWarning() ? "Warning: " : "") + line.text());
+            var text = element("dd", line.isWarning() ? "warning" : "")
+                    .text((line.isWarning() ? "Warning: " : "") + line.text());
             list = list.add(element("dt").text(line.label()), text);
         }
         return list;

@@ -3,9 +3,9 @@ package io.ringsim.report;
 import static io.ringsim.report.Markup.element;
 
 import io.ringsim.data.Amounts;
-import io.ringsim.metric.RequestGroup;
 import io.ringsim.history.ResourceUse;
 import io.ringsim.history.RunResult;
+import io.ringsim.metric.RequestGroup;
 import io.ringsim.report.Markup.Element;
 import io.ringsim.workload.RequestStats;
 import java.util.ArrayList;

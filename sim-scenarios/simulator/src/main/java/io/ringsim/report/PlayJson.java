@@ -1,18 +1,18 @@
 package io.ringsim.report;
 
-import io.ringsim.history.DiskUse;
-import io.ringsim.metric.Metric;
-import io.ringsim.metric.MetricTable;
-import io.ringsim.metric.TimeSeries;
 import static java.util.Objects.requireNonNullElse;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import io.ringsim.history.DiskUse;
 import io.ringsim.history.RunActivity;
 import io.ringsim.history.RunEvent;
 import io.ringsim.history.RunResult;
 import io.ringsim.history.RunResult.FaultRun;
 import io.ringsim.history.RunResult.NodeRun;
 import io.ringsim.history.RunResult.OperationRun;
+import io.ringsim.metric.Metric;
+import io.ringsim.metric.MetricTable;
+import io.ringsim.metric.TimeSeries;
 import io.ringsim.report.player.Recording;
 import io.ringsim.report.player.Recording.StateChange;
 import io.ringsim.ring.Location;
@@ -254,7 +254,10 @@ final class PlayJson {
     /** Returns the series of the plug-ins, and the built-in ones that were not always zero. */
     private List<PlayedMetric> metrics() {
         boolean hasCapacity = run.fullestDisk().flatMap(DiskUse::capacity).isPresent();
-        var columns = List.of(hasCapacity ? "disk_used.peak_percent" : "disk_used.peak_bytes", "missing_replicas.peak", "clients.stale_reads");
+        var columns = List.of(
+                hasCapacity ? "disk_used.peak_percent" : "disk_used.peak_bytes",
+                "missing_replicas.peak",
+                "clients.stale_reads");
         var charted = new ArrayList<Metric>();
         for (var column : columns) {
             if (run.metrics().getOrDefault(column, 0.0) > 0) {
@@ -263,11 +266,15 @@ final class PlayJson {
         }
         charted.addAll(run.pluginMetrics());
         charted.removeIf(metric -> !series.values().containsKey(metric.column()));
-        return map(charted, metric -> new PlayedMetric(
-                metric.description(),
-                metric.unit(),
-                series.window().toMillis(),
-                map(series.values().getOrDefault(metric.column(), List.of()), value -> value.isNaN() ? Optional.empty() : Optional.of(value))));
+        return map(
+                charted,
+                metric -> new PlayedMetric(
+                        metric.description(),
+                        metric.unit(),
+                        series.window().toMillis(),
+                        map(
+                                series.values().getOrDefault(metric.column(), List.of()),
+                                value -> value.isNaN() ? Optional.empty() : Optional.of(value))));
     }
 
     /**

@@ -1,7 +1,5 @@
 package io.ringsim.report;
 
-import io.ringsim.metric.Measurements;
-import io.ringsim.metric.TimeSeries;
 import io.ringsim.data.Amounts;
 import io.ringsim.deployment.RunningRing;
 import io.ringsim.explain.KeyHistory;
@@ -11,6 +9,8 @@ import io.ringsim.history.RunEvent;
 import io.ringsim.history.RunListener;
 import io.ringsim.history.RunResult;
 import io.ringsim.history.RunResult.NodeRun;
+import io.ringsim.metric.Measurements;
+import io.ringsim.metric.TimeSeries;
 import io.ringsim.scenario.Scenario;
 import io.ringsim.workload.Edn;
 import io.ringsim.workload.History;

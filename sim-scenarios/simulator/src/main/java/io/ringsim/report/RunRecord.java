@@ -1,10 +1,10 @@
 package io.ringsim.report;
 
-import io.ringsim.metric.TimeSeries;
 import io.ringsim.history.RunEvent;
 import io.ringsim.history.RunListener.Stream;
 import io.ringsim.history.RunResult;
 import io.ringsim.history.RunResult.NodeRun;
+import io.ringsim.metric.TimeSeries;
 import io.ringsim.report.player.RunRecorder;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -52,6 +52,7 @@ public final class RunRecord {
      * @param folder the run folder, or an empty path if the run is not saved
      */
     StoredRun with(RunResult result, Path folder) {
-        return new StoredRun(result, before, recorder.recording(result.virtualTime()), series, shown, eventCount, folder);
+        return new StoredRun(
+                result, before, recorder.recording(result.virtualTime()), series, shown, eventCount, folder);
     }
 }

@@ -17,11 +17,16 @@ final class SeriesCsv {
     static String write(TimeSeries series) {
         var text = new StringBuilder("start_s");
         series.values().keySet().forEach(column -> text.append(',').append(column));
-        int windows = series.values().values().stream().mapToInt(List::size).max().orElse(0);
+        int windows =
+                series.values().values().stream().mapToInt(List::size).max().orElse(0);
         for (int i = 0; i < windows; i++) {
             text.append('\n').append(i * series.window().toSeconds());
             for (var values : series.values().values()) {
-                text.append(',').append(values.get(i).isNaN() ? "" : Metric.plain(Math.rint(values.get(i) * DECIMALS) / DECIMALS));
+                text.append(',')
+                        .append(
+                                values.get(i).isNaN()
+                                        ? ""
+                                        : Metric.plain(Math.rint(values.get(i) * DECIMALS) / DECIMALS));
             }
         }
         return text.append('\n').toString();

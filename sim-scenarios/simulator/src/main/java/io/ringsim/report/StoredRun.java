@@ -1,10 +1,10 @@
 package io.ringsim.report;
 
-import io.ringsim.metric.TimeSeries;
 import io.ringsim.explain.KeyHistory;
 import io.ringsim.file.PluginJars;
 import io.ringsim.history.RunEvent;
 import io.ringsim.history.RunResult;
+import io.ringsim.metric.TimeSeries;
 import io.ringsim.report.player.Recording;
 import io.ringsim.storage.disk.PlatformFiles;
 import java.nio.file.Path;

@@ -1,6 +1,5 @@
 package io.ringsim.run;
 
-import io.ringsim.metric.Measurements;
 import io.ringsim.check.InvariantChecks;
 import io.ringsim.check.RingInvariants;
 import io.ringsim.check.client.ClientChecks;
@@ -11,6 +10,7 @@ import io.ringsim.deployment.RingOperation;
 import io.ringsim.deployment.RunningRing;
 import io.ringsim.history.RunLog;
 import io.ringsim.history.RunResult;
+import io.ringsim.metric.Measurements;
 import io.ringsim.node.Mode;
 import io.ringsim.probe.Probe;
 import io.ringsim.ring.NodeId;
@@ -55,7 +55,6 @@ final class ExpectationChecker implements Observations {
             SettlingTracker settling,
             InvariantChecks invariants,
             HangDetector hangs,
-            
             ProbeLog probes) {
         this.probes = probes;
         this.hangs = hangs;
@@ -119,7 +118,6 @@ final class ExpectationChecker implements Observations {
     public Measurements measurements() {
         return measurements.get();
     }
-
 
     @Override
     public Optional<Duration> faultFreeSince() {

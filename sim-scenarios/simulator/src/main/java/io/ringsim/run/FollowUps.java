@@ -64,13 +64,17 @@ final class FollowUps {
         boolean isUnreported = operation.wasInterrupted() && removesNode;
         if (isUnreported || !missing.isEmpty() || operation.is(Alter.class)) {
             doubtful = Optional.of(step);
-            doubt = "a step with retry makes up for the data that " + (isUnreported ? "the interrupted " : "") + operation + " may not have streamed";
+            doubt = "a step with retry makes up for the data that " + (isUnreported ? "the interrupted " : "")
+                    + operation + " may not have streamed";
             doubtfulOperations.add(operation);
         }
         return missing.stream()
                 .map(MissingData::replica)
                 .distinct()
-                .map(replica -> like(step, new Repair(replica, RepairOptions.ALL), "the retried " + operation + " reported missing data"))
+                .map(replica -> like(
+                        step,
+                        new Repair(replica, RepairOptions.ALL),
+                        "the retried " + operation + " reported missing data"))
                 .toList();
     }
 
@@ -81,7 +85,10 @@ final class FollowUps {
     List<Added> removals() {
         var steps = unconfirmedDepartures.entrySet().stream()
                 .filter(left -> isStillListed(left.getKey()))
-                .map(left -> like(left.getValue(), new RemoveNode(left.getKey()), left.getKey() + " has left but its peers still list it"))
+                .map(left -> like(
+                        left.getValue(),
+                        new RemoveNode(left.getKey()),
+                        left.getKey() + " has left but its peers still list it"))
                 .toList();
         steps.forEach(added -> unconfirmedDepartures.remove(added.step().node().orElseThrow()));
         return steps;

@@ -1,6 +1,5 @@
 package io.ringsim.run;
 
-import io.ringsim.scenario.Fault;
 import static java.util.Objects.requireNonNull;
 
 import io.ringsim.check.InvariantChecks;
@@ -19,6 +18,7 @@ import io.ringsim.operation.Operation.Outcome;
 import io.ringsim.operation.RemoveNode;
 import io.ringsim.ring.NodeId;
 import io.ringsim.scenario.Expectation;
+import io.ringsim.scenario.Fault;
 import io.ringsim.scenario.OperatorAction;
 import io.ringsim.scenario.Step;
 import io.ringsim.scenario.fault.Crash;

@@ -1,10 +1,5 @@
 package io.ringsim.run;
 
-import java.util.Map;
-import io.ringsim.metric.Metric;
-import java.util.SortedMap;
-import io.ringsim.metric.TimeSeries;
-import java.util.TreeMap;
 import io.ringsim.check.RingInvariants;
 import io.ringsim.client.ConsistencyLevel;
 import io.ringsim.data.Amounts;
@@ -12,6 +7,8 @@ import io.ringsim.deployment.RingNode;
 import io.ringsim.deployment.RingOperation;
 import io.ringsim.deployment.RunningRing;
 import io.ringsim.input.Suggestion;
+import io.ringsim.metric.Metric;
+import io.ringsim.metric.TimeSeries;
 import io.ringsim.node.Node;
 import io.ringsim.ring.Keyspace;
 import io.ringsim.ring.Location;
@@ -37,7 +34,10 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -321,7 +321,9 @@ final class RingHandle implements SimulatedRing {
         }
         var measurements = control.parts().measurements();
         var query = measurements.table().require(name, measurements);
-        var values = TimeSeries.of(List.of(query), window, measurements).values().getOrDefault(query.metric().column(), List.of());
+        var values = TimeSeries.of(List.of(query), window, measurements)
+                .values()
+                .getOrDefault(query.metric().column(), List.of());
         var series = new TreeMap<Duration, Double>();
         for (int i = 0; i < values.size(); i++) {
             series.put(window.multipliedBy(i), values.get(i));

@@ -1,7 +1,5 @@
 package io.ringsim.run;
 
-import java.util.BitSet;
-import java.util.function.ToLongFunction;
 import io.ringsim.deployment.RingNode;
 import io.ringsim.deployment.RingObserver;
 import io.ringsim.deployment.RunningRing;
@@ -13,25 +11,22 @@ import io.ringsim.metric.Gauge;
 import io.ringsim.metric.Gauges;
 import io.ringsim.metric.Period;
 import io.ringsim.node.Node;
-import io.ringsim.ring.Location;
 import io.ringsim.ring.NodeId;
 import io.ringsim.scenario.CustomMetric;
 import io.ringsim.scenario.Model;
 import io.ringsim.sim.MetricPlugin;
 import io.ringsim.sim.SimulatedRing;
 import java.time.Duration;
-import java.util.DoubleSummaryStatistics;
+import java.util.BitSet;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
-import java.util.function.Function;
+import java.util.function.ToLongFunction;
 
 /**
- * Samples the gauges that describe the state of the ring: disks, balance, backlogs and replicas. It does so with each
+ * Samples the gauges that describe the state of the ring: disks, backlogs, balance and replicas. It does so with each
  * sample of the utilization, around steps and operations, and whenever a metric is read. Sampling does not change the run.
  */
 final class RingSampler implements RingObserver {
@@ -45,10 +40,9 @@ final class RingSampler implements RingObserver {
     private final LoadLog load;
     private final Gauges gauges;
     private final BooleanSupplier hasFaultOfRunningNodes;
-    private final ReplicaCount replicas;
+    private final PlacementLog replicas;
     private final boolean measuresCompaction;
     private final Map<NodeId, Long> initialBytes = new HashMap<>();
-    private final Map<NodeId, Long> loads = new HashMap<>();
     private final Map<CustomMetric, MetricPlugin> plugins = new HashMap<>();
     private int endedOperations;
     private final BitSet seenOperations = new BitSet();
@@ -60,9 +54,11 @@ final class RingSampler implements RingObserver {
         this.load = load;
         this.gauges = gauges;
         this.hasFaultOfRunningNodes = hasFaultOfRunningNodes;
-        this.replicas = new ReplicaCount(ring, gauges);
-        this.measuresCompaction = ring.design().tables().stream().anyMatch(table -> !table.traffic().isIdle());
-        ring.nodes().forEach(node -> initialBytes.put(node.id(), node.sizedDisk().usedByAll()));
+        this.replicas = new PlacementLog(ring, gauges);
+        this.measuresCompaction = ring.design().tables().stream()
+                .anyMatch(table -> !table.traffic().isIdle());
+        ring.nodes()
+                .forEach(node -> initialBytes.put(node.id(), node.sizedDisk().usedByAll()));
         sample();
     }
 
@@ -101,7 +97,6 @@ final class RingSampler implements RingObserver {
     void sample() {
         sampleReplicas();
         sampleDisks();
-        sampleBalance();
         if (measuresCompaction) {
             sampleBacklog(NodeBacklog.COMPACTION_BACKLOG);
         }
@@ -148,35 +143,6 @@ final class RingSampler implements RingObserver {
         return capacity == Model.Disk.UNKNOWN ? Optional.empty() : Optional.of(capacity);
     }
 
-    /** A node that is down keeps its last load, because only a running storage engine knows its live data. */
-    private void sampleBalance() {
-        var ofMembers = new LinkedHashMap<NodeId, Long>();
-        for (var node : ring.nodes()) {
-            if (node.isMember()) {
-                node.disk().liveBytes().ifPresent(bytes -> loads.put(node.id(), bytes));
-                ofMembers.put(node.id(), loads.getOrDefault(node.id(), 0L));
-            }
-        }
-        if (ofMembers.values().stream().anyMatch(bytes -> bytes > 0)) {
-            gauges.balance.add(ring.now(), imbalance(ofMembers, node -> ring.node(node).location()));
-        }
-    }
-
-    /** Returns the highest ratio, in any datacenter, of the largest amount of a node to the mean amount. */
-    static double imbalance(Map<NodeId, ? extends Number> amounts, Function<NodeId, Location> locations) {
-        var byDatacenter = new TreeMap<String, DoubleSummaryStatistics>();
-        amounts.forEach((node, amount) -> byDatacenter
-                .computeIfAbsent(locations.apply(node).datacenter(), any -> new DoubleSummaryStatistics())
-                .accept(amount.doubleValue()));
-        double highest = 1;
-        for (var ofDatacenter : byDatacenter.values()) {
-            if (ofDatacenter.getAverage() > 0) {
-                highest = Math.max(highest, ofDatacenter.getMax() / ofDatacenter.getAverage());
-            }
-        }
-        return highest;
-    }
-
     /** Returns the highest value of a node. */
     private double sampleBacklog(NodeBacklog backlog) {
         var tally = new Gauge.Tally();
@@ -188,14 +154,16 @@ final class RingSampler implements RingObserver {
     private void sampleDraining() {
         boolean isDraining = hasHints && !replicas.isAnyMemberDown() && !hasFaultOfRunningNodes.getAsBoolean();
         gauges.drainingHints.add(ring.now(), isDraining ? 1 : 0);
-        boolean mayDrain = hasHints && !replicas.isAnyMemberDown() && ring.nodes().size() <= NODES_MAX;
+        boolean mayDrain =
+                hasHints && !replicas.isAnyMemberDown() && ring.nodes().size() <= NODES_MAX;
         dueAt = mayDrain ? ring.simulation().clock().nanos() + DRAIN_INTERVAL : Long.MAX_VALUE;
     }
 
     /** Samples the metric of a plug-in. */
     void sample(CustomMetric entry, SimulatedRing readOnly) {
         var name = entry.plugin().name();
-        double value = plugins.computeIfAbsent(entry, any -> entry.plugin().get()).measure(readOnly);
+        double value =
+                plugins.computeIfAbsent(entry, any -> entry.plugin().get()).measure(readOnly);
         if (!Double.isFinite(value)) {
             throw CustomMetric.KIND.invalidResult(name, "measured " + value + ", which is not a finite number");
         }
@@ -213,9 +181,16 @@ final class RingSampler implements RingObserver {
         return byShare.or(() -> gauges.diskBytes.peak(whole)).map(peak -> {
             var node = ring.node(peak.node().orElseThrow());
             var capacity = capacity(node);
-            long bytes = Math.round(byShare.isPresent() ? peak.highest() / 100 * capacity.orElseThrow() : peak.highest());
+            long bytes =
+                    Math.round(byShare.isPresent() ? peak.highest() / 100 * capacity.orElseThrow() : peak.highest());
             long initial = initialBytes.getOrDefault(node.id(), 0L);
-            return new DiskUse(node.id(), capacity, initial, bytes, peak.at(), node.sizedDisk().usedByAll());
+            return new DiskUse(
+                    node.id(),
+                    capacity,
+                    initial,
+                    bytes,
+                    peak.at(),
+                    node.sizedDisk().usedByAll());
         });
     }
 }

@@ -1,11 +1,5 @@
 package io.ringsim.run;
 
-import java.util.ArrayList;
-import io.ringsim.scenario.CustomMetric;
-import io.ringsim.metric.Measurements;
-import io.ringsim.scenario.condition.MetricCondition;
-import io.ringsim.metric.MetricTable;
-import io.ringsim.metric.Period;
 import io.ringsim.check.InvariantChecks;
 import io.ringsim.check.availability.AvailabilityChecker;
 import io.ringsim.check.availability.RingHealth;
@@ -18,6 +12,9 @@ import io.ringsim.history.RunHistory;
 import io.ringsim.history.RunListener;
 import io.ringsim.history.RunLog;
 import io.ringsim.history.StreamHistory;
+import io.ringsim.metric.Measurements;
+import io.ringsim.metric.MetricTable;
+import io.ringsim.metric.Period;
 import io.ringsim.node.Launch;
 import io.ringsim.node.Subsystems;
 import io.ringsim.plugin.PluginException;
@@ -26,6 +23,7 @@ import io.ringsim.ring.Token;
 import io.ringsim.ring.TokenAllocator;
 import io.ringsim.runtime.SimulationSettings;
 import io.ringsim.scenario.ClientStep;
+import io.ringsim.scenario.CustomMetric;
 import io.ringsim.scenario.Expectation;
 import io.ringsim.scenario.Fault;
 import io.ringsim.scenario.OperatorAction;
@@ -33,12 +31,14 @@ import io.ringsim.scenario.Scenario;
 import io.ringsim.scenario.SettingChange;
 import io.ringsim.scenario.Statement;
 import io.ringsim.scenario.Step;
+import io.ringsim.scenario.condition.MetricCondition;
 import io.ringsim.scenario.generate.ScenarioGenerator;
 import io.ringsim.scenario.generate.ScenarioRing;
 import io.ringsim.setup.TokenAllocation;
 import io.ringsim.sim.FaultPlugin;
 import io.ringsim.workload.Workload;
 import io.ringsim.workload.Workloads;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
@@ -105,7 +105,11 @@ final class RunParts {
         this.health = new RingHealth(history, scenario.model());
         this.streams = new StreamHistory(history, ring.deployment().usesDataChannels());
         this.faults = new FaultInjector(ring, agenda, log, scenario.model(), this::runPlugin);
-        this.sampler = new RingSampler(ring, log.load(), log.gauges(), () -> faults.isActive(fault -> fault.crashed().isEmpty()));
+        this.sampler = new RingSampler(
+                ring,
+                log.load(),
+                log.gauges(),
+                () -> faults.isActive(fault -> fault.crashed().isEmpty()));
         this.progress = new RunProgress(ring, log, sampler, listener);
         this.metrics = CustomMetric.tableOf(scenario.metrics());
         limitSamplingPeriod();
@@ -220,9 +224,17 @@ final class RunParts {
             var operation = requested.operation();
             var period = new Period(operation.started(), operation.ended().orElse(ring.now()));
             var outcome = operation.outcome().map(Expectation.Outcome::of).orElse(Expectation.Outcome.UNFINISHED);
-            measured.add(new Measurements.Operation(requested.word(), period, outcome == Expectation.Outcome.COMPLETED));
+            measured.add(
+                    new Measurements.Operation(requested.word(), period, outcome == Expectation.Outcome.COMPLETED));
         }
-        return new Measurements(metrics, ring.now(), requests, timeline.steps(), measured, log.limits().sessions(), log.gauges());
+        return new Measurements(
+                metrics,
+                ring.now(),
+                requests,
+                timeline.steps(),
+                measured,
+                log.limits().sessions(),
+                log.gauges());
     }
 
     WorkloadChecks startClients(Workload workload, List<Token> joining) {

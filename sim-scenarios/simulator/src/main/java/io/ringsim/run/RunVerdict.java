@@ -1,7 +1,5 @@
 package io.ringsim.run;
 
-import java.util.LinkedHashMap;
-import java.util.Map;
 import io.ringsim.check.ErrorChecks;
 import io.ringsim.check.InvariantChecks;
 import io.ringsim.check.StreamChecks;
@@ -22,7 +20,9 @@ import io.ringsim.verdict.ViolationKind;
 import io.ringsim.workload.History;
 import io.ringsim.workload.RunningWorkload;
 import java.time.Duration;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -131,7 +131,8 @@ final class RunVerdict {
                                                 histories.stream().flatMap(history -> history.requests().stream()),
                                                 parts.statements.measured().stream())
                                         .toList(),
-                                parts.timeline.steps(), counts)));
+                                parts.timeline.steps(),
+                                counts)));
         return withMetrics(result);
     }
 
@@ -209,7 +210,14 @@ final class RunVerdict {
                 parts.log.load().backlogs(),
                 earlyEnd,
                 parts.start.isBalanced() ? Optional.of("balanced") : Optional.empty(),
-                parts.probes.counts(), failure, Map.of(), List.of(), Optional.empty(), Optional.empty(), List.of(), parts.log.deviations());
+                parts.probes.counts(),
+                failure,
+                Map.of(),
+                List.of(),
+                Optional.empty(),
+                Optional.empty(),
+                List.of(),
+                parts.log.deviations());
     }
 
     private Optional<Failure> firstFailure(List<RunResult.ExpectationRun> expectations) {

@@ -196,7 +196,8 @@ final class StepScheduler {
                         start(index);
                     }
                     agenda.runDue(now());
-                } else if (awaitingConditions.containsKey(index) && awaitingConditions.get(index).hasExpired(now())) {
+                } else if (awaitingConditions.containsKey(index)
+                        && awaitingConditions.get(index).hasExpired(now())) {
                     expire(index, awaitingConditions.get(index));
                 }
             }

@@ -1,6 +1,5 @@
 package io.ringsim.run;
 
-import io.ringsim.scenario.CustomMetric;
 import io.ringsim.check.DiskChecks;
 import io.ringsim.check.InvariantChecks;
 import io.ringsim.check.RingInvariants;
@@ -11,6 +10,7 @@ import io.ringsim.history.EarlyEnd;
 import io.ringsim.ring.NodeId;
 import io.ringsim.scenario.Condition;
 import io.ringsim.scenario.CustomInvariant;
+import io.ringsim.scenario.CustomMetric;
 import io.ringsim.scenario.Fault;
 import io.ringsim.verdict.Check;
 import io.ringsim.workload.Workload;
@@ -235,7 +235,10 @@ final class TimelinePhase {
     }
 
     private Duration untilNext() {
-        var plans = Stream.concat(Stream.of(parts.agenda.next(), parts.scheduledChecks.next()), timeline.conditions().stream().map(Condition::nextEvaluation)).flatMap(Optional::stream);
+        var plans = Stream.concat(
+                        Stream.of(parts.agenda.next(), parts.scheduledChecks.next()),
+                        timeline.conditions().stream().map(Condition::nextEvaluation))
+                .flatMap(Optional::stream);
         var next = Stream.concat(limits.upcoming(), plans)
                 .min(Comparator.naturalOrder())
                 .orElseThrow();

@@ -32,7 +32,10 @@ public record CustomMetric(ConfiguredPlugin<MetricPlugin> plugin, Duration every
                 if (tableOf(entries).find(plugin.name()).isEmpty()) {
                     entries.add(new CustomMetric(plugin, every));
                 } else {
-                    keys.error("name", "there is already a metric " + plugin.name(), "list a metric once, or rename the plug-in");
+                    keys.error(
+                            "name",
+                            "there is already a metric " + plugin.name(),
+                            "list a metric once, or rename the plug-in");
                 }
             });
         }
@@ -54,6 +57,8 @@ public record CustomMetric(ConfiguredPlugin<MetricPlugin> plugin, Duration every
 
     /** Returns the entry as YAML. */
     public String text() {
-        return PluginSyntax.write(plugin).put("every", Units.formatDuration(every)).toString();
+        return PluginSyntax.write(plugin)
+                .put("every", Units.formatDuration(every))
+                .toString();
     }
 }

@@ -1,9 +1,9 @@
 package io.ringsim.scenario;
 
-import io.ringsim.metric.Measurements;
 import io.ringsim.deployment.RingNode;
 import io.ringsim.deployment.RingOperation;
 import io.ringsim.deployment.RunningRing;
+import io.ringsim.metric.Measurements;
 import io.ringsim.node.Mode;
 import io.ringsim.probe.Probe;
 import io.ringsim.ring.NodeId;
@@ -21,7 +21,6 @@ public interface Observations {
     /** A change of a node's operation mode, and its virtual time. */
     record ModeSince(Duration at, Mode mode) {}
 
-
     RunningRing ring();
 
     /** Returns the node, or empty if it does not exist yet. */
@@ -37,7 +36,6 @@ public interface Observations {
 
     /** Returns what has been recorded for the metrics so far. */
     Measurements measurements();
-
 
     /** Returns the time since which no fault has been active and no step pending, or empty if either still is. */
     Optional<Duration> faultFreeSince();

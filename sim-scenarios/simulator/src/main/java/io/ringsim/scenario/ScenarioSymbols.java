@@ -1,12 +1,12 @@
 package io.ringsim.scenario;
 
-import io.ringsim.metric.MetricTable;
 import io.ringsim.data.TableId;
 import io.ringsim.host.Profile;
 import io.ringsim.input.MalformedText;
 import io.ringsim.input.Problems;
 import io.ringsim.input.SourceSpan;
 import io.ringsim.input.Suggestion;
+import io.ringsim.metric.MetricTable;
 import io.ringsim.ring.Keyspace;
 import io.ringsim.ring.Location;
 import io.ringsim.ring.NodeId;

@@ -1,9 +1,7 @@
 package io.ringsim.sim;
 
-import java.util.Map;
-import io.ringsim.metric.Metric;
-import java.util.SortedMap;
 import io.ringsim.client.ConsistencyLevel;
+import io.ringsim.metric.Metric;
 import io.ringsim.node.Node;
 import io.ringsim.ring.Keyspace;
 import io.ringsim.ring.Location;
@@ -14,8 +12,10 @@ import io.ringsim.workload.Workload;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.ServiceLoader;
+import java.util.SortedMap;
 import java.util.function.BooleanSupplier;
 
 /**

@@ -1,6 +1,5 @@
 package io.ringsim.workload;
 
-import java.util.Collections;
 import static java.util.Objects.requireNonNull;
 
 import akka.actor.typed.ActorRef;
@@ -12,6 +11,7 @@ import io.ringsim.runtime.Randomness;
 import io.ringsim.verdict.DataLocation;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

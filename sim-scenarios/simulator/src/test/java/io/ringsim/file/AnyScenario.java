@@ -1,9 +1,9 @@
 package io.ringsim.file;
 
 import io.ringsim.check.expectation.MetricThreshold;
-import io.ringsim.check.expectation.RequestSelector;
 import io.ringsim.check.expectation.ReachesState;
 import io.ringsim.check.expectation.ReplicasAgree;
+import io.ringsim.check.expectation.RequestSelector;
 import io.ringsim.check.expectation.ViewsAgree;
 import io.ringsim.client.ConsistencyLevel;
 import io.ringsim.data.TableId;
@@ -114,7 +114,8 @@ final class AnyScenario {
                 new Limits(time(), 1 + random.nextLong(1L << 40)),
                 List.of(),
                 List.of(),
-                List.of(), List.of());
+                List.of(),
+                List.of());
     }
 
     private RingSpec ring() {
@@ -444,7 +445,7 @@ final class AnyScenario {
     private List<Expectation> expectations() {
         NodeId node = random.pick(nodes);
         Optional<Duration> within = random.withProbability(0.5) ? Optional.of(time()) : Optional.empty();
-                var min = Optional.of(random.nextInt(9) + "GiB");
+        var min = Optional.of(random.nextInt(9) + "GiB");
         var max = random.withProbability(0.5) ? Optional.of("1.5 TB") : Optional.<String>empty();
         var window = random.withProbability(0.5) ? Optional.of(time().plusSeconds(1)) : Optional.<Duration>empty();
         var whole = new RequestSelector(new TreeMap<>());
@@ -453,8 +454,9 @@ final class AnyScenario {
                 new ReplicasAgree(),
                 new ViewsAgree(within),
                 new MetricThreshold("streamed_out", min, max, whole, Optional.of(node), Optional.empty()),
-new MetricThreshold("disk_used.peak", min, max, whole, Optional.empty(), window),
-new MetricThreshold("skew.1e3", Optional.empty(), Optional.of("1.15"), whole, Optional.empty(), window)));
+                new MetricThreshold("disk_used.peak", min, max, whole, Optional.empty(), window),
+                new MetricThreshold(
+                        "skew.1e3", Optional.empty(), Optional.of("1.15"), whole, Optional.empty(), window)));
         random.shuffle(all);
         return all.subList(0, random.nextInt(all.size()));
     }

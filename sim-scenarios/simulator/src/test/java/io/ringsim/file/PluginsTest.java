@@ -1,6 +1,5 @@
 package io.ringsim.file;
 
-import io.ringsim.metric.Metric;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -9,6 +8,7 @@ import io.ringsim.history.RunResult;
 import io.ringsim.input.BadInput;
 import io.ringsim.input.Problems;
 import io.ringsim.input.Source;
+import io.ringsim.metric.Metric;
 import io.ringsim.run.RingRunner;
 import io.ringsim.run.ScriptedRun;
 import io.ringsim.scenario.Scenario;
@@ -199,7 +199,10 @@ class PluginsTest {
                 "expect=[{ Members: 5, before: join }, { metric: Members, min: 6 }]");
 
         assertThat(result.values())
-                .containsEntry(new Metric("Members", Metric.Unit.COUNT, Metric.Direction.LOWER_IS_BETTER, "Members of the ring"), 6.0);
+                .containsEntry(
+                        new Metric(
+                                "Members", Metric.Unit.COUNT, Metric.Direction.LOWER_IS_BETTER, "Members of the ring"),
+                        6.0);
     }
 
     @Test

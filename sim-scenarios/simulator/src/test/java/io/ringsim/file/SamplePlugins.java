@@ -1,8 +1,7 @@
 package io.ringsim.file;
 
-import io.ringsim.metric.Metric;
-import io.ringsim.sim.MetricPlugin;
 import io.ringsim.gossip.FailureDetector;
+import io.ringsim.metric.Metric;
 import io.ringsim.plugin.InstalledPlugin;
 import io.ringsim.plugin.Plugin;
 import io.ringsim.plugin.PluginOptions;
@@ -18,6 +17,7 @@ import io.ringsim.ring.TokenRing;
 import io.ringsim.sim.FaultContext;
 import io.ringsim.sim.FaultPlugin;
 import io.ringsim.sim.Invariant;
+import io.ringsim.sim.MetricPlugin;
 import io.ringsim.sim.SimulatedRing;
 import io.ringsim.workload.RequestGenerator;
 import io.ringsim.workload.WorkloadRequest;
@@ -39,7 +39,14 @@ import java.util.stream.Stream;
 /** One plug-in of each kind. The option {@code bug} makes a plug-in throw, or return an invalid result. */
 public final class SamplePlugins {
     static final List<Class<?>> ALL = List.of(
-            SkipNode.class, Steps.class, Timeout.class, Avoid.class, Flap.class, AllUp.class, WriteThenRead.class, Members.class);
+            SkipNode.class,
+            Steps.class,
+            Timeout.class,
+            Avoid.class,
+            Flap.class,
+            AllUp.class,
+            WriteThenRead.class,
+            Members.class);
 
     private SamplePlugins() {}
 

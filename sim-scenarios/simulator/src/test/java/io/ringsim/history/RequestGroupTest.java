@@ -2,8 +2,8 @@ package io.ringsim.history;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ringsim.metric.RequestGroup;
 import io.ringsim.client.ConsistencyLevel;
+import io.ringsim.metric.RequestGroup;
 import io.ringsim.workload.MeasuredRequest;
 import io.ringsim.workload.RequestType;
 import java.time.Duration;

@@ -1,6 +1,5 @@
 package io.ringsim.report;
 
-import io.ringsim.metric.TimeSeries;
 import io.ringsim.history.RunEvent;
 import io.ringsim.history.RunResult;
 import io.ringsim.history.RunResult.ExpectationRun;
@@ -10,6 +9,7 @@ import io.ringsim.history.RunResult.NodeRun;
 import io.ringsim.history.RunResult.OperationRun;
 import io.ringsim.history.RunResult.SessionRun;
 import io.ringsim.history.RunResult.Verdict;
+import io.ringsim.metric.TimeSeries;
 import io.ringsim.node.Mode;
 import io.ringsim.report.player.Recording;
 import io.ringsim.report.player.RunRecorder;
@@ -100,12 +100,19 @@ final class Samples {
                 Optional.empty(),
                 Optional.empty(),
                 new TreeMap<>(),
-                Optional.empty(), Map.of(), List.of(), Optional.empty(), Optional.empty(), List.of(), List.of());
+                Optional.empty(),
+                Map.of(),
+                List.of(),
+                Optional.empty(),
+                Optional.empty(),
+                List.of(),
+                List.of());
         var events = events(result);
         return new StoredRun(
                 result,
                 before,
-                recording(events, result.virtualTime()), TimeSeries.EMPTY,
+                recording(events, result.virtualTime()),
+                TimeSeries.EMPTY,
                 events.subList(0, Math.min(events.size(), RunRecord.EVENTS_SHOWN)),
                 events.size(),
                 Path.of("out/grow/42"));
@@ -161,7 +168,8 @@ final class Samples {
                         first.started(),
                         first.ended(),
                         sessions,
-                        Optional.empty(), List.of()));
+                        Optional.empty(),
+                        List.of()));
         var result = new RunResult(
                 old.scenario(),
                 old.seed(),
@@ -187,8 +195,15 @@ final class Samples {
                 Optional.empty(),
                 Optional.empty(),
                 new TreeMap<>(),
-                Optional.empty(), Map.of(), List.of(), Optional.empty(), Optional.empty(), List.of(), List.of());
-        return new StoredRun(result, run.before(), run.recording(), TimeSeries.EMPTY, run.events(), run.eventCount(), run.folder());
+                Optional.empty(),
+                Map.of(),
+                List.of(),
+                Optional.empty(),
+                Optional.empty(),
+                List.of(),
+                List.of());
+        return new StoredRun(
+                result, run.before(), run.recording(), TimeSeries.EMPTY, run.events(), run.eventCount(), run.folder());
     }
 
     /** Names with characters that are special in at least one report format. */
@@ -219,7 +234,8 @@ final class Samples {
                 Duration.ZERO,
                 Duration.ofSeconds(1),
                 List.of(session),
-                Optional.empty(), List.of());
+                Optional.empty(),
+                List.of());
         var result = new RunResult(
                 name,
                 -1,
@@ -251,7 +267,13 @@ final class Samples {
                 Optional.empty(),
                 Optional.empty(),
                 new TreeMap<>(),
-                Optional.empty(), Map.of(), List.of(), Optional.empty(), Optional.empty(), List.of(), List.of());
+                Optional.empty(),
+                Map.of(),
+                List.of(),
+                Optional.empty(),
+                Optional.empty(),
+                List.of(),
+                List.of());
         var at = Duration.ofSeconds(1);
         var events = List.<RunEvent>of(
                 new RunEvent.Untyped(at, name, Optional.of(node), new TreeMap<>(Map.of(name, name, "kind_", name))),
@@ -263,7 +285,13 @@ final class Samples {
                         name,
                         Violation.of(ViolationKind.CUSTOM_INVARIANT, name).withSubject(name)));
         return new StoredRun(
-                result, List.of(there), recording(events, result.virtualTime()), TimeSeries.EMPTY, events, events.size(), Path.of("out"));
+                result,
+                List.of(there),
+                recording(events, result.virtualTime()),
+                TimeSeries.EMPTY,
+                events,
+                events.size(),
+                Path.of("out"));
     }
 
     private static NodeRun node(int i, int tokens, String state, long load, double owns, Random random) {
@@ -309,7 +337,16 @@ final class Samples {
                     "plan"));
         }
         return new OperationRun(
-                operation, node, Outcome.COMPLETED, true, "", start, end.plusSeconds(2), sessions, Optional.empty(), List.of());
+                operation,
+                node,
+                Outcome.COMPLETED,
+                true,
+                "",
+                start,
+                end.plusSeconds(2),
+                sessions,
+                Optional.empty(),
+                List.of());
     }
 
     private static List<RunEvent> events(RunResult run) {

@@ -5,14 +5,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ringsim.file.ScenarioReader;
 import io.ringsim.file.ScenarioWriter;
-import io.ringsim.metric.RequestGroup;
-import io.ringsim.metric.RequestGroup.Dimension;
 import io.ringsim.history.RunEvent;
 import io.ringsim.history.RunListener;
 import io.ringsim.history.RunResult;
 import io.ringsim.input.BadInput;
 import io.ringsim.input.Problems;
 import io.ringsim.input.Source;
+import io.ringsim.metric.RequestGroup;
+import io.ringsim.metric.RequestGroup.Dimension;
 import io.ringsim.scenario.Scenario;
 import io.ringsim.workload.Edn;
 import io.ringsim.workload.History;

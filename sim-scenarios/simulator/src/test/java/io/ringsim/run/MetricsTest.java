@@ -78,10 +78,14 @@ class MetricsTest {
                 "expect=[{ metric: disk_used.peak, max: 90% }, { metric: disk_used, max: 850MiB },"
                         + " { disk_used.peak: 75%, before: shrink }, { metric: disk_used.end, min: 90%, during: shrink }]");
 
-        assertThat(result.expectations()).map(RunResult.ExpectationRun::passed).containsExactly(false, true, true, true);
-        long fullest = result.nodes().stream().mapToLong(RunResult.NodeRun::load).max().orElseThrow();
+        assertThat(result.expectations())
+                .map(RunResult.ExpectationRun::passed)
+                .containsExactly(false, true, true, true);
+        long fullest =
+                result.nodes().stream().mapToLong(RunResult.NodeRun::load).max().orElseThrow();
         assertThat(value(result, "disk_used.peak_percent")).isCloseTo(100.0 * fullest / (850 << 20), within(0.01));
-        assertThat(answer(result)).containsPattern("Fullest disk! n. at 9.*up from 70.6%: nearly full, because it received");
+        assertThat(answer(result))
+                .containsPattern("Fullest disk! n. at 9.*up from 70.6%: nearly full, because it received");
     }
 
     @Test
@@ -128,7 +132,9 @@ class MetricsTest {
                 "expect=[{ error_rate: 15% }, { error_rate: 15%, window: 10s }, { clients.throughput: 8/s },"
                         + " { clients.throughput: 8/s, window: 10s }]");
 
-        assertThat(result.expectations()).map(RunResult.ExpectationRun::passed).containsExactly(true, false, true, false);
+        assertThat(result.expectations())
+                .map(RunResult.ExpectationRun::passed)
+                .containsExactly(true, false, true, false);
         assertThat(result.expectations().get(1).decided().orElseThrow())
                 .isBetween(Duration.ofSeconds(50), Duration.ofSeconds(62));
     }
@@ -194,7 +200,8 @@ class MetricsTest {
 
         assertThat(aliases).isEqualTo(named);
         var locked = Source.of("metrics.yaml", ScenarioWriter.write(aliases));
-        assertThat(ScenarioReader.read(locked, Path.of("."), List.of(), new Problems())).isEqualTo(aliases);
+        assertThat(ScenarioReader.read(locked, Path.of("."), List.of(), new Problems()))
+                .isEqualTo(aliases);
     }
 
     @Test
@@ -223,7 +230,8 @@ class MetricsTest {
     void aRunContinuesWhileHintsDrainAndMeasuresTheTime() {
         var traffic = "keyspaces.app.tables.events={ data_per_node: 1GiB, writes: 1000/s, row: 924B }";
         var outage = "{ at: 10s, fault: kill, node: n1, restart_after: 10m }";
-        var waited = passed(traffic, "timeline=[" + outage + ", { after: previous, when: 'pending_hints.end < 1', do: wait }]");
+        var waited = passed(
+                traffic, "timeline=[" + outage + ", { after: previous, when: 'pending_hints.end < 1', do: wait }]");
         var cutShort = passed(traffic, "timeline=[" + outage + "]");
 
         // n1 misses three quarters of the writes. Each hint is 1 KiB, and the throttle is 1 MiB/s.
@@ -238,9 +246,12 @@ class MetricsTest {
         var result = passed("timeline=[{ at: 10s, fault: crash, node: n3 }, { at: 1m, " + step + " }]");
 
         var end = result.operations().get(0).ended();
-        var streamed = result.operations().get(0).sessions().stream().map(RunResult.SessionRun::ended).max(Duration::compareTo);
+        var streamed = result.operations().get(0).sessions().stream()
+                .map(RunResult.SessionRun::ended)
+                .max(Duration::compareTo);
         var crash = Duration.ofSeconds(10);
-        assertThat(value(result, "under_replicated_s")).isBetween(seconds(crash, streamed.orElseThrow()), seconds(crash, end));
+        assertThat(value(result, "under_replicated_s"))
+                .isBetween(seconds(crash, streamed.orElseThrow()), seconds(crash, end));
         assertThat(value(result, "missing_replicas.peak")).isOne();
         assertThat(answer(result)).contains("At risk: ", "(n3 down)");
     }
@@ -255,7 +266,8 @@ class MetricsTest {
 
         var alter = result.operations().get(1);
         var end = result.operations().get(2).ended();
-        assertThat(value(result, "under_replicated_s")).isBetween(seconds(alter.ended(), end), seconds(alter.started(), end));
+        assertThat(value(result, "under_replicated_s"))
+                .isBetween(seconds(alter.ended(), end), seconds(alter.started(), end));
         assertThat(answer(result)).contains("n5 without data");
     }
 
@@ -300,7 +312,10 @@ class MetricsTest {
         assertThat(result.operations())
                 .map(operation -> operation.limits().get(0).kind())
                 .containsExactly(
-                        Limit.Kind.RING_DELAY, Limit.Kind.COMPACTION_THROTTLE, Limit.Kind.VALIDATION, Limit.Kind.DOWNTIME);
+                        Limit.Kind.RING_DELAY,
+                        Limit.Kind.COMPACTION_THROTTLE,
+                        Limit.Kind.VALIDATION,
+                        Limit.Kind.DOWNTIME);
         assertThat(answer(result)).contains("ring delay (lower model.ring_delay)", "raise model.compaction_throughput");
     }
 
@@ -336,7 +351,8 @@ class MetricsTest {
             ring.runFor(Duration.ofSeconds(20));
 
             assertThat(ring.metric("under_replicated")).isEqualTo(5);
-            assertThat(ring.metric("under_replicated", Duration.ofSeconds(10)).values()).containsExactly(0.0, 5.0, 0.0);
+            assertThat(ring.metric("under_replicated", Duration.ofSeconds(10)).values())
+                    .containsExactly(0.0, 5.0, 0.0);
             assertThat(ring.metrics().keySet()).map(Metric::column).contains("disk_used.peak_bytes");
             assertThatThrownBy(() -> ring.metric("under_replication"))
                     .isInstanceOf(IllegalArgumentException.class)

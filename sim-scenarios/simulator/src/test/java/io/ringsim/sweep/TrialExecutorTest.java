@@ -1,6 +1,5 @@
 package io.ringsim.sweep;
 
-import java.util.Map;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringsim.file.ScenarioReader;
@@ -12,6 +11,7 @@ import io.ringsim.scenario.Scenario;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -50,7 +50,13 @@ class TrialExecutorTest {
                 Optional.empty(),
                 Optional.empty(),
                 new TreeMap<>(),
-                Optional.empty(), Map.of(), List.of(), Optional.empty(), Optional.empty(), List.of(), List.of());
+                Optional.empty(),
+                Map.of(),
+                List.of(),
+                Optional.empty(),
+                Optional.empty(),
+                List.of(),
+                List.of());
     }
 
     @ParameterizedTest

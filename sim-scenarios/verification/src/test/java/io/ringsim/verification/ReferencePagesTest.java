@@ -1,7 +1,5 @@
 package io.ringsim.verification;
 
-import io.ringsim.metric.Metric;
-import io.ringsim.metric.MetricTable;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.ConfigFactory;
@@ -9,6 +7,8 @@ import com.typesafe.config.ConfigObject;
 import com.typesafe.config.ConfigRenderOptions;
 import io.ringsim.host.HostKeys;
 import io.ringsim.host.SettingTable;
+import io.ringsim.metric.Metric;
+import io.ringsim.metric.MetricTable;
 import io.ringsim.probe.Probe;
 import java.io.IOException;
 import java.util.Comparator;
@@ -54,7 +54,8 @@ class ReferencePagesTest {
         var page = Repository.read(path);
         int start = page.indexOf("| metric | unit in CSV");
 
-        Repository.assertGenerated(path, page.substring(0, start) + table + page.substring(page.indexOf("\n\n", start) + 1));
+        Repository.assertGenerated(
+                path, page.substring(0, start) + table + page.substring(page.indexOf("\n\n", start) + 1));
     }
 
     @Test

@@ -2,8 +2,8 @@ package io.ringsim.cli.run;
 
 import io.ringsim.cli.terminal.TextTable;
 import io.ringsim.data.Amounts;
-import io.ringsim.metric.RequestGroup;
 import io.ringsim.history.RunResult;
+import io.ringsim.metric.RequestGroup;
 import io.ringsim.report.LoadTables;
 
 /** Formats the client requests of a run as text. */

@@ -1,10 +1,10 @@
 package io.ringsim.cli.run;
 
-import io.ringsim.metric.Measurements;
 import io.ringsim.deployment.RunningRing;
 import io.ringsim.history.RunEvent;
 import io.ringsim.history.RunListener;
 import io.ringsim.history.RunResult;
+import io.ringsim.metric.Measurements;
 import io.ringsim.workload.History;
 import java.util.List;
 

@@ -1,7 +1,5 @@
 package io.ringsim.cli.run;
 
-import java.time.Duration;
-import io.ringsim.report.Answer;
 import io.ringsim.cli.terminal.Color;
 import io.ringsim.cli.terminal.Format;
 import io.ringsim.cli.terminal.Shell;
@@ -13,6 +11,7 @@ import io.ringsim.explain.Offender;
 import io.ringsim.history.ResourceUse;
 import io.ringsim.history.RunResult;
 import io.ringsim.history.RunResult.SessionRun;
+import io.ringsim.report.Answer;
 import io.ringsim.report.DataTable;
 import io.ringsim.report.LoadTables;
 import io.ringsim.report.RunJson;
@@ -20,6 +19,7 @@ import io.ringsim.report.StoredRun;
 import io.ringsim.scenario.Expectation;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -117,7 +117,7 @@ final class RunPrinter {
                 .append(' ')
                 .append(shell.terminal().paint(color(operation), RunJson.word(operation.outcome())))
                 .append(isAsExpected(operation, run) ? " as expected" : "")
-.append(isAdded(operation, run) ? " (added by RingSim)" : "");
+                .append(isAdded(operation, run) ? " (added by RingSim)" : "");
         text.append(", ")
                 .append(Amounts.duration(operation.started()))
                 .append(" to ")
@@ -169,14 +169,21 @@ final class RunPrinter {
 
     /** An attempt that was repeated is acceptable too, but the scenario has not asked for its failure. */
     private static boolean isAsExpected(RunResult.OperationRun operation, RunResult run) {
-        var later = run.operations().subList(run.operations().indexOf(operation) + 1, run.operations().size());
-        boolean isRetried = later.stream().anyMatch(other -> other.node().equals(operation.node()) && isAdded(other, run));
+        var later = run.operations()
+                .subList(
+                        run.operations().indexOf(operation) + 1,
+                        run.operations().size());
+        boolean isRetried =
+                later.stream().anyMatch(other -> other.node().equals(operation.node()) && isAdded(other, run));
         return operation.expected() && operation.outcome() != Expectation.Outcome.COMPLETED && !isRetried;
     }
 
     private static boolean isAdded(RunResult.OperationRun operation, RunResult run) {
         var label = operation.operation() + " " + operation.node();
-        return run.deviations().stream().anyMatch(step -> step.isAdded() && step.label().equals(label) && step.at().equals(operation.started()));
+        return run.deviations().stream()
+                .anyMatch(step -> step.isAdded()
+                        && step.label().equals(label)
+                        && step.at().equals(operation.started()));
     }
 
     private String summaryLine(RunResult result, Terminal terminal) {

@@ -1,6 +1,5 @@
 package io.ringsim.cli.run;
 
-import java.util.Map;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringsim.client.ConsistencyLevel;
@@ -12,6 +11,7 @@ import io.ringsim.workload.RequestType;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
@@ -48,7 +48,13 @@ class ClientTableTest {
                 Optional.empty(),
                 Optional.empty(),
                 new TreeMap<>(),
-                Optional.empty(), Map.of(), List.of(), Optional.empty(), Optional.empty(), List.of(), List.of())));
+                Optional.empty(),
+                Map.of(),
+                List.of(),
+                Optional.empty(),
+                Optional.empty(),
+                List.of(),
+                List.of())));
     }
 
     private static RunResult.ClientsRun clients(RequestCounts... requests) {

@@ -1,11 +1,10 @@
 package io.ringsim.cli.run;
 
-import io.ringsim.check.expectation.ScenarioMetrics;
-import java.util.Map;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.ringsim.check.expectation.ScenarioMetrics;
 import io.ringsim.cli.CommandResult;
 import io.ringsim.file.ScenarioReader;
 import io.ringsim.history.RunListener;
@@ -25,6 +24,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -76,7 +76,8 @@ class ExperimentTest {
                 Duration.ZERO,
                 time,
                 List.of(),
-                Optional.empty(), List.of());
+                Optional.empty(),
+                List.of());
         return new RunResult(
                 scenario.name(),
                 seed,
@@ -101,7 +102,13 @@ class ExperimentTest {
                 Optional.empty(),
                 Optional.empty(),
                 new TreeMap<>(),
-                Optional.empty(), Map.of(), List.of(), Optional.empty(), Optional.empty(), List.of(), List.of());
+                Optional.empty(),
+                Map.of(),
+                List.of(),
+                Optional.empty(),
+                Optional.empty(),
+                List.of(),
+                List.of());
     }
 
     private CommandResult run(String... options) {

@@ -16,7 +16,6 @@ public record Bounds(long min, long max) {
         }
     }
 
-
     /**
      * Returns the keys {@code min} and {@code max}.
      *
@@ -47,8 +46,6 @@ public record Bounds(long min, long max) {
     static Bounds atMost(long max) {
         return new Bounds(0, max);
     }
-
-
 
     /** Evaluates a monotonically increasing count. Once the count exceeds the maximum, the result is final. */
     Finding evaluate(String name, long value) {

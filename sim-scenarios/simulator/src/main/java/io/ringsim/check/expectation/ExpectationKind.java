@@ -19,7 +19,6 @@ record ExpectationKind<E extends Expectation>(Class<E> type, Form<E> form) {
             .checked((value, known) ->
                     KeyType.require(value, "this expectation cannot be false", "use true, or remove the expectation"));
 
-
     /** Returns the key that identifies a kind. It is never missing, because the kind is found by it. */
     static <T> Key<T> key(String name, KeyType<T> type) {
         return Key.required(name, type, "");
@@ -31,10 +30,6 @@ record ExpectationKind<E extends Expectation>(Class<E> type, Form<E> form) {
 
     /** Returns the keys of an expectation, or empty if it is of another kind. */
     Optional<InlineYaml> write(Expectation expectation) {
-        return Optional.of(expectation)
-                .filter(type::isInstance)
-                .map(type::cast)
-                
-                .map(form::write);
+        return Optional.of(expectation).filter(type::isInstance).map(type::cast).map(form::write);
     }
 }

@@ -1,9 +1,8 @@
 package io.ringsim.check.expectation;
 
+import io.ringsim.input.Suggestion;
 import io.ringsim.metric.Metric;
 import io.ringsim.metric.MetricTable;
-import java.util.stream.Stream;
-import io.ringsim.input.Suggestion;
 import io.ringsim.scenario.Expectation;
 import io.ringsim.scenario.OperatorAction;
 import io.ringsim.scenario.ScenarioSymbols;
@@ -14,6 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The registry and parser of all expectation kinds, each identified by a YAML key. */
 public final class Expectations {
@@ -26,7 +26,6 @@ public final class Expectations {
                         ReplicasAgree.KIND,
                         ViewsAgree.KIND,
                         SettlesWithin.KIND,
-                        
                         WritesLost.KIND,
                         Violated.KIND)
                 .forEach(kind -> KINDS.put(kind.key(), kind));
@@ -34,7 +33,19 @@ public final class Expectations {
 
     /** The keys that only qualify an expectation. */
     private static final List<String> OPTIONS = List.of(
-            "min", "max", "window", "within", "state", "outcome", "workload", "type", "consistency", "dc", "before", "during", "after");
+            "min",
+            "max",
+            "window",
+            "within",
+            "state",
+            "outcome",
+            "workload",
+            "type",
+            "consistency",
+            "dc",
+            "before",
+            "during",
+            "after");
 
     private Expectations() {}
 
@@ -69,7 +80,8 @@ public final class Expectations {
     }
 
     private static List<Keys> perNode(Keys keys, ScenarioSymbols known) {
-        var nodeKeys = List.of(ReachesState.KEY, OperationEnds.KEY, ThresholdReader.BYTES_OUT, ThresholdReader.BYTES_IN);
+        var nodeKeys =
+                List.of(ReachesState.KEY, OperationEnds.KEY, ThresholdReader.BYTES_OUT, ThresholdReader.BYTES_IN);
         for (var key : keys.present(nodeKeys)) {
             var text = keys.value(key).orElseThrow() instanceof Yaml.Scalar scalar
                     ? scalar.text().strip()
@@ -92,11 +104,16 @@ public final class Expectations {
 
     /** Parses an expectation. Reports errors and returns empty if it is invalid or can never match. */
     private static Optional<? extends Expectation> read(Keys keys, ScenarioSymbols known) {
-        var named = Stream.concat(KINDS.keySet().stream(), ThresholdReader.keys().stream()).toList();
+        var named = Stream.concat(KINDS.keySet().stream(), ThresholdReader.keys().stream())
+                .toList();
         var kinds = new ArrayList<>(named);
-        keys.unread().stream().filter(key -> !known.metrics().find(key).isEmpty()).forEach(kinds::add);
+        keys.unread().stream()
+                .filter(key -> !known.metrics().find(key).isEmpty())
+                .forEach(kinds::add);
         kinds.removeIf(key -> keys.peek(key).isEmpty());
-        if (kinds.size() > 1 && kinds.stream().anyMatch(key -> !KINDS.containsKey(key)) && keys.peek("state").isEmpty()) {
+        if (kinds.size() > 1
+                && kinds.stream().anyMatch(key -> !KINDS.containsKey(key))
+                && keys.peek("state").isEmpty()) {
             kinds.remove(ReachesState.KEY); // it selects the node of a metric
         }
         if (kinds.isEmpty()) {
@@ -108,21 +125,33 @@ public final class Expectations {
             return Optional.empty();
         }
         var kind = KINDS.get(kinds.get(0));
-        return kind == null ? ThresholdReader.read(kinds.get(0), keys, known) : kind.form().readAll(keys, known);
+        return kind == null
+                ? ThresholdReader.read(kinds.get(0), keys, known)
+                : kind.form().readAll(keys, known);
     }
 
     /** Takes the first key that is no option for a misspelled kind or metric. */
     private static void reportMissingKind(Keys keys, List<String> kinds, ScenarioSymbols known) {
         var misspelled = keys.misspelled(kinds);
-        var unknown = keys.unread().stream().filter(key -> !OPTIONS.contains(key)).findFirst();
+        var unknown =
+                keys.unread().stream().filter(key -> !OPTIONS.contains(key)).findFirst();
         if (misspelled.isPresent()) {
             keys.reportUnknown(misspelled.get(), kinds);
         } else if (unknown.isPresent()) {
-            var names = known.metrics().all(ScenarioMetrics.subjects(known)).stream().map(Metric::name).distinct().toList();
+            var names = known.metrics().all(ScenarioMetrics.subjects(known)).stream()
+                    .map(Metric::name)
+                    .distinct()
+                    .toList();
             var remedy = Suggestion.advice(unknown.get()).orElseGet(() -> MetricTable.suggestion(unknown.get(), names));
-            known.problems().error(keys.placeOf(unknown.get()), unknown.get() + " is neither an expectation nor a metric", remedy);
+            known.problems()
+                    .error(
+                            keys.placeOf(unknown.get()),
+                            unknown.get() + " is neither an expectation nor a metric",
+                            remedy);
         } else {
-            keys.error("the entry contains no expectation", "use one of " + String.join(", ", KINDS.keySet()) + ", or metric");
+            keys.error(
+                    "the entry contains no expectation",
+                    "use one of " + String.join(", ", KINDS.keySet()) + ", or metric");
         }
     }
 }

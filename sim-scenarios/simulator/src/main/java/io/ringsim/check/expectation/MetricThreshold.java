@@ -1,7 +1,5 @@
 package io.ringsim.check.expectation;
 
-import io.ringsim.scenario.Expectation.Finding;
-import io.ringsim.scenario.Expectation.Premise;
 import io.ringsim.data.Amounts;
 import io.ringsim.input.Units;
 import io.ringsim.metric.Metric;
@@ -11,6 +9,8 @@ import io.ringsim.metric.Period;
 import io.ringsim.metric.Reading;
 import io.ringsim.ring.NodeId;
 import io.ringsim.scenario.Expectation;
+import io.ringsim.scenario.Expectation.Finding;
+import io.ringsim.scenario.Expectation.Premise;
 import io.ringsim.scenario.Observations;
 import io.ringsim.workload.RunningWorkload;
 import java.time.Duration;
@@ -57,15 +57,18 @@ public record MetricThreshold(
 
     @Override
     public Optional<Duration> resolution() {
-        boolean isSampled = MetricTable.BUILT_IN.find(metric).stream().anyMatch(query -> query.row().source() == MetricTable.Source.GAUGES);
+        boolean isSampled = MetricTable.BUILT_IN.find(metric).stream()
+                .anyMatch(query -> query.row().source() == MetricTable.Source.GAUGES);
         boolean isOfPart = window.isPresent() || !selector.groups().isEmpty();
         return isSampled && isOfPart ? Optional.of(window.orElse(PHASE_RESOLUTION)) : Optional.empty();
     }
 
     @Override
     public Premise premise() {
-        var sources = MetricTable.BUILT_IN.find(metric).stream().map(query -> query.row().source());
-        boolean isOfPlacement = sources.anyMatch(source -> source == MetricTable.Source.SESSIONS || source == MetricTable.Source.KEYSPACES);
+        var sources = MetricTable.BUILT_IN.find(metric).stream()
+                .map(query -> query.row().source());
+        boolean isOfPlacement = sources.anyMatch(
+                source -> source == MetricTable.Source.SESSIONS || source == MetricTable.Source.KEYSPACES);
         return isOfPlacement && min.isEmpty() && selector.groups().isEmpty() ? Premise.RING : Premise.TIMELINE;
     }
 
@@ -87,14 +90,16 @@ public record MetricThreshold(
         double value = reading.value();
         boolean holds = excess(query, value) <= ROUNDING;
         boolean isAbove = !holds && max.isPresent() && value > query.parse(max.get());
-        boolean staysOutside = window.isPresent() ? !holds : isAbove && query.row().growth() != MetricTable.Growth.NONE;
+        boolean staysOutside =
+                window.isPresent() ? !holds : isAbove && query.row().growth() != MetricTable.Growth.NONE;
         var text = query.metric().format(value);
         var missed = Optional.<MissedThreshold>empty();
         if (!holds) {
             double bound = query.parse((isAbove ? max : min).orElseThrow());
             text = text.equals(query.metric().format(bound)) ? text + " (" + Metric.plain(value) + ")" : text;
             boolean isLatency = query.metric().unit() == Metric.Unit.MILLISECONDS && !metric.endsWith("stale_age");
-            var latency = isLatency ? Optional.of(Duration.ofNanos(Math.round(bound * 1e6))) : Optional.<Duration>empty();
+            var latency =
+                    isLatency ? Optional.of(Duration.ofNanos(Math.round(bound * 1e6))) : Optional.<Duration>empty();
             missed = isOfClients ? Optional.of(new MissedThreshold(metric, latency)) : missed;
         }
         var detail = (text + " " + reading.detail()).strip();
@@ -128,6 +133,7 @@ public record MetricThreshold(
                 ? min.get() + " to " + max.get()
                 : max.map(most -> "at most " + most).orElseGet(() -> "at least " + min.orElseThrow());
         return metric + node.map(id -> " of " + id).orElse("") + selector + " " + bounds
-                + window.map(length -> " in every " + Units.formatDuration(length)).orElse("");
+                + window.map(length -> " in every " + Units.formatDuration(length))
+                        .orElse("");
     }
 }

@@ -1,11 +1,10 @@
 package io.ringsim.check.expectation;
 
 import io.ringsim.client.ConsistencyLevel;
-import io.ringsim.metric.RequestGroup.Dimension;
 import io.ringsim.input.MalformedText;
 import io.ringsim.input.Suggestion;
+import io.ringsim.metric.RequestGroup.Dimension;
 import io.ringsim.scenario.ClientStep;
-import io.ringsim.scenario.Scenario;
 import io.ringsim.scenario.ScenarioSymbols;
 import io.ringsim.scenario.Statement;
 import io.ringsim.scenario.Step;
@@ -151,7 +150,10 @@ public record RequestSelector(SortedMap<Dimension, String> groups) {
 
     /** Returns the workloads, request types, levels or datacenters that the requests of a scenario can have. */
     static List<String> names(Dimension by, List<Step> timeline, List<Workload> workloads, List<String> datacenters) {
-        return possible(timeline, workloads, datacenters).stream().map(one -> one.of(by)).distinct().toList();
+        return possible(timeline, workloads, datacenters).stream()
+                .map(one -> one.of(by))
+                .distinct()
+                .toList();
     }
 
     private static List<Possible> possible(List<Step> timeline, List<Workload> workloads, List<String> datacenters) {
@@ -178,7 +180,6 @@ public record RequestSelector(SortedMap<Dimension, String> groups) {
         }
         return all;
     }
-
 
     private void write(InlineYaml yaml) {
         groups.forEach((by, name) -> yaml.text(key(by), name));

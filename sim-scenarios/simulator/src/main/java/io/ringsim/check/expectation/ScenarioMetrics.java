@@ -1,6 +1,5 @@
 package io.ringsim.check.expectation;
 
-import java.util.HashSet;
 import io.ringsim.history.RunResult;
 import io.ringsim.metric.Metric;
 import io.ringsim.metric.MetricTable;
@@ -16,6 +15,7 @@ import io.ringsim.scenario.Statement;
 import io.ringsim.scenario.Step;
 import io.ringsim.scenario.syntax.KeyType;
 import io.ringsim.workload.Workload;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -27,7 +27,9 @@ public final class ScenarioMetrics {
     /** Returns the metrics of a scenario, in the order of reports. Random steps have none, because they differ between seeds. */
     public static List<Metric> of(Scenario scenario) {
         var keyspaces = scenario.keyspaces().stream().map(KeyspaceSpec::name).toList();
-        var datacenters = scenario.ring().datacenters().stream().map(RingSpec.Datacenter::name).toList();
+        var datacenters = scenario.ring().datacenters().stream()
+                .map(RingSpec.Datacenter::name)
+                .toList();
         var subjects = subjects(scenario.timeline(), scenario.workloads(), datacenters, keyspaces);
         return CustomMetric.tableOf(scenario.metrics()).all(subjects);
     }
@@ -35,7 +37,9 @@ public final class ScenarioMetrics {
     /** Returns the metrics of one seed of a scenario, without those of its random steps. */
     public static Map<Metric, Double> of(RunResult run, Scenario scenario) {
         var values = run.values();
-        if (scenario.operations().isPresent() || scenario.faults().isPresent() || scenario.ring().hosting().isFounding()) {
+        if (scenario.operations().isPresent()
+                || scenario.faults().isPresent()
+                || scenario.ring().hosting().isFounding()) {
             values.keySet().retainAll(new HashSet<>(of(scenario)));
         }
         return values;
@@ -48,7 +52,8 @@ public final class ScenarioMetrics {
      */
     public static String require(String name, ScenarioSymbols known) {
         var found = known.metrics().find(name);
-        boolean hasClients = known.hasClients() || !Statement.of(known.timeline()).isEmpty();
+        boolean hasClients =
+                known.hasClients() || !Statement.of(known.timeline()).isEmpty();
         KeyType.require(
                 hasClients || found.isEmpty() || found.get(0).row().source() != Source.REQUESTS,
                 "the scenario has no clients, so no request can be measured",

@@ -36,7 +36,8 @@ final class ThresholdReader {
     private static final Map<String, String> ALIASES = new LinkedHashMap<>();
 
     static {
-        List.of("p50", "p95", "p99", "p999", "error_rate", "availability").forEach(key -> ALIASES.put(key, "clients." + key));
+        List.of("p50", "p95", "p99", "p999", "error_rate", "availability")
+                .forEach(key -> ALIASES.put(key, "clients." + key));
         ALIASES.put("mean_latency", "clients.mean");
         ALIASES.put("max_latency", "clients.max");
         ALIASES.put("failed_requests", "clients.failed");
@@ -63,18 +64,28 @@ final class ThresholdReader {
         var withNode = selectors.optionalKey(NODE, "word");
         var schemas = new ArrayList<String>();
         for (var key : NAMING_KEYS) {
-            var named = MappingSchema.EMPTY.requiredKey(key, "word").optionalKey("min", "bound").optionalKey("max", "bound");
-            schemas.add(named.and(key.equals(METRIC) ? withNode : selectors).where(MappingSchema.anyOf("min", "max")).json());
+            var named = MappingSchema.EMPTY
+                    .requiredKey(key, "word")
+                    .optionalKey("min", "bound")
+                    .optionalKey("max", "bound");
+            schemas.add(named.and(key.equals(METRIC) ? withNode : selectors)
+                    .where(MappingSchema.anyOf("min", "max"))
+                    .json());
         }
         var shortForm = withNode;
         for (var alias : ALIASES.keySet()) {
             shortForm = shortForm.optionalKey(alias, "threshold");
         }
         var names = new StringJoiner("|", "^(.+[.].+|", ")$");
-        MetricTable.BUILT_IN.rows().stream().map(row -> row.metric().name()).filter(name -> !name.contains(".")).forEach(names::add);
-        var onlySelectors = "{ \"propertyNames\": " + MappingSchema.enumOf(List.copyOf(withNode.keys().keySet())) + " }";
+        MetricTable.BUILT_IN.rows().stream()
+                .map(row -> row.metric().name())
+                .filter(name -> !name.contains("."))
+                .forEach(names::add);
+        var onlySelectors = "{ \"propertyNames\": "
+                + MappingSchema.enumOf(List.copyOf(withNode.keys().keySet())) + " }";
         var byName = "{ \"patternProperties\": { \"" + names + "\": { \"$ref\": \"#/$defs/threshold\" } }, ";
-        schemas.add(byName + shortForm.where("{ \"not\": " + onlySelectors + " }").json().substring(1));
+        schemas.add(byName
+                + shortForm.where("{ \"not\": " + onlySelectors + " }").json().substring(1));
         return schemas;
     }
 
@@ -98,10 +109,14 @@ final class ThresholdReader {
         var window = WINDOW.get(keys, known);
 
         boolean isSingle = !NAMING_KEYS.contains(key) && !(keys.value(key).orElseThrow() instanceof Yaml.Mapping);
-        var bounds = isSingle || NAMING_KEYS.contains(key) ? keys : keys.map(key).orElseThrow();
+        var bounds =
+                isSingle || NAMING_KEYS.contains(key) ? keys : keys.map(key).orElseThrow();
         var min = isSingle ? Optional.<String>empty() : bound("min", bounds, name, known);
         var max = bound(isSingle ? key : "max", bounds, name, known);
-        if (!isSingle && !bounds.has("min") && !bounds.has("max") && bounds.misspelled(List.of("min", "max")).isEmpty()) {
+        if (!isSingle
+                && !bounds.has("min")
+                && !bounds.has("max")
+                && bounds.misspelled(List.of("min", "max")).isEmpty()) {
             bounds.error("neither min nor max is given", "use for example { metric: disk_used.peak, max: 80% }");
         }
         if (bounds != keys) {
@@ -112,8 +127,10 @@ final class ThresholdReader {
             return Optional.empty();
         }
 
-        boolean isMinimum = isSingle && known.metrics().find(name.get()).get(0).metric().direction() == Metric.Direction.HIGHER_IS_BETTER;
-        var threshold = new MetricThreshold(name.get(), isMinimum ? max : min, isMinimum ? min : max, selector, node, window);
+        boolean isMinimum = isSingle
+                && known.metrics().find(name.get()).get(0).metric().direction() == Metric.Direction.HIGHER_IS_BETTER;
+        var threshold =
+                new MetricThreshold(name.get(), isMinimum ? max : min, isMinimum ? min : max, selector, node, window);
         try {
             check(threshold, known);
             return Optional.of(threshold);
@@ -129,16 +146,20 @@ final class ThresholdReader {
             case BYTES_OUT -> Optional.of("streamed_out");
             case SKEW -> keys.read(key, keyspace -> skewOf(keyspace, known));
             case METRIC -> keys.read(key, name -> ScenarioMetrics.require(ALIASES.getOrDefault(name, name), known));
-            default -> Keys.read(
-                    new Yaml.Scalar(keys.placeOf(key), key, false, false, false),
-                    "expect",
-                    name -> ScenarioMetrics.require(ALIASES.getOrDefault(name, name), known),
-                    known.problems());
+            default ->
+                Keys.read(
+                        new Yaml.Scalar(keys.placeOf(key), key, false, false, false),
+                        "expect",
+                        name -> ScenarioMetrics.require(ALIASES.getOrDefault(name, name), known),
+                        known.problems());
         };
     }
 
     private static String skewOf(String keyspace, ScenarioSymbols known) {
-        KeyType.require(known.isKeyspace(keyspace), "unknown keyspace " + keyspace, Suggestion.remedy(keyspace, known.keyspaceNames()));
+        KeyType.require(
+                known.isKeyspace(keyspace),
+                "unknown keyspace " + keyspace,
+                Suggestion.remedy(keyspace, known.keyspaceNames()));
         return "skew." + keyspace;
     }
 
@@ -158,11 +179,18 @@ final class ThresholdReader {
         for (var by : threshold.selector().groups().keySet()) {
             var selector = RequestSelector.key(by);
             KeyType.require(!ofName.containsKey(by), name + " already selects by " + selector, "remove " + selector);
-            KeyType.require(by.isPhase() || source == MetricTable.Source.REQUESTS, selector + " selects client requests, which " + name + " does not measure", "remove " + selector);
+            KeyType.require(
+                    by.isPhase() || source == MetricTable.Source.REQUESTS,
+                    selector + " selects client requests, which " + name + " does not measure",
+                    "remove " + selector);
         }
-        KeyType.require(threshold.node().isEmpty() || source == MetricTable.Source.SESSIONS, name + " cannot be limited to one node", "remove node; it applies to streamed, streamed_out and file_retries");
+        KeyType.require(
+                threshold.node().isEmpty() || source == MetricTable.Source.SESSIONS,
+                name + " cannot be limited to one node",
+                "remove node; it applies to streamed, streamed_out and file_retries");
         if (threshold.min().isPresent() && threshold.max().isPresent()) {
-            boolean isOrdered = query.parse(threshold.min().get()) <= query.parse(threshold.max().get());
+            boolean isOrdered = query.parse(threshold.min().get())
+                    <= query.parse(threshold.max().get());
             KeyType.require(isOrdered, "max is less than min", "make min less than or equal to max");
         }
     }

@@ -38,9 +38,10 @@ public final class Conditions {
         return KINDS.stream()
                 .flatMap(kind -> kind.apply(words).stream())
                 .findFirst()
-                .orElseThrow(() -> new MalformedText(
-                        "'" + text + "' is not a valid condition",
-                        "use \"n7 is NORMAL\", \"n7 is up\", \"n7 is down\", \"n7 streams\", \"n7 has received 30%\""
-                                + ", \"n7 has sent 30%\" or \"n7 reaches file-retried\"; or compare a metric, as in \"clients.p99 > 20ms for 1m\""));
+                .orElseThrow(
+                        () -> new MalformedText(
+                                "'" + text + "' is not a valid condition",
+                                "use \"n7 is NORMAL\", \"n7 is up\", \"n7 is down\", \"n7 streams\", \"n7 has received 30%\""
+                                        + ", \"n7 has sent 30%\" or \"n7 reaches file-retried\"; or compare a metric, as in \"clients.p99 > 20ms for 1m\""));
     }
 }

@@ -3,9 +3,9 @@ package io.ringsim.scenario.condition;
 import io.ringsim.input.MalformedText;
 import io.ringsim.input.Units;
 import io.ringsim.metric.Measurements;
-import io.ringsim.metric.Reading;
 import io.ringsim.metric.MetricQuery;
 import io.ringsim.metric.MetricTable;
+import io.ringsim.metric.Reading;
 import io.ringsim.scenario.Condition;
 import io.ringsim.scenario.Observations;
 import java.time.Duration;
@@ -26,11 +26,17 @@ import org.jspecify.annotations.Nullable;
  * @param within the time after which the step stops waiting and is left out; if empty, that fails the run
  */
 public record MetricCondition(
-        String subject, String operator, String bound, Optional<Duration> window, Duration lasting, Optional<Duration> within)
+        String subject,
+        String operator,
+        String bound,
+        Optional<Duration> window,
+        Duration lasting,
+        Optional<Duration> within)
         implements Condition {
     private static final Pattern TEXT = Pattern.compile(
             "([^\\s<>]+) ?([<>]=?) ?(\\S+(?: \\S+)??)(?: over (\\S+))?(?: for (\\S+))?(?: within (\\S+))?");
-    private static final String EXAMPLE = "use for example \"clients.p99 > 20ms for 1m\", or \"disk_used.end < 60% within 0s\"";
+    private static final String EXAMPLE =
+            "use for example \"clients.p99 > 20ms for 1m\", or \"disk_used.end < 60% within 0s\"";
 
     /** The default window, and the longest time between two evaluations. */
     private static final Duration INTERVAL = Duration.ofSeconds(10);
@@ -58,7 +64,8 @@ public record MetricCondition(
         if (within.orElse(lasting).compareTo(lasting) < 0) {
             throw new MalformedText("'" + text + "' can never be true", "make within at least as long as for");
         }
-        return Optional.of(new MetricCondition(words.group(1), words.group(2), words.group(3), window, lasting, within));
+        return Optional.of(
+                new MetricCondition(words.group(1), words.group(2), words.group(3), window, lasting, within));
     }
 
     private static Optional<Duration> time(@Nullable String text) {
@@ -83,7 +90,6 @@ public record MetricCondition(
         var longest = lasting.isZero() ? INTERVAL : Collections.max(List.of(lasting, WINDOW_MIN));
         return Collections.min(List.of(INTERVAL, window.orElse(INTERVAL), longest));
     }
-
 
     @Override
     public Condition startWaiting(Duration now) {
@@ -111,7 +117,9 @@ public record MetricCondition(
         var query = query(run.table());
         boolean isDuration = query.row().source().compareTo(MetricTable.Source.OPERATIONS) <= 0;
         boolean isTotal = query.row().growth() == MetricTable.Growth.TOTAL && lasting.isZero();
-        return window.isEmpty() && (isTotal || isDuration) ? query.read(run) : query.readLast(window.orElse(interval()), run);
+        return window.isEmpty() && (isTotal || isDuration)
+                ? query.read(run)
+                : query.readLast(window.orElse(interval()), run);
     }
 
     /** The evaluations of the condition while one step waits for it. */

@@ -1,6 +1,5 @@
 package io.ringsim.run;
 
-import io.ringsim.storage.Coverage;
 import io.ringsim.check.DataLocator;
 import io.ringsim.deployment.RingNode;
 import io.ringsim.deployment.RingOperation;
@@ -13,27 +12,34 @@ import io.ringsim.ring.Keyspace;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.TokenRing;
 import io.ringsim.scenario.Expectation;
+import io.ringsim.storage.Coverage;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.DoubleSummaryStatistics;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedSet;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Counts the live copies that the worst range lacks. A copy is missing if its node is not serving, if the ring has too
+ * Follows the placement of the replicas: how even it is, and how many live copies the worst range lacks. A copy is missing if its node is not serving, if the ring has too
  * few nodes for the replication factor, or if its node has gained the range without the data. Not thread-safe.
  */
-final class ReplicaCount {
+final class PlacementLog {
     /** The replicas of one or more ranges, and the number that their keyspace asks for. */
     private record ReplicaSet(List<NodeId> nodes, int factor) {}
 
     private final RunningRing ring;
     private final Gauges gauges;
+
+    /** The initial bytes of each declared keyspace, before replication. */
+    private final Map<String, Double> sizes = new HashMap<>();
+
     private final SortedSet<NodeId> down = new TreeSet<>();
     private final SortedSet<NodeId> everDown = new TreeSet<>();
     private final SortedSet<NodeId> everWithoutData = new TreeSet<>();
@@ -56,9 +62,18 @@ final class ReplicaCount {
     private boolean areDisksDue;
     private boolean lacksData;
 
-    ReplicaCount(RunningRing ring, Gauges gauges) {
+    PlacementLog(RunningRing ring, Gauges gauges) {
         this.ring = ring;
         this.gauges = gauges;
+        // The one byte gives equal weights to keyspaces that are all empty.
+        ring.design().keyspaces().forEach(keyspace -> sizes.put(keyspace.name(), 1.0));
+        for (var table : ring.design().sizes()) {
+            var keyspace = table.id().keyspace();
+            double allCopies =
+                    table.bytes().values().stream().mapToDouble(bytes -> bytes).sum();
+            int factor = ring.design().replicationOf(keyspace).replicationFactor();
+            sizes.merge(keyspace, allCopies / Math.max(1, factor), Double::sum);
+        }
     }
 
     boolean isAnyMemberDown() {
@@ -75,7 +90,8 @@ final class ReplicaCount {
 
     void onOperationEnded(RingOperation operation) {
         var outcome = Expectation.Outcome.of(operation.outcome().orElseThrow());
-        mayLackData |= operation.isBegun() && (operation.has(Effect.SKIPS_STREAMING) || outcome == Expectation.Outcome.INCOMPLETE);
+        mayLackData |= operation.isBegun()
+                && (operation.has(Effect.SKIPS_STREAMING) || outcome == Expectation.Outcome.INCOMPLETE);
         areDisksDue |= mayLackData && (operation.movesRanges() || operation.has(Effect.REFILLS_REPLICAS) || lacksData);
         witness = ring.find(operation.node()).filter(RingNode::isServing).orElse(witness);
     }
@@ -84,7 +100,10 @@ final class ReplicaCount {
     void update() {
         down.removeIf(node -> !ring.node(node).isMember());
         if (witness == null || !witness.isServing()) {
-            witness = ring.nodes().stream().filter(RingNode::isServing).findFirst().orElse(null);
+            witness = ring.nodes().stream()
+                    .filter(RingNode::isServing)
+                    .findFirst()
+                    .orElse(null);
         }
         var state = Optional.ofNullable(witness).flatMap(ring::peek);
         state.ifPresent(known -> place(known.knowledge().view().ring(), known.keyspaces()));
@@ -104,15 +123,36 @@ final class ReplicaCount {
         replicaSets.clear();
         areDisksDue |= mayLackData;
         lackingNodes = 0;
+        var loads = new TreeMap<NodeId, Double>();
         for (var keyspace : keyspaces) {
             var ownership = seen.ownership(keyspace.replication());
-            double copies = ownership.values().stream().mapToDouble(share -> share).sum();
-            lackingNodes = Math.max(lackingNodes, keyspace.replication().replicationFactor(seen) - (int) Math.round(copies));
-            if (ring.design().keyspaces().stream().anyMatch(declared -> declared.name().equals(keyspace.name()))) {
-                gauges.skewOf(keyspace.name()).add(ring.now(), RingSampler.imbalance(ownership, seen::location));
+            double copies =
+                    ownership.values().stream().mapToDouble(share -> share).sum();
+            lackingNodes =
+                    Math.max(lackingNodes, keyspace.replication().replicationFactor(seen) - (int) Math.round(copies));
+            var size = sizes.get(keyspace.name());
+            if (size != null) {
+                gauges.skewOf(keyspace.name()).add(ring.now(), imbalance(ownership, seen));
+                ownership.forEach((node, share) -> loads.merge(node, share * size, Double::sum));
             }
         }
+        gauges.balance.add(ring.now(), imbalance(loads, seen));
         hadTooFewNodes |= lackingNodes > 0;
+    }
+
+    /** Returns the highest ratio, in any datacenter, of the largest amount of a node to the mean amount. */
+    private static double imbalance(Map<NodeId, Double> amounts, TokenRing seen) {
+        var byDatacenter = new TreeMap<String, DoubleSummaryStatistics>();
+        amounts.forEach((node, amount) -> byDatacenter
+                .computeIfAbsent(seen.location(node).datacenter(), any -> new DoubleSummaryStatistics())
+                .accept(amount));
+        double highest = 1;
+        for (var ofDatacenter : byDatacenter.values()) {
+            if (ofDatacenter.getAverage() > 0) {
+                highest = Math.max(highest, ofDatacenter.getMax() / ofDatacenter.getAverage());
+            }
+        }
+        return highest;
     }
 
     private void readDisks(TokenRing seen) {
@@ -145,7 +185,9 @@ final class ReplicaCount {
         }
         for (var node : down) {
             for (var set : replicaSets.getOrDefault(node, List.of())) {
-                long live = set.nodes().stream().filter(replica -> !down.contains(replica)).count();
+                long live = set.nodes().stream()
+                        .filter(replica -> !down.contains(replica))
+                        .count();
                 missing = Math.max(missing, set.factor() - (int) live);
                 everDown.add(node);
             }
@@ -160,7 +202,10 @@ final class ReplicaCount {
             keyspace.replication().replicas(seen).values().forEach(nodes -> sets.add(new ReplicaSet(nodes, factor)));
         }
         for (var set : sets) {
-            set.nodes().forEach(node -> replicaSets.computeIfAbsent(node, any -> new ArrayList<>()).add(set));
+            set.nodes()
+                    .forEach(node -> replicaSets
+                            .computeIfAbsent(node, any -> new ArrayList<>())
+                            .add(set));
         }
     }
 
@@ -171,6 +216,7 @@ final class ReplicaCount {
             return Optional.empty();
         }
         var until = periods.get(periods.size() - 1).until();
-        return Optional.of(new Risk(periods.get(0).from(), until, List.copyOf(everDown), List.copyOf(everWithoutData), hadTooFewNodes));
+        return Optional.of(new Risk(
+                periods.get(0).from(), until, List.copyOf(everDown), List.copyOf(everWithoutData), hadTooFewNodes));
     }
 }
