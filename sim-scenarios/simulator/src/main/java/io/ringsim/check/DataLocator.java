@@ -86,6 +86,11 @@ public record DataLocator(RunningRing ring, TokenRing members, ReplicationStrate
         });
     }
 
+    /** Returns whether a node lacks initial data in some ranges. */
+    public boolean lacksData(NodeId node, Coverage ranges) {
+        return DiskContents.missing(ring.node(node).disk(), table, ranges).isPresent();
+    }
+
     /** Returns the violation for the data that a node has outside its ranges, if there is any. */
     Optional<Violation> foreign(NodeId node, Coverage owned) {
         return DiskContents.foreign(ring.node(node).disk(), table, owned)

@@ -39,10 +39,11 @@ public final class RunWarnings {
 
     RunWarnings() {}
 
-    /** Returns one sentence for each kind of warning in the runs, which are seeds of one scenario. */
-    public static List<String> of(List<RunResult> runs) {
+    /** Returns the warnings of one run that its {@link Answer} does not have. */
+    public static List<String> besidesAnswer(RunResult run) {
         var warnings = new RunWarnings();
-        runs.forEach(warnings::add);
+        var others = run.overloads().stream().sorted(Answer.LONGEST_FIRST).skip(1);
+        warnings.add(run.withOverloads(others.toList()).withFullestDisk(Optional.empty()));
         return warnings.messages();
     }
 

@@ -1,7 +1,6 @@
 package io.ringsim.history;
 
 import io.ringsim.ring.NodeId;
-import java.time.Duration;
 import java.util.Optional;
 
 /**
@@ -10,7 +9,6 @@ import java.util.Optional;
  * @param capacity the size of the disk, if it is known
  * @param initial the bytes at the start of the run
  * @param peak the highest value
- * @param at the time of the first sample that includes the peak
  * @param end the bytes at the end of the run
  */
-public record DiskUse(NodeId node, Optional<Long> capacity, long initial, long peak, Duration at, long end) {}
+public record DiskUse(NodeId node, Optional<Long> capacity, long initial, long peak, long end) {}

@@ -7,7 +7,8 @@ import io.ringsim.ring.NodeId;
 import java.time.Duration;
 
 /**
- * What an operation was waiting for during a part of its duration.
+ * The resource or wait that has determined a part of an operation's duration. Resources that were about equally busy
+ * have the same time.
  *
  * @param node the node whose resource or setting it is
  * @param bytesPerSecond the rate of that resource, or 0 if it has none
@@ -15,7 +16,7 @@ import java.time.Duration;
  */
 @JsonIgnoreProperties(value = "setting", allowGetters = true)
 public record Limit(Kind kind, NodeId node, long bytesPerSecond, Duration time) {
-    /** The kinds of limits. Of several that were about equally busy, the earlier one is the more specific cause. */
+    /** The kinds of limits. Those before {@link #BUSY_DISK} are measured for the streams alone. */
     public enum Kind {
         THROTTLE("stream throttle of %s", "raise", "model.stream_throughput_outbound"),
         INTER_DC_THROTTLE("inter-DC stream throttle of %s", "raise", "model.inter_dc_stream_throughput_outbound"),
@@ -31,9 +32,9 @@ public record Limit(Kind kind, NodeId node, long bytesPerSecond, Duration time) 
         DISK_READ("disk of %s, reading", "raise", "model.disk.read"),
         DISK_WRITE("disk of %s, writing", "raise", "model.disk.write"),
         LATENCY("round trips and losses of the link to %s", "lower", "the latency or loss in model.network"),
-        BUSY_DISK("disk of %s, which was busy with other work", "raise", "model.disk.read, write or iops"),
-        BUSY_CPU("CPU of %s", "raise", "model.cpu.cores"),
-        BUSY_NETWORK("network interface of %s, which was busy with other work", "raise", "model.network.bandwidth"),
+        BUSY_DISK("saturated disk of %s", "raise", "model.disk.read, write or iops"),
+        BUSY_CPU("saturated CPU of %s", "raise", "model.cpu.cores"),
+        BUSY_NETWORK("saturated network interface of %s", "raise", "model.network.bandwidth"),
         SESSION_OVERHEAD("round trips of sessions and files; no resource was saturated", "", ""),
         COMPACTION_THROTTLE("compaction throttle of %s", "raise", "model.compaction_throughput"),
         DISK_COPY("disk of %s, rewriting SSTables", "raise", "model.disk.read and write"),
@@ -41,7 +42,7 @@ public record Limit(Kind kind, NodeId node, long bytesPerSecond, Duration time) 
         RING_DELAY("ring delay", "lower", "model.ring_delay"),
         REPLACE_DELAY("replace delay", "lower", "model.replace_delay"),
         FIXED_DELAY("fixed wait of the protocol", "", ""),
-        DOWNTIME("drain, downtime and start-up of %s", "lower", "down in the step"),
+        DOWNTIME("drain, downtime and start-up of %s", "lower", "the key down: of the step"),
         COORDINATION("waiting for other nodes or the disk", "", "");
 
         private final String text;

@@ -22,7 +22,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 
@@ -34,10 +34,11 @@ public final class LimitLog implements RingObserver, NetworkObserver {
     private final RunningRing ring;
     private final LoadLog load;
 
-    /** The flows by their receiving ends. */
-    private final Map<SessionKey, StreamFlow> flows = new LinkedHashMap<>();
+    /** The latest flow of each receiving end. */
+    private final Map<SessionKey, StreamFlow> flows = new HashMap<>();
 
     private final Map<String, List<StreamFlow>> flowsByPlan = new HashMap<>();
+    private final Map<NodeId, List<StreamFlow>> flowsByNode = new HashMap<>();
     private final List<Measurements.Session> sessions = new ArrayList<>();
 
     LimitLog(RunningRing ring, LoadLog load) {
@@ -52,6 +53,9 @@ public final class LimitLog implements RingObserver, NetworkObserver {
         }
         var node = streamed.node();
         if (streamed.event() instanceof RangeStreamer.Prepared prepared) {
+            // A repair can stream from one peer several times, and the pauses belong to no flow.
+            var key = new SessionKey(prepared.plan(), node, prepared.peer());
+            flows.computeIfPresent(key, (any, flow) -> flow.hasEnded() ? null : flow);
             flow(prepared.plan(), node, prepared.peer()).onSessionPrepared();
         } else if (streamed.event() instanceof RangeStreamer.Progress progress) {
             if (progress.direction() == RangeStreamer.Direction.RECEIVED) {
@@ -63,7 +67,12 @@ public final class LimitLog implements RingObserver, NetworkObserver {
             flow.onSessionEnded();
             var period = new Period(flow.period().from(), now);
             sessions.add(new Measurements.Session(
-                    node, period, result.bytesReceived(), result.bytesSent(), result.retries()));
+                    node,
+                    flow.isBetweenDatacenters(),
+                    period,
+                    result.bytesReceived(),
+                    result.bytesSent(),
+                    result.retries()));
         }
     }
 
@@ -78,6 +87,8 @@ public final class LimitLog implements RingObserver, NetworkObserver {
         return flows.computeIfAbsent(new SessionKey(plan, receiver, sender), any -> {
             var flow = new StreamFlow(ring, load, ring.node(sender), ring.node(receiver));
             flowsByPlan.computeIfAbsent(plan, none -> new ArrayList<>()).add(flow);
+            flowsByNode.computeIfAbsent(sender, none -> new ArrayList<>()).add(flow);
+            flowsByNode.computeIfAbsent(receiver, none -> new ArrayList<>()).add(flow);
             return flow;
         });
     }
@@ -112,10 +123,12 @@ public final class LimitLog implements RingObserver, NetworkObserver {
         if (!own.isEmpty()) {
             var longest = Collections.max(
                     own, Comparator.comparing(flow -> flow.period().length()));
-            var limit = longest.limit(List.copyOf(flows.values())).lasting(streaming);
+            var rivals = new LinkedHashSet<>(own);
+            longest.nodes().forEach(node -> rivals.addAll(flowsByNode.getOrDefault(node.id(), List.of())));
+            var found = longest.limits(rivals);
             // Even a short stream shows what would limit more data.
-            if (limit.kind() != Kind.SESSION_OVERHEAD || streaming.toNanos() > SHARE_MIN * duration.toNanos()) {
-                limits.add(limit);
+            if (found.get(0).kind() != Kind.SESSION_OVERHEAD || streaming.toNanos() > SHARE_MIN * duration.toNanos()) {
+                found.forEach(limit -> limits.add(limit.lasting(streaming)));
             }
         }
         limits.sort(Comparator.comparing(Limit::time).reversed());

@@ -47,8 +47,8 @@ public final class LoadLog {
     private final RunningRing ring;
     private final VirtualClock clock;
     private final Gauges gauges;
-    private final Gauge backgroundRates = new Gauge(false);
-    private final Gauge sstablesPerRead = new Gauge(true);
+    private final Gauge backgroundRates = Gauge.ofLevel();
+    private final Gauge sstablesPerRead = Gauge.ofIntervals();
     private final Map<NodeId, Latest> byNode = new HashMap<>();
     private long period = FIRST_PERIOD;
     private long periodMax = Long.MAX_VALUE;
@@ -162,7 +162,7 @@ public final class LoadLog {
     }
 
     private List<Period> whole() {
-        return List.of(new Period(Duration.ZERO, ring.now()));
+        return Period.fromStart(ring.now());
     }
 
     /** Returns one entry for each backlog that was sampled. */

@@ -5,7 +5,7 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * Why some range had fewer live copies than its replication factor. The metric {@code under_replicated} has the time.
+ * The reasons why some range had fewer live copies than its replication factor. The metric {@code under_replicated} has the time.
  *
  * @param from the first such instant
  * @param until the last

@@ -439,7 +439,7 @@ public record RunResult(
             var total = RequestStats.of(measured, request -> true);
             var groups = RequestGroup.of(measured, steps);
             return new ClientsRun(
-                    summarize(total, groups, measured),
+                    summarize(total, groups, measured) + staleReads(measured),
                     total,
                     RequestStats.of(measured, request -> request.type().isWrite()),
                     RequestStats.of(measured, request -> request.type().isRead()),
@@ -475,6 +475,20 @@ public record RunResult(
                             .collect(Collectors.joining())
                     + Amounts.count(total.failed()) + share + " failed (" + Amounts.percentage(total.errorRate())
                     + "); " + latency;
+        }
+
+        private static String staleReads(List<MeasuredRequest> measured) {
+            var stale = measured.stream()
+                    .filter(request -> request.staleness().isPresent())
+                    .toList();
+            if (stale.isEmpty()) {
+                return "";
+            }
+            var times = stale.stream().map(MeasuredRequest::arrival).toList();
+            var ages = stale.stream().flatMap(read -> read.staleness().stream()).toList();
+            return " " + Amounts.count(stale.size(), "stale read") + " between "
+                    + Amounts.duration(Collections.min(times)) + " and " + Amounts.duration(Collections.max(times))
+                    + ", up to " + Amounts.duration(Collections.max(ages)) + " old.";
         }
 
         private static long failedInOutages(List<RequestGroup> groups) {

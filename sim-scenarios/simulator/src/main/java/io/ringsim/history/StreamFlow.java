@@ -7,10 +7,13 @@ import io.ringsim.history.Limit.Kind;
 import io.ringsim.metric.Period;
 import io.ringsim.spi.RangeStreamer;
 import java.time.Duration;
+import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 
 /**
  * The data that one node receives from one peer in a stream plan, and the time that it has taken on each resource on its
@@ -37,6 +40,7 @@ final class StreamFlow {
     private long uncharged;
     private boolean isEntire;
     private int sessions;
+    private boolean hasEnded;
     private final Map<String, Long> fileOffsets = new HashMap<>();
 
     /** The seconds of the resources that all flows of a node share. The limits have no time. */
@@ -62,6 +66,18 @@ final class StreamFlow {
         return !shared.isEmpty();
     }
 
+    boolean hasEnded() {
+        return hasEnded;
+    }
+
+    List<RingNode> nodes() {
+        return List.of(sender, receiver);
+    }
+
+    boolean isBetweenDatacenters() {
+        return !sender.location().datacenter().equals(receiver.location().datacenter());
+    }
+
     void onSessionPrepared() {
         sessions++;
     }
@@ -84,7 +100,8 @@ final class StreamFlow {
     void onSessionEnded() {
         charge();
         sessions = Math.max(0, sessions - 1);
-        if (sessions == 0) {
+        hasEnded = sessions == 0;
+        if (hasEnded) {
             fileOffsets.clear();
         }
     }
@@ -105,7 +122,7 @@ final class StreamFlow {
         boolean hasOwnThrottles = isEntire && limits.entire().isPresent();
         var applied = hasOwnThrottles ? limits.entire().orElseThrow() : limits;
         add(shared, hasOwnThrottles ? Kind.ENTIRE_THROTTLE : Kind.THROTTLE, sender, applied.outbound(), 1);
-        if (!sender.location().datacenter().equals(receiver.location().datacenter())) {
+        if (isBetweenDatacenters()) {
             var kind = hasOwnThrottles ? Kind.ENTIRE_INTER_DC_THROTTLE : Kind.INTER_DC_THROTTLE;
             add(shared, kind, sender, applied.interDc(), 1);
         }
@@ -147,7 +164,7 @@ final class StreamFlow {
     }
 
     private void chargeUtilization(double seconds) {
-        for (var node : List.of(sender, receiver)) {
+        for (var node : nodes()) {
             var network = node.equals(sender) ? NodeResource.NETWORK_OUT : NodeResource.NETWORK_IN;
             addBusy(Kind.BUSY_DISK, node, seconds * load.utilization(node.id(), NodeResource.DISK));
             addBusy(Kind.BUSY_CPU, node, seconds * load.utilization(node.id(), NodeResource.CPU));
@@ -171,31 +188,30 @@ final class StreamFlow {
     }
 
     /**
-     * Returns the resource that has limited this flow.
+     * Returns the resources that have limited this flow: one, or several that were about equally busy.
      *
-     * @param flows all flows of the run, including this one
+     * @param rivals the flows that may have shared resources with this one, including this one
      */
-    Limit limit(List<StreamFlow> flows) {
+    List<Limit> limits(Collection<StreamFlow> rivals) {
         var seconds = new LinkedHashMap<>(own);
-        for (var flow : flows) {
+        for (var flow : rivals) {
             double overlap = flow.period().fractionIn(period());
-            if (overlap > 0) {
-                shared.keySet()
-                        .forEach(limit -> seconds.merge(limit, overlap * flow.secondsOf(limit, this), Double::sum));
+            for (var limit : shared.keySet()) {
+                seconds.merge(limit, overlap * flow.secondsOf(limit, this), Double::sum);
             }
         }
         double duration = period().seconds();
-        double busiest = Math.min(
-                duration,
-                seconds.values().stream().mapToDouble(time -> time).max().orElse(0));
-        var limit = new Limit(Kind.SESSION_OVERHEAD, receiver.id(), 0, Duration.ZERO);
-        for (var entry : seconds.entrySet()) {
-            boolean isBusy = entry.getValue() >= Math.max(BUSY_MIN * duration, TIE * busiest);
-            if (isBusy && entry.getKey().kind().compareTo(limit.kind()) < 0) {
-                limit = entry.getKey();
+        double busiest = Math.min(duration, Collections.max(seconds.values()));
+        var busy = new TreeMap<Kind, Limit>();
+        seconds.forEach((limit, time) -> {
+            if (time >= Math.max(BUSY_MIN * duration, TIE * busiest)) {
+                busy.putIfAbsent(limit.kind(), limit);
             }
-        }
-        return limit;
+        });
+        // The utilization by all work includes this flow, so it explains only what nothing else does.
+        var specific = List.copyOf(busy.headMap(Kind.BUSY_DISK).values());
+        busy.put(Kind.SESSION_OVERHEAD, new Limit(Kind.SESSION_OVERHEAD, receiver.id(), 0, Duration.ZERO));
+        return specific.isEmpty() ? List.of(busy.firstEntry().getValue()) : specific;
     }
 
     /** Returns the seconds for which this flow has used a resource of another flow. A link is shared between its datacenters. */

@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** The time series of a quantity that the run samples. Each sample holds until the next one. Not thread-safe. */
@@ -49,13 +50,26 @@ public final class Gauge {
     private final List<Sample> samples = new ArrayList<>();
     private final boolean coversIntervals;
 
-    /**
-     * Creates an empty gauge.
-     *
-     * @param coversIntervals whether a sample is the mean of the interval that begins at its time, as for a utilization
-     */
-    public Gauge(boolean coversIntervals) {
+    /** Why the gauge can be empty. */
+    final String emptyReason;
+
+    private Gauge(boolean coversIntervals, String emptyReason) {
         this.coversIntervals = coversIntervals;
+        this.emptyReason = emptyReason;
+    }
+
+    /** Returns an empty gauge whose samples are the values at their instants. */
+    public static Gauge ofLevel() {
+        return ofLevel("the gauge has no sample in that time");
+    }
+
+    static Gauge ofLevel(String emptyReason) {
+        return new Gauge(false, emptyReason);
+    }
+
+    /** Returns an empty gauge whose samples are the means of the intervals that begin at their times. */
+    public static Gauge ofIntervals() {
+        return new Gauge(true, "the run ended before the first sample");
     }
 
     /** Adds a sample of the whole ring, which must not be earlier than the previous one. */
@@ -127,16 +141,21 @@ public final class Gauge {
 
     /** Returns the index of the last sample at or before a time, or -1. */
     private int indexAt(Duration time) {
+        return firstIndex(samples, sample -> sample.at.compareTo(time) > 0) - 1;
+    }
+
+    /** Returns the index of the first item that matches, or the size. All items after that one must match too. */
+    static <T> int firstIndex(List<T> items, Predicate<T> matches) {
         int low = 0;
-        int high = samples.size();
+        int high = items.size();
         while (low < high) {
             int middle = (low + high) >>> 1;
-            if (samples.get(middle).at.compareTo(time) <= 0) {
-                low = middle + 1;
-            } else {
+            if (matches.test(items.get(middle))) {
                 high = middle;
+            } else {
+                low = middle + 1;
             }
         }
-        return low - 1;
+        return low;
     }
 }

@@ -12,35 +12,37 @@ public final class Gauges {
     /** The utilization, in percent, from which a resource counts as saturated. */
     public static final double SATURATED = 98;
 
-    public final Gauge diskBytes = new Gauge(false);
-    public final Gauge diskPercent = new Gauge(false);
-    public final Gauge balance = new Gauge(false);
+    public final Gauge diskBytes = Gauge.ofLevel();
+    public final Gauge diskPercent = Gauge.ofLevel("no disk has a capacity; set model.disk.capacity");
+    public final Gauge balance = Gauge.ofLevel();
 
     /** The most live copies that any range lacks. */
-    public final Gauge missingReplicas = new Gauge(false);
+    public final Gauge missingReplicas = Gauge.ofLevel();
 
     /** 1 while hints are pending although no fault keeps them from their targets, otherwise 0. */
-    public final Gauge drainingHints = new Gauge(false);
+    public final Gauge drainingHints = Gauge.ofLevel();
 
     private final Map<NodeResource, Gauge> utilization = new EnumMap<>(NodeResource.class);
-    private final Map<NodeBacklog, Gauge> backlogs = new EnumMap<>(NodeBacklog.class);
+    final Gauge compactionBacklog =
+            Gauge.ofLevel("compaction is measured only under background traffic; give a size-only table writes");
+    final Gauge pendingHints = Gauge.ofLevel();
     final SortedMap<String, Gauge> skews = new TreeMap<>();
     private final SortedMap<String, Gauge> plugins = new TreeMap<>();
 
     /** Returns the utilization of a resource, in percent. */
     public Gauge of(NodeResource resource) {
-        return utilization.computeIfAbsent(resource, any -> new Gauge(true));
+        return utilization.computeIfAbsent(resource, any -> Gauge.ofIntervals());
     }
 
     public Gauge of(NodeBacklog backlog) {
-        return backlogs.computeIfAbsent(backlog, any -> new Gauge(false));
+        return backlog == NodeBacklog.PENDING_HINTS ? pendingHints : compactionBacklog;
     }
 
     public Gauge skewOf(String keyspace) {
-        return skews.computeIfAbsent(keyspace, any -> new Gauge(false));
+        return skews.computeIfAbsent(keyspace, any -> Gauge.ofLevel());
     }
 
     public Gauge ofPlugin(String name) {
-        return plugins.computeIfAbsent(name, any -> new Gauge(false));
+        return plugins.computeIfAbsent(name, any -> Gauge.ofLevel());
     }
 }

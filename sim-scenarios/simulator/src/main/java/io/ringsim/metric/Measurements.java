@@ -25,10 +25,15 @@ public record Measurements(
     public record Operation(String name, Period period, boolean isCompleted) {}
 
     /** One end's report of a stream session that has ended. */
-    public record Session(NodeId node, Period period, long bytesReceived, long bytesSent, int retries) {}
+    public record Session(
+            NodeId node, boolean isBetweenDatacenters, Period period, long bytesReceived, long bytesSent, int retries) {
+        long bytesFromOtherDatacenter() {
+            return isBetweenDatacenters ? bytesReceived : 0;
+        }
+    }
 
     /** Returns the whole run so far, as the one period of a list. */
     public List<Period> whole() {
-        return List.of(new Period(Duration.ZERO, now));
+        return Period.fromStart(now);
     }
 }

@@ -76,7 +76,7 @@ public record Metric(String name, Unit unit, Direction direction, String descrip
         };
     }
 
-    /** Parses a value as scenario files write it. Zero needs no unit, and a percentage may be a fraction. */
+    /** Parses a value as scenario files write it. Zero needs no unit. */
     double parse(String text) {
         if (text.equals("0")) {
             return 0;
@@ -85,7 +85,7 @@ public record Metric(String name, Unit unit, Direction direction, String descrip
             case SECONDS -> Units.time(text).toNanos() / 1e9;
             case MILLISECONDS -> Units.time(text).toNanos() / 1e6;
             case BYTES -> (double) Units.size(text);
-            case PERCENT -> text.endsWith("%") ? parseNumber(text, "%") : 100 * Units.fraction(text);
+            case PERCENT -> parseNumber(text, "%");
             case PER_SECOND -> parseNumber(text, "/s");
             case RATIO, COUNT -> parseNumber(text, "");
         };

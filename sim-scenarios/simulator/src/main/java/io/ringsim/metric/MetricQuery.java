@@ -25,9 +25,14 @@ public record MetricQuery(MetricTable.Row row, Metric metric, String subject, So
         return new MetricQuery(row, metric, subject, all);
     }
 
-    /** Returns this query for one node. Only the rows of {@link MetricTable.Source#SESSIONS} tell nodes apart. */
+    /** Returns this query for one node. Only the rows of {@link MetricTable.Source#SESSIONS} distinguish nodes. */
     public MetricQuery on(String node) {
         return new MetricQuery(row, metric, node, groups);
+    }
+
+    /** Returns a bound in the metric's unit, for error messages. */
+    public String example() {
+        return metric.unit().example;
     }
 
     /** Parses a bound in the metric's unit. */
@@ -53,12 +58,12 @@ public record MetricQuery(MetricTable.Row row, Metric metric, String subject, So
     }
 
     Reading read(Scope scope) {
-        return scope.isEmpty()
+        return scope.isEmpty() && row.source() != MetricTable.Source.REQUESTS
                 ? Reading.none("the selected time is empty; check that its steps run")
                 : row.formula().apply(scope, subject);
     }
 
-    Scope scope(Measurements run) {
+    private Scope scope(Measurements run) {
         var all = row.source() == MetricTable.Source.REQUESTS ? Scope.ofClients(run) : Scope.ofRing(run);
         return all.narrow(groups);
     }

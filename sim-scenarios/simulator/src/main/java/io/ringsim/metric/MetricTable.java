@@ -7,9 +7,12 @@ import static io.ringsim.metric.Metric.Unit.PERCENT;
 import static io.ringsim.metric.Metric.Unit.PER_SECOND;
 import static io.ringsim.metric.Metric.Unit.RATIO;
 import static io.ringsim.metric.Metric.Unit.SECONDS;
+import static io.ringsim.metric.MetricTable.Growth.NONE;
+import static io.ringsim.metric.MetricTable.Growth.PEAK;
+import static io.ringsim.metric.MetricTable.Growth.TOTAL;
+import static io.ringsim.metric.MetricTable.Source.GAUGES;
+import static io.ringsim.metric.MetricTable.Source.REQUESTS;
 
-import io.ringsim.data.Amounts;
-import io.ringsim.hardware.NodeBacklog;
 import io.ringsim.hardware.NodeResource;
 import io.ringsim.input.MalformedText;
 import io.ringsim.input.Suggestion;
@@ -31,6 +34,7 @@ import java.util.StringJoiner;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.function.ToDoubleFunction;
 import java.util.regex.Pattern;
 
 /**
@@ -76,7 +80,6 @@ public final class MetricTable {
     private static final String CLIENTS = "clients.";
     private static final Pattern OF_GROUP =
             Pattern.compile("clients\\.(workload|type|level|datacenter|before|during|after)\\.(.+)\\.([^.]+)");
-    private static final String NO_SAMPLE = "the run ended before the first sample";
 
     public static final MetricTable BUILT_IN = new MetricTable(List.of());
 
@@ -92,258 +95,119 @@ public final class MetricTable {
         addClients();
         addLoad();
         for (var metric : plugins) {
-            rows.add(new Row(
-                    metric,
-                    Source.GAUGES,
-                    Growth.NONE,
-                    (scope, any) -> scope.end(scope.gauges().ofPlugin(metric.name()), NO_SAMPLE)));
+            add(metric, GAUGES, NONE, scope -> scope.end(scope.gauges().ofPlugin(metric.name())));
         }
     }
 
     private void addDurations() {
-        add(
-                "operations.duration",
-                SECONDS,
-                "Time from the first operation to the end of the last",
-                Source.RUN,
-                Growth.TOTAL,
-                Scope::operationsDuration);
-        addOfSubject(
-                "OPERATION.duration",
-                SECONDS,
-                "Mean duration of a completed OPERATION",
-                Source.OPERATIONS,
-                Scope::operationDuration);
-        addOfSubject("step.STEP.duration", SECONDS, "Duration of the step STEP", Source.STEPS, Scope::stepDuration);
-        add("run_time", SECONDS, "Virtual time of the run", Source.RUN, Growth.TOTAL, Scope::length);
+        var total = lower("operations.duration", SECONDS, "Time from the first operation to the end of the last");
+        add(total, Source.RUN, TOTAL, Scope::operationsDuration);
+        var operation = lower("OPERATION.duration", SECONDS, "Mean duration of a completed OPERATION");
+        rows.add(new Row(operation, Source.OPERATIONS, NONE, Scope::operationDuration));
+        var step = lower("step.STEP.duration", SECONDS, "Duration of the step STEP");
+        rows.add(new Row(step, Source.STEPS, NONE, Scope::stepDuration));
+        add(lower("run_time", SECONDS, "Virtual time of the run"), Source.RUN, TOTAL, Scope::length);
     }
 
     private void addStreams() {
-        addOfSubject(
-                "streamed",
-                BYTES,
-                "Data received by streaming",
-                Source.SESSIONS,
-                (scope, node) -> scope.ofSessions(node, Session::bytesReceived));
-        addOfSubject(
-                "streamed_out",
-                BYTES,
-                "Data sent by streaming",
-                Source.SESSIONS,
-                (scope, node) -> scope.ofSessions(node, Session::bytesSent));
-        addOfSubject("file_retries", COUNT, "Streamed files that were sent again", Source.SESSIONS, Scope::retries);
+        addBytes("streamed", "Data received by streaming", Session::bytesReceived);
+        addBytes("streamed_out", "Data sent by streaming", Session::bytesSent);
+        addBytes("streamed_between_dcs", "Data received from another datacenter", Session::bytesFromOtherDatacenter);
+        var retries = lower("file_retries", COUNT, "Streamed files that were sent again");
+        rows.add(new Row(retries, Source.SESSIONS, TOTAL, Scope::retries));
     }
 
     private void addSafety() {
-        addLevel("disk_used", BYTES, "disk space used on a node", gauges -> gauges.diskBytes, NO_SAMPLE);
-        addLevel(
-                "disk_used",
-                PERCENT,
-                "share of a disk in use",
-                gauges -> gauges.diskPercent,
-                "no disk has a capacity; set model.disk.capacity");
-        addGauge(
-                "balance",
-                RATIO,
-                "Highest load that the tokens give a node, against the mean of its datacenter",
-                Growth.NONE,
-                scope -> scope.end(scope.gauges().balance, "no member is running"));
-        addOfSubject(
-                "skew.KEYSPACE",
-                RATIO,
-                "Highest ownership of KEYSPACE against the mean of its datacenter",
+        addLevel("disk_used", BYTES, "disk space used on a node", gauges -> gauges.diskBytes);
+        addLevel("disk_used", PERCENT, "share of a disk in use", gauges -> gauges.diskPercent);
+        var balance = lower("balance", RATIO, "Highest load by ownership, against the mean of its datacenter");
+        add(balance, GAUGES, NONE, scope -> scope.end(scope.gauges().balance));
+        var skew = lower("skew.KEYSPACE", RATIO, "Highest ownership of KEYSPACE, against the mean of its datacenter");
+        rows.add(new Row(
+                skew,
                 Source.KEYSPACES,
-                (scope, keyspace) -> scope.end(scope.gauges().skewOf(keyspace), "no member is running"));
-        addGauge(
-                "under_replicated",
-                SECONDS,
-                "Time during which a range lacked a live replica",
-                Growth.TOTAL,
-                scope -> scope.timeAtLeast(1, scope.gauges().missingReplicas, NO_SAMPLE));
-        addLevel(
-                "missing_replicas",
-                COUNT,
-                "number of live replicas that a range lacked",
-                gauges -> gauges.missingReplicas,
-                NO_SAMPLE);
+                NONE,
+                (scope, name) -> scope.end(scope.gauges().skewOf(name))));
+        var atRisk = lower("under_replicated", SECONDS, "Time during which a range lacked a live replica");
+        add(atRisk, GAUGES, TOTAL, scope -> scope.timeAtLeast(1, scope.gauges().missingReplicas));
+        addLevel("missing_replicas", COUNT, "number of replicas that a range lacked", gauges -> gauges.missingReplicas);
     }
 
     private void addClients() {
-        addOfClients(
-                "requests", COUNT, "Number of requests", Direction.HIGHER_IS_BETTER, Growth.TOTAL, Scope::requestCount);
-        addOfClients(
-                "throughput",
-                PER_SECOND,
-                "Successful requests per second",
-                Direction.HIGHER_IS_BETTER,
-                Growth.NONE,
-                Scope::throughput);
-        addOfClients(
-                "failed",
-                COUNT,
-                "Failed requests",
-                Direction.LOWER_IS_BETTER,
-                Growth.TOTAL,
-                scope -> scope.ofRequests(
-                        RequestStats::failed, stats -> "of " + Amounts.count(stats.count(), "request")));
-        addOfClients(
-                "error_rate",
-                PERCENT,
-                "Share of failed requests",
-                Direction.LOWER_IS_BETTER,
-                Growth.NONE,
-                scope -> scope.ofRequests(stats -> 100 * stats.errorRate(), MetricTable::failures));
-        addOfClients(
-                "availability",
-                PERCENT,
-                "Share of successful requests",
-                Direction.HIGHER_IS_BETTER,
-                Growth.NONE,
-                scope -> scope.ofRequests(stats -> 100 - 100 * stats.errorRate(), MetricTable::failures));
-        addOfClients(
-                "outage",
-                SECONDS,
-                "Time during which every request failed",
-                Direction.LOWER_IS_BETTER,
-                Growth.TOTAL,
-                Scope::outage);
-        addLatency("mean", "Mean", Growth.NONE, RequestStats::mean);
-        addLatency("p50", "Median", Growth.NONE, RequestStats::p50);
-        addLatency("p95", "p95", Growth.NONE, RequestStats::p95);
-        addLatency("p99", "p99", Growth.NONE, RequestStats::p99);
-        addLatency("p999", "p99.9", Growth.NONE, RequestStats::p999);
-        addLatency("max", "Highest", Growth.PEAK, RequestStats::max);
-        addOfClients(
-                "stale_reads",
-                COUNT,
-                "Reads that missed an acknowledged write",
-                Direction.LOWER_IS_BETTER,
-                Growth.TOTAL,
-                scope -> scope.ofStaleness(Scope.Staleness::stale));
-        addOfClients(
-                "stale_rate",
-                PERCENT,
-                "Share of stale reads",
-                Direction.LOWER_IS_BETTER,
-                Growth.NONE,
-                scope -> scope.ofStaleness(reads -> 100.0 * reads.stale() / reads.reads()));
-        addOfClients(
-                "stale_age",
-                MILLISECONDS,
-                "Highest age of a write that a read missed",
-                Direction.LOWER_IS_BETTER,
-                Growth.PEAK,
-                scope -> scope.ofStaleness(reads -> millis(reads.oldest())));
+        add(higher("clients.requests", COUNT, "Number of requests"), REQUESTS, TOTAL, Scope::requestCount);
+        var throughput = higher("clients.throughput", PER_SECOND, "Successful requests per second");
+        add(throughput, REQUESTS, NONE, Scope::throughput);
+        add(lower("clients.failed", COUNT, "Failed requests"), REQUESTS, TOTAL, Scope::failed);
+        var errorRate = lower("clients.error_rate", PERCENT, "Share of failed requests");
+        add(errorRate, REQUESTS, NONE, scope -> scope.ofErrorRate(rate -> 100 * rate));
+        var availability = higher("clients.availability", PERCENT, "Share of successful requests");
+        add(availability, REQUESTS, NONE, scope -> scope.ofErrorRate(rate -> 100 - 100 * rate));
+        add(lower("clients.outage", SECONDS, "Time during which every request failed"), REQUESTS, TOTAL, Scope::outage);
+        addLatency("mean", "Mean", NONE, RequestStats::mean);
+        addLatency("p50", "Median", NONE, RequestStats::p50);
+        addLatency("p95", "p95", NONE, RequestStats::p95);
+        addLatency("p99", "p99", NONE, RequestStats::p99);
+        addLatency("p999", "p99.9", NONE, RequestStats::p999);
+        addLatency("max", "Highest", PEAK, RequestStats::max);
+        var stale = lower("clients.stale_reads", COUNT, "Reads that missed an acknowledged write");
+        add(stale, REQUESTS, TOTAL, scope -> scope.ofStaleness(Scope.Staleness::stale));
+        var staleRate = lower("clients.stale_rate", PERCENT, "Share of stale reads");
+        add(staleRate, REQUESTS, NONE, scope -> scope.ofStaleness(all -> 100.0 * all.stale() / all.reads()));
+        var staleAge = lower("clients.stale_age", SECONDS, "Highest age of a write that a read missed");
+        add(
+                staleAge,
+                REQUESTS,
+                PEAK,
+                scope -> scope.ofStaleness(all -> all.oldest().toNanos() / 1e9));
     }
 
     private void addLoad() {
         for (var resource : NodeResource.values()) {
             var name = resource.name().toLowerCase(Locale.ROOT);
-            var utilization = resource.label() + " utilization";
-            addGauge(
-                    name + ".peak",
-                    PERCENT,
-                    "Highest " + utilization + " of a node",
-                    Growth.PEAK,
-                    scope -> scope.peak(scope.gauges().of(resource), NO_SAMPLE));
-            addGauge(
-                    name + ".mean",
-                    PERCENT,
-                    "Mean " + utilization + " of all nodes",
-                    Growth.NONE,
-                    scope -> scope.mean(scope.gauges().of(resource), NO_SAMPLE));
-            addGauge(
-                    name + ".saturated",
-                    SECONDS,
-                    "Time with a " + utilization + " of at least 98% on any node",
-                    Growth.TOTAL,
-                    scope -> scope.timeAtLeast(Gauges.SATURATED, scope.gauges().of(resource), NO_SAMPLE));
+            var what = resource.label() + " utilization";
+            var peak = lower(name + ".peak", PERCENT, "Highest " + what + " of a node");
+            add(peak, GAUGES, PEAK, scope -> scope.peak(scope.gauges().of(resource)));
+            var mean = lower(name + ".mean", PERCENT, "Mean " + what + " of all nodes");
+            add(mean, GAUGES, NONE, scope -> scope.mean(scope.gauges().of(resource)));
+            var saturated = lower(name + ".saturated", SECONDS, "Time with a " + what + " of at least 98% on any node");
+            add(
+                    saturated,
+                    GAUGES,
+                    TOTAL,
+                    scope -> scope.timeAtLeast(Gauges.SATURATED, scope.gauges().of(resource)));
         }
-        addLevel(
-                "compaction_backlog",
-                BYTES,
-                "compaction backlog of a node",
-                gauges -> gauges.of(NodeBacklog.COMPACTION_BACKLOG),
-                "compaction is measured only under background traffic; give a size-only table writes");
-        addLevel(
-                "pending_hints",
-                COUNT,
-                "number of hints on a node",
-                gauges -> gauges.of(NodeBacklog.PENDING_HINTS),
-                NO_SAMPLE);
-        addGauge(
-                "pending_hints.drain_time",
-                SECONDS,
-                "Time to deliver the hints after the faults",
-                Growth.TOTAL,
-                Scope::drainTime);
+        addLevel("compaction_backlog", BYTES, "compaction backlog of a node", gauges -> gauges.compactionBacklog);
+        addLevel("pending_hints", COUNT, "number of hints on a node", gauges -> gauges.pendingHints);
+        var drainTime = lower("pending_hints.drain_time", SECONDS, "Time to deliver the hints after the faults");
+        add(drainTime, GAUGES, TOTAL, Scope::drainTime);
     }
 
-    private void add(
-            String name,
-            Unit unit,
-            String description,
-            Source source,
-            Growth growth,
-            Function<Scope, Reading> formula) {
-        var metric = new Metric(name, unit, Direction.LOWER_IS_BETTER, description);
-        rows.add(new Row(metric, source, growth, (scope, any) -> formula.apply(scope)));
+    private static Metric lower(String name, Unit unit, String description) {
+        return new Metric(name, unit, Direction.LOWER_IS_BETTER, description);
     }
 
-    private void addOfSubject(
-            String name, Unit unit, String description, Source source, BiFunction<Scope, String, Reading> formula) {
-        var metric = new Metric(name, unit, Direction.LOWER_IS_BETTER, description);
-        rows.add(new Row(metric, source, source == Source.SESSIONS ? Growth.TOTAL : Growth.NONE, formula));
+    private static Metric higher(String name, Unit unit, String description) {
+        return new Metric(name, unit, Direction.HIGHER_IS_BETTER, description);
     }
 
-    private void addGauge(String name, Unit unit, String description, Growth growth, Function<Scope, Reading> formula) {
-        add(name, unit, description, Source.GAUGES, growth, formula);
+    private void add(Metric metric, Source source, Growth growth, Function<Scope, Reading> formula) {
+        rows.add(new Row(metric, source, growth, (scope, subject) -> formula.apply(scope)));
     }
 
-    private void addLevel(String name, Unit unit, String what, Function<Gauges, Gauge> gauge, String otherwise) {
-        addGauge(
-                name + ".peak",
-                unit,
-                "Highest " + what,
-                Growth.PEAK,
-                scope -> scope.peak(gauge.apply(scope.gauges()), otherwise));
-        addGauge(
-                name + ".end",
-                unit,
-                "Highest " + what + ", at the end",
-                Growth.NONE,
-                scope -> scope.end(gauge.apply(scope.gauges()), otherwise));
+    private void addBytes(String name, String description, ToDoubleFunction<Session> bytes) {
+        var metric = lower(name, BYTES, description);
+        rows.add(new Row(metric, Source.SESSIONS, TOTAL, (scope, node) -> scope.ofSessions(node, bytes)));
     }
 
-    private void addOfClients(
-            String name,
-            Unit unit,
-            String description,
-            Direction direction,
-            Growth growth,
-            Function<Scope, Reading> formula) {
-        var metric = new Metric(CLIENTS + name, unit, direction, description);
-        rows.add(new Row(metric, Source.REQUESTS, growth, (scope, any) -> formula.apply(scope)));
+    private void addLevel(String name, Unit unit, String what, Function<Gauges, Gauge> gauge) {
+        var peak = lower(name + ".peak", unit, "Highest " + what);
+        add(peak, GAUGES, PEAK, scope -> scope.peak(gauge.apply(scope.gauges())));
+        var end = lower(name + ".end", unit, "Highest " + what + ", at the end");
+        add(end, GAUGES, NONE, scope -> scope.end(gauge.apply(scope.gauges())));
     }
 
     private void addLatency(String name, String title, Growth growth, Function<RequestStats, Duration> latency) {
-        addOfClients(
-                name,
-                MILLISECONDS,
-                title + " latency",
-                Direction.LOWER_IS_BETTER,
-                growth,
-                scope -> scope.ofRequests(
-                        stats -> millis(latency.apply(stats)),
-                        stats -> "over " + Amounts.count(stats.count(), "request")));
-    }
-
-    private static String failures(RequestStats stats) {
-        return "with " + Amounts.count(stats.failed()) + " of " + Amounts.count(stats.count(), "request") + " failed";
-    }
-
-    private static double millis(Duration time) {
-        return time.toNanos() / 1e6;
+        add(lower(CLIENTS + name, MILLISECONDS, title + " latency"), REQUESTS, growth, scope -> scope.latency(latency));
     }
 
     /** Returns the rows, in the order of reports. */
@@ -436,7 +300,7 @@ public final class MetricTable {
                 bounds.forEach(candidate::parse);
                 return candidate;
             } catch (MalformedText otherUnit) {
-                examples.add(candidate.metric().unit().example);
+                examples.add(candidate.example());
             }
         }
         throw new MalformedText(
@@ -458,14 +322,15 @@ public final class MetricTable {
     /**
      * Returns the first metric with a name.
      *
+     * @param operations all kinds of operations, including those that have not run
      * @throws MalformedText if there is none, with a suggestion from the metrics of the run
      */
-    public MetricQuery require(String name, Measurements run) {
-        var found = find(name);
-        if (found.isEmpty()) {
-            require(name, subjectsOf(run));
-        }
-        return found.get(0);
+    public MetricQuery require(String name, List<String> operations, Measurements run) {
+        var subjects = subjectsOf(run);
+        var names = new TreeMap<>(subjects.names);
+        names.put(Source.OPERATIONS, operations);
+        require(name, new Subjects(names, subjects.groups));
+        return find(name).get(0);
     }
 
     /** Suggests a name for one that is misspelled, or that lacks a part or has a wrong one. */
@@ -482,7 +347,7 @@ public final class MetricTable {
             }
         }
         if (similar.isEmpty()) {
-            return "use for example operations.duration, disk_used.peak, under_replicated or clients.p99; docs/reference/run-metrics.md lists all";
+            return "use for example operations.duration, disk_used.peak or clients.p99; see docs/reference/run-metrics.md";
         }
         boolean isTypo = Suggestion.closest(name, names).isPresent();
         return "did you mean " + (isTypo ? similar.get(0) : String.join(" or ", similar)) + "?";

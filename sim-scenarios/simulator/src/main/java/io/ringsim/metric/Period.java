@@ -7,6 +7,11 @@ import java.util.List;
 
 /** An interval of virtual time, including both ends. */
 public record Period(Duration from, Duration until) {
+    /** Returns the time from the start of a run until an instant, as the one period of a list. */
+    public static List<Period> fromStart(Duration until) {
+        return List.of(new Period(Duration.ZERO, until));
+    }
+
     public Duration length() {
         return until.minus(from);
     }

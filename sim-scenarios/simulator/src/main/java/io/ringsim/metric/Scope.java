@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiConsumer;
+import java.util.function.DoubleUnaryOperator;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.ToDoubleFunction;
@@ -106,17 +107,7 @@ final class Scope {
 
     /** Returns the index of the first request that does not arrive before a time. */
     private int indexOf(Duration time) {
-        int low = 0;
-        int high = requests.size();
-        while (low < high) {
-            int middle = (low + high) >>> 1;
-            if (requests.get(middle).arrival().compareTo(time) < 0) {
-                low = middle + 1;
-            } else {
-                high = middle;
-            }
-        }
-        return low;
+        return Gauge.firstIndex(requests, request -> request.arrival().compareTo(time) >= 0);
     }
 
     boolean isEmpty() {
@@ -200,12 +191,12 @@ final class Scope {
                 : ofSessions(node, Measurements.Session::retries);
     }
 
-    Reading peak(Gauge gauge, String otherwise) {
-        return reading(gauge.peak(periods), otherwise, true);
+    Reading peak(Gauge gauge) {
+        return reading(gauge.peak(periods), gauge.emptyReason, true);
     }
 
-    Reading end(Gauge gauge, String otherwise) {
-        return reading(gauge.end(periods), otherwise, false);
+    Reading end(Gauge gauge) {
+        return reading(gauge.end(periods), gauge.emptyReason, false);
     }
 
     private Reading reading(Optional<Gauge.Sample> found, String otherwise, boolean hasTime) {
@@ -221,29 +212,29 @@ final class Scope {
                 : Reading.of(sample.highest(), sample.highest() > 0 ? place : "");
     }
 
-    Reading mean(Gauge gauge, String otherwise) {
+    Reading mean(Gauge gauge) {
         double mean = gauge.mean(periods);
-        return Double.isNaN(mean) ? Reading.none(otherwise) : Reading.of(mean);
+        return Double.isNaN(mean) ? Reading.none(gauge.emptyReason) : Reading.of(mean);
     }
 
-    Reading timeAtLeast(double threshold, Gauge gauge, String otherwise) {
+    Reading timeAtLeast(double threshold, Gauge gauge) {
         return gauge.end(periods).isEmpty()
-                ? Reading.none(otherwise)
+                ? Reading.none(gauge.emptyReason)
                 : Reading.of(seconds(gauge.atLeast(threshold, periods)));
     }
 
     /** The time so far would understate the time that the rest of the hints need. */
     Reading drainTime() {
         var draining = gauges().drainingHints;
-        boolean isCutShort = contains(run.now()) && end(draining, "").value() > 0;
+        boolean isCutShort = contains(run.now()) && end(draining).value() > 0;
         return isCutShort
                 ? Reading.none(
                         "hints are still being delivered; add a step that waits, with when: \"pending_hints.end < 1\"")
-                : timeAtLeast(1, draining, "the ring has not started");
+                : timeAtLeast(1, draining);
     }
 
     /** Returns a statistic of the requests, which has no value without a request. */
-    Reading ofRequests(ToDoubleFunction<RequestStats> statistic, Function<RequestStats, String> detail) {
+    private Reading ofRequests(ToDoubleFunction<RequestStats> statistic, Function<RequestStats, String> detail) {
         if (requests.isEmpty()) {
             return Reading.none("no request matched; check that the clients run during the selected time");
         }
@@ -251,6 +242,24 @@ final class Scope {
             stats = RequestStats.of(requests, any -> true);
         }
         return Reading.of(statistic.applyAsDouble(stats), detail.apply(stats));
+    }
+
+    Reading latency(Function<RequestStats, Duration> statistic) {
+        return ofRequests(all -> statistic.apply(all).toNanos() / 1e6, all -> "over " + requests(all));
+    }
+
+    Reading failed() {
+        return ofRequests(RequestStats::failed, all -> "of " + requests(all));
+    }
+
+    Reading ofErrorRate(DoubleUnaryOperator conversion) {
+        return ofRequests(
+                all -> conversion.applyAsDouble(all.errorRate()),
+                all -> "with " + Amounts.count(all.failed()) + " of " + requests(all) + " failed");
+    }
+
+    private static String requests(RequestStats stats) {
+        return Amounts.count(stats.count(), "request");
     }
 
     Reading requestCount() {
@@ -261,7 +270,7 @@ final class Scope {
         long succeeded = requests.stream().filter(MeasuredRequest::isSuccess).count();
         return seconds(periods) > 0
                 ? Reading.of(succeeded / seconds(periods), "from " + Amounts.count(succeeded, "successful request"))
-                : Reading.none("the selected time is a single instant");
+                : Reading.none("the clients did not run in the selected time");
     }
 
     Reading outage() {

@@ -12,6 +12,7 @@ import io.ringsim.history.RunResult.FaultRun;
 import io.ringsim.history.RunResult.OperationRun;
 import io.ringsim.metric.MetricTable;
 import io.ringsim.metric.Period;
+import io.ringsim.metric.RequestGroup;
 import io.ringsim.operation.OperationKind;
 import io.ringsim.scenario.Expectation;
 import io.ringsim.scenario.Impact;
@@ -33,6 +34,10 @@ import java.util.stream.Collectors;
 public final class Answer {
     /** One line. A warning does not fail the run. */
     public record Line(String label, String text, boolean isWarning) {}
+
+    /** The answer has only the first overload in this order. */
+    public static final Comparator<Overload> LONGEST_FIRST =
+            Comparator.comparing(overload -> overload.from().minus(overload.until()));
 
     private static final int LINES_MAX = 9;
 
@@ -59,6 +64,12 @@ public final class Answer {
     private List<Line> lines() {
         var lines = new ArrayList<Line>();
         lines.add(new Line("Duration", duration(), false));
+        var unfinished = run.operations().stream()
+                .filter(operation -> !isCompleted(operation))
+                .toList();
+        if (!unfinished.isEmpty()) {
+            lines.add(new Line("Not completed", unfinished(unfinished), true));
+        }
         if (value("streamed") > 0) {
             lines.add(new Line("Data moved", moved(), false));
         }
@@ -71,7 +82,7 @@ public final class Answer {
                 .ifPresent(clients -> lines.add(
                         new Line("Clients", clients(clients), clients.total().failed() > 0)));
         run.overloads().stream()
-                .max(Comparator.comparing(overload -> overload.until().minus(overload.from())))
+                .min(LONGEST_FIRST)
                 .ifPresent(longest -> lines.add(new Line("Overload", overload(longest, run), true)));
         if (!run.deviations().isEmpty()) {
             lines.add(new Line("Timeline", deviations(), false));
@@ -100,12 +111,25 @@ public final class Answer {
     /** Returns {@code bootstrap n7}, or {@code 3 x bootstrap} for several operations of one kind. */
     private static String title(List<OperationRun> ofKind) {
         var first = ofKind.get(0);
-        return ofKind.size() == 1 ? first.operation() + " " + first.node() : ofKind.size() + " x " + first.operation();
+        boolean isOfOneNode = ofKind.stream().allMatch(one -> one.node().equals(first.node()));
+        return (ofKind.size() == 1 ? "" : ofKind.size() + " x ")
+                + first.operation()
+                + (isOfOneNode ? " " + first.node() : "");
     }
 
     private static String names(List<?> all) {
         var named = all.stream().limit(NAMED_MAX).map(Object::toString).collect(Collectors.joining(", "));
         return named + (all.size() > NAMED_MAX ? " and " + (all.size() - NAMED_MAX) + " more" : "");
+    }
+
+    private static boolean isCompleted(OperationRun operation) {
+        return operation.outcome() == Expectation.Outcome.COMPLETED;
+    }
+
+    /** Returns the time during which any of the operations was running. */
+    private static String busyTime(List<OperationRun> operations) {
+        var periods = operations.stream().map(one -> new Period(one.started(), one.ended()));
+        return Amounts.duration(Period.total(Period.union(periods.toList())));
     }
 
     private String duration() {
@@ -114,19 +138,15 @@ public final class Answer {
         }
         var parts = new ArrayList<String>();
         var kinds = grouped(run.operations(), OperationRun::operation).values();
-        for (var ofKind : kinds) {
-            var busy = Period.total(Period.union(ofKind.stream()
-                    .map(one -> new Period(one.started(), one.ended()))
-                    .toList()));
-            long unfinished = ofKind.stream()
-                    .filter(one -> one.outcome() != Expectation.Outcome.COMPLETED)
-                    .count();
-            var outcome = ofKind.size() == 1 ? RunJson.word(ofKind.get(0).outcome()) : unfinished + " not completed";
-            parts.add(title(ofKind)
-                    + (kinds.size() > 1 ? " in " + Amounts.duration(busy) : "")
-                    + (unfinished > 0 ? " (" + outcome + ")" : ""));
-        }
+        kinds.forEach(ofKind -> parts.add(title(ofKind) + (kinds.size() > 1 ? " in " + busyTime(ofKind) : "")));
         return format("operations.duration") + " for " + names(parts);
+    }
+
+    private static String unfinished(List<OperationRun> all) {
+        var first = all.get(0);
+        return title(List.of(first)) + " " + RunJson.word(first.outcome()) + " after " + Amounts.duration(length(first))
+                + ": " + first.reason()
+                + (all.size() > 1 ? " (and " + (all.size() - 1) + " more, " + busyTime(all) + " in all)" : "");
     }
 
     private String moved() {
@@ -135,6 +155,9 @@ public final class Answer {
         return format("streamed") + "; most from " + sender.node() + " (" + Amounts.bytes(sender.bytesOut())
                 + "), most to "
                 + receiver.node() + " (" + Amounts.bytes(receiver.bytesIn()) + ")"
+                + (value("streamed_between_dcs") > 0
+                        ? "; " + format("streamed_between_dcs") + " between datacenters"
+                        : "")
                 + (value("file_retries") > 0
                         ? "; " + Amounts.count(Math.round(value("file_retries")), "file") + " sent again"
                         : "");
@@ -144,6 +167,7 @@ public final class Answer {
     private List<Line> limits(int linesMax) {
         var limited = run.operations().stream()
                 .filter(operation -> !operation.limits().isEmpty())
+                .filter(operation -> isCompleted(operation) || operation.outcome() == Expectation.Outcome.UNFINISHED)
                 .toList();
         var groups = new ArrayList<>(grouped(
                         limited,
@@ -162,13 +186,14 @@ public final class Answer {
         return lines;
     }
 
-    /** Describes what has limited an operation, and the faults that may have contributed. */
+    /** Describes the limits of an operation, and the faults that may have contributed. */
     public static String limits(OperationRun operation, RunResult run) {
         var text = new StringJoiner("; ");
-        for (Limit limit : operation.limits()) {
+        for (var tied : grouped(operation.limits(), Limit::time).values()) {
             long percent = Math.round(
-                    100.0 * limit.time().toNanos() / length(operation).toNanos());
-            text.add((percent == 0 ? "<1" : percent) + "% " + limit.describe());
+                    100.0 * tied.get(0).time().toNanos() / length(operation).toNanos());
+            var causes = tied.stream().map(Limit::describe).collect(Collectors.joining(" and "));
+            text.add((percent == 0 ? "<1" : percent) + "% " + causes);
         }
         // A node that was down before the operation began is its reason, and not an obstacle.
         var faults = faults(run, operation.started(), operation.ended()).stream()
@@ -271,14 +296,13 @@ public final class Answer {
     }
 
     private String clients(RunResult.ClientsRun clients) {
-        var text = clients.summary();
-        if (value("clients.stale_reads") > 0) {
-            text += " Stale reads: " + format("clients.stale_reads") + " (" + format("clients.stale_rate") + "), up to "
-                    + format("clients.stale_age") + " old.";
-        } else if (run.metrics().containsKey("clients.stale_reads")) {
-            text += " No stale read.";
-        }
-        return text;
+        var errors = clients.groups(RequestGroup.Dimension.ERROR).stream()
+                .map(RequestGroup::name)
+                .toList();
+        boolean isFresh = run.metrics().containsKey("clients.stale_reads") && value("clients.stale_reads") == 0;
+        return clients.summary()
+                + (errors.isEmpty() ? "" : " Errors: " + names(errors) + ".")
+                + (isFresh ? " No stale read." : "");
     }
 
     /** Describes an overload, with its causes. */

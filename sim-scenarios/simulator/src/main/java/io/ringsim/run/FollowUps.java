@@ -40,7 +40,7 @@ final class FollowUps {
     /** A step after which replicas may lack data. Later operations propagate such a gap to other nodes. */
     private Optional<Step> doubtful = Optional.empty();
 
-    private String doubt = "";
+    private String repairReason = "";
     private final List<RingOperation> doubtfulOperations = new ArrayList<>();
 
     FollowUps(RunningRing ring) {
@@ -64,7 +64,7 @@ final class FollowUps {
         boolean isUnreported = operation.wasInterrupted() && removesNode;
         if (isUnreported || !missing.isEmpty() || operation.is(Alter.class)) {
             doubtful = Optional.of(step);
-            doubt = "a step with retry makes up for the data that " + (isUnreported ? "the interrupted " : "")
+            repairReason = "a step with retry makes up for the data that " + (isUnreported ? "the interrupted " : "")
                     + operation + " may not have streamed";
             doubtfulOperations.add(operation);
         }
@@ -127,7 +127,7 @@ final class FollowUps {
         var steps = doubtful.stream()
                 .flatMap(step -> ring.nodes().stream()
                         .filter(node -> node.isRunning() && node.mode() == Mode.NORMAL)
-                        .map(node -> like(step, new Repair(node.id(), options), doubt)))
+                        .map(node -> like(step, new Repair(node.id(), options), repairReason)))
                 .toList();
         doubtful = Optional.empty();
         return steps;

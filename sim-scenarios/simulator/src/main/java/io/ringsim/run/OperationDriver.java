@@ -181,10 +181,10 @@ final class OperationDriver implements RingObserver {
         }
         if (!operator.isDone(operation, checker.members())) {
             if (isResumeDisabled(operation.node()) && !(operation instanceof OperatorAction.Requested)) {
-                log.add("restart", operation.node(), "the retry of an operation needs that");
+                log.add("restart", operation.node(), "the failed operation cannot be retried otherwise");
                 restartJoin(operation.node(), true);
             }
-            add(step, "its step has retry");
+            add(step, "the step did not complete and has the key retry");
         } else {
             var now = Optional.of(ring.now());
             attempts.put(step, () -> now);
@@ -247,7 +247,7 @@ final class OperationDriver implements RingObserver {
 
     /** Stops or starts a process, as an operator would before a retry. */
     private void prepareRetry(Fault fault, NodeId node) {
-        log.add(fault.name(), node, "the retry of an operation needs that");
+        log.add(fault.name(), node, "the failed operation cannot be retried otherwise");
         fault.inject(faults);
     }
 

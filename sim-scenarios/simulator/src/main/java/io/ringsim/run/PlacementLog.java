@@ -10,14 +10,15 @@ import io.ringsim.metric.Period;
 import io.ringsim.operation.OperationKind.Effect;
 import io.ringsim.ring.Keyspace;
 import io.ringsim.ring.NodeId;
+import io.ringsim.ring.TokenRange;
 import io.ringsim.ring.TokenRing;
 import io.ringsim.scenario.Expectation;
 import io.ringsim.storage.Coverage;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.DoubleSummaryStatistics;
 import java.util.HashMap;
-import java.util.LinkedHashSet;
+import java.util.IdentityHashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -27,12 +28,13 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Follows the placement of the replicas: how even it is, and how many live copies the worst range lacks. A copy is missing if its node is not serving, if the ring has too
- * few nodes for the replication factor, or if its node has gained the range without the data. Not thread-safe.
+ * The placement of the replicas over time: how even it is, and how many live copies the worst range lacks. A copy is
+ * missing if its node is not serving, if the ring has too few nodes for the replication factor, or if its node has gained
+ * the range without the data. Not thread-safe.
  */
 final class PlacementLog {
     /** The replicas of one or more ranges, and the number that their keyspace asks for. */
-    private record ReplicaSet(List<NodeId> nodes, int factor) {}
+    private record ReplicaSet(Keyspace keyspace, List<NodeId> nodes, int factor, List<TokenRange> ranges) {}
 
     private final RunningRing ring;
     private final Gauges gauges;
@@ -46,12 +48,12 @@ final class PlacementLog {
     private boolean hadTooFewNodes;
 
     /** The node whose view is used: that of the last operation, which learns of its change first. */
-    private @Nullable RingNode witness;
+    private @Nullable RingNode referenceNode;
 
     private @Nullable TokenRing members;
     private List<Keyspace> keyspaces = List.of();
 
-    /** The replica sets of each node, which are computed only once a node is down. */
+    /** The replica sets of each node, which are computed only once a node is down or may lack data. */
     private final Map<NodeId, List<ReplicaSet>> replicaSets = new HashMap<>();
 
     private int lackingNodes;
@@ -60,7 +62,9 @@ final class PlacementLog {
     private boolean mayLackData;
 
     private boolean areDisksDue;
-    private boolean lacksData;
+
+    /** The replicas that lack the data of their ranges. Each set exists once, so it is found by identity. */
+    private final Map<ReplicaSet, List<NodeId>> gaps = new IdentityHashMap<>();
 
     PlacementLog(RunningRing ring, Gauges gauges) {
         this.ring = ring;
@@ -82,7 +86,7 @@ final class PlacementLog {
 
     /** Called when the process or the mode of a node has changed. */
     void onNodeChanged(RingNode node) {
-        boolean isDown = node.isMember() && (!node.isServing() || node.isPaused());
+        boolean isDown = node.ownsTokens() && (!node.isServing() || node.isPaused());
         if (isDown ? down.add(node.id()) : down.remove(node.id())) {
             count();
         }
@@ -92,20 +96,21 @@ final class PlacementLog {
         var outcome = Expectation.Outcome.of(operation.outcome().orElseThrow());
         mayLackData |= operation.isBegun()
                 && (operation.has(Effect.SKIPS_STREAMING) || outcome == Expectation.Outcome.INCOMPLETE);
-        areDisksDue |= mayLackData && (operation.movesRanges() || operation.has(Effect.REFILLS_REPLICAS) || lacksData);
-        witness = ring.find(operation.node()).filter(RingNode::isServing).orElse(witness);
+        areDisksDue |=
+                mayLackData && (operation.movesRanges() || operation.has(Effect.REFILLS_REPLICAS) || !gaps.isEmpty());
+        referenceNode = ring.find(operation.node()).filter(RingNode::isServing).orElse(referenceNode);
     }
 
     /** Reads the token ring, the keyspaces and, if they may have changed, the disks. */
     void update() {
-        down.removeIf(node -> !ring.node(node).isMember());
-        if (witness == null || !witness.isServing()) {
-            witness = ring.nodes().stream()
+        down.removeIf(node -> !ring.node(node).ownsTokens());
+        if (referenceNode == null || !referenceNode.isServing()) {
+            referenceNode = ring.nodes().stream()
                     .filter(RingNode::isServing)
                     .findFirst()
                     .orElse(null);
         }
-        var state = Optional.ofNullable(witness).flatMap(ring::peek);
+        var state = Optional.ofNullable(referenceNode).flatMap(ring::peek);
         state.ifPresent(known -> place(known.knowledge().view().ring(), known.keyspaces()));
         if (areDisksDue && members != null) {
             areDisksDue = false;
@@ -156,22 +161,23 @@ final class PlacementLog {
     }
 
     private void readDisks(TokenRing seen) {
-        lacksData = false;
-        for (var keyspace : keyspaces) {
-            for (var node : seen.nodes()) {
-                if (ring.find(node).filter(RingNode::isServing).isPresent() && lacksData(node, keyspace, seen)) {
-                    lacksData = true;
-                    everWithoutData.add(node);
+        gaps.clear();
+        for (var node : ring.nodes()) {
+            if (node.isServing() && seen.isMember(node.id())) {
+                for (var set : replicaSetsOf(node.id())) {
+                    if (lacksData(node.id(), set, seen)) {
+                        gaps.computeIfAbsent(set, any -> new ArrayList<>()).add(node.id());
+                        everWithoutData.add(node.id());
+                    }
                 }
             }
         }
     }
 
-    private boolean lacksData(NodeId node, Keyspace keyspace, TokenRing seen) {
-        var owned = Coverage.of(keyspace.replication().rangesOf(seen, node));
-        for (var table : ring.design().tablesOf(keyspace.name())) {
-            var locator = new DataLocator(ring, seen, keyspace.replication(), table);
-            if (!ring.design().isEmpty(table) && locator.missing(node, owned).isPresent()) {
+    private boolean lacksData(NodeId node, ReplicaSet set, TokenRing seen) {
+        for (var table : ring.design().tablesOf(set.keyspace.name())) {
+            var locator = new DataLocator(ring, seen, set.keyspace.replication(), table);
+            if (!ring.design().isEmpty(table) && locator.lacksData(node, Coverage.of(set.ranges))) {
                 return true;
             }
         }
@@ -179,39 +185,52 @@ final class PlacementLog {
     }
 
     private void count() {
-        int missing = Math.max(lackingNodes, lacksData ? 1 : 0);
-        if (replicaSets.isEmpty() && !down.isEmpty() && members != null) {
-            indexReplicaSets(members);
+        int missing = lackingNodes;
+        for (var set : gaps.keySet()) {
+            missing = Math.max(missing, missingIn(set));
         }
         for (var node : down) {
-            for (var set : replicaSets.getOrDefault(node, List.of())) {
-                long live = set.nodes().stream()
-                        .filter(replica -> !down.contains(replica))
-                        .count();
-                missing = Math.max(missing, set.factor() - (int) live);
+            for (var set : replicaSetsOf(node)) {
+                missing = Math.max(missing, missingIn(set));
                 everDown.add(node);
             }
         }
         gauges.missingReplicas.add(ring.now(), missing);
     }
 
-    private void indexReplicaSets(TokenRing seen) {
-        var sets = new LinkedHashSet<ReplicaSet>();
-        for (var keyspace : keyspaces) {
-            int factor = keyspace.replication().replicationFactor(seen);
-            keyspace.replication().replicas(seen).values().forEach(nodes -> sets.add(new ReplicaSet(nodes, factor)));
+    private int missingIn(ReplicaSet set) {
+        var withoutData = gaps.getOrDefault(set, List.of());
+        int live = 0;
+        for (var node : set.nodes) {
+            live += down.contains(node) || withoutData.contains(node) ? 0 : 1;
         }
-        for (var set : sets) {
-            set.nodes()
-                    .forEach(node -> replicaSets
-                            .computeIfAbsent(node, any -> new ArrayList<>())
+        return set.factor - live;
+    }
+
+    private List<ReplicaSet> replicaSetsOf(NodeId node) {
+        if (replicaSets.isEmpty() && members != null) {
+            for (var keyspace : keyspaces) {
+                int factor = keyspace.replication().replicationFactor(members);
+                var sets = new LinkedHashMap<List<NodeId>, ReplicaSet>();
+                keyspace.replication()
+                        .replicas(members)
+                        .forEach((range, nodes) -> sets.computeIfAbsent(
+                                        nodes, any -> new ReplicaSet(keyspace, nodes, factor, new ArrayList<>()))
+                                .ranges
+                                .add(range));
+                for (var set : sets.values()) {
+                    set.nodes.forEach(replica -> replicaSets
+                            .computeIfAbsent(replica, any -> new ArrayList<>())
                             .add(set));
+                }
+            }
         }
+        return replicaSets.getOrDefault(node, List.of());
     }
 
     /** Returns why copies were missing, or empty if none ever was. */
     Optional<Risk> risk() {
-        var periods = gauges.missingReplicas.atLeast(1, List.of(new Period(Duration.ZERO, ring.now())));
+        var periods = gauges.missingReplicas.atLeast(1, Period.fromStart(ring.now()));
         if (periods.isEmpty()) {
             return Optional.empty();
         }

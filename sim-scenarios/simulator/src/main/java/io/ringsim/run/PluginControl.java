@@ -19,7 +19,7 @@ record PluginControl(RunParts parts, Caller caller) implements RingControl, Faul
         /** A fault plug-in, which may inject faults. */
         FAULT,
         /** A metric, or an invariant with {@code every:}, which may only read the ring. */
-        PERIODIC_INVARIANT,
+        READ_ONLY,
         /** An invariant of the settled ring, which may also wait. */
         FINAL_INVARIANT
     }
@@ -56,7 +56,8 @@ record PluginControl(RunParts parts, Caller caller) implements RingControl, Faul
 
     private FaultInjector injector() {
         if (caller != Caller.FAULT) {
-            throw new IllegalStateException("an invariant cannot inject or clear a fault; use a fault plug-in");
+            throw new IllegalStateException(
+                    "a metric or an invariant cannot inject or clear a fault; use a fault plug-in");
         }
         return parts.faults;
     }

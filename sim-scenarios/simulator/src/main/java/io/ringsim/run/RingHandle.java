@@ -16,6 +16,7 @@ import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Token;
 import io.ringsim.runtime.Simulation;
 import io.ringsim.scenario.Fault;
+import io.ringsim.scenario.OperatorAction;
 import io.ringsim.scenario.RingSpec;
 import io.ringsim.scenario.fault.Heal;
 import io.ringsim.scenario.fault.LinkOutage;
@@ -307,7 +308,10 @@ final class RingHandle implements SimulatedRing {
     @Override
     public double metric(String name) {
         var measurements = control.parts().measurements();
-        var reading = measurements.table().require(name, measurements).read(measurements);
+        var reading = measurements
+                .table()
+                .require(name, OperatorAction.NAMES, measurements)
+                .read(measurements);
         if (!reading.hasValue()) {
             throw new IllegalStateException(name + " has no value, because " + reading.detail());
         }
@@ -320,7 +324,7 @@ final class RingHandle implements SimulatedRing {
             throw new IllegalArgumentException("the window must be at least 1s, but is " + Amounts.duration(window));
         }
         var measurements = control.parts().measurements();
-        var query = measurements.table().require(name, measurements);
+        var query = measurements.table().require(name, OperatorAction.NAMES, measurements);
         var values = TimeSeries.of(List.of(query), window, measurements)
                 .values()
                 .getOrDefault(query.metric().column(), List.of());

@@ -19,7 +19,6 @@ import io.ringsim.sim.SimulatedRing;
 import java.time.Duration;
 import java.util.BitSet;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
@@ -40,7 +39,7 @@ final class RingSampler implements RingObserver {
     private final LoadLog load;
     private final Gauges gauges;
     private final BooleanSupplier hasFaultOfRunningNodes;
-    private final PlacementLog replicas;
+    private final PlacementLog placement;
     private final boolean measuresCompaction;
     private final Map<NodeId, Long> initialBytes = new HashMap<>();
     private final Map<CustomMetric, MetricPlugin> plugins = new HashMap<>();
@@ -54,7 +53,7 @@ final class RingSampler implements RingObserver {
         this.load = load;
         this.gauges = gauges;
         this.hasFaultOfRunningNodes = hasFaultOfRunningNodes;
-        this.replicas = new PlacementLog(ring, gauges);
+        this.placement = new PlacementLog(ring, gauges);
         this.measuresCompaction = ring.design().tables().stream()
                 .anyMatch(table -> !table.traffic().isIdle());
         ring.nodes()
@@ -71,7 +70,7 @@ final class RingSampler implements RingObserver {
 
     @Override
     public void onProcessChanged(Duration now, RingNode node) {
-        replicas.onNodeChanged(node);
+        placement.onNodeChanged(node);
         sampleDraining();
     }
 
@@ -111,11 +110,11 @@ final class RingSampler implements RingObserver {
             for (int i = seenOperations.nextClearBit(0); i < all.size(); i = seenOperations.nextClearBit(i + 1)) {
                 if (all.get(i).isDone()) {
                     seenOperations.set(i);
-                    replicas.onOperationEnded(all.get(i));
+                    placement.onOperationEnded(all.get(i));
                 }
             }
         }
-        replicas.update();
+        placement.update();
     }
 
     /** A peak between two samples, such as the copy that a cleanup writes, precedes the current value at one instant. */
@@ -152,10 +151,10 @@ final class RingSampler implements RingObserver {
     }
 
     private void sampleDraining() {
-        boolean isDraining = hasHints && !replicas.isAnyMemberDown() && !hasFaultOfRunningNodes.getAsBoolean();
+        boolean isDraining = hasHints && !placement.isAnyMemberDown() && !hasFaultOfRunningNodes.getAsBoolean();
         gauges.drainingHints.add(ring.now(), isDraining ? 1 : 0);
         boolean mayDrain =
-                hasHints && !replicas.isAnyMemberDown() && ring.nodes().size() <= NODES_MAX;
+                hasHints && !placement.isAnyMemberDown() && ring.nodes().size() <= NODES_MAX;
         dueAt = mayDrain ? ring.simulation().clock().nanos() + DRAIN_INTERVAL : Long.MAX_VALUE;
     }
 
@@ -171,12 +170,12 @@ final class RingSampler implements RingObserver {
     }
 
     Optional<Risk> risk() {
-        return replicas.risk();
+        return placement.risk();
     }
 
     /** Returns the disk with the highest share in use or, if no capacity is known, with the most bytes. */
     Optional<DiskUse> fullestDisk() {
-        var whole = List.of(new Period(Duration.ZERO, ring.now()));
+        var whole = Period.fromStart(ring.now());
         var byShare = gauges.diskPercent.peak(whole);
         return byShare.or(() -> gauges.diskBytes.peak(whole)).map(peak -> {
             var node = ring.node(peak.node().orElseThrow());
@@ -185,12 +184,7 @@ final class RingSampler implements RingObserver {
                     Math.round(byShare.isPresent() ? peak.highest() / 100 * capacity.orElseThrow() : peak.highest());
             long initial = initialBytes.getOrDefault(node.id(), 0L);
             return new DiskUse(
-                    node.id(),
-                    capacity,
-                    initial,
-                    bytes,
-                    peak.at(),
-                    node.sizedDisk().usedByAll());
+                    node.id(), capacity, initial, bytes, node.sizedDisk().usedByAll());
         });
     }
 }

@@ -211,7 +211,7 @@ final class RunParts {
     }
 
     void sample(CustomMetric custom) {
-        sampler.sample(custom, new PluginControl(this, PluginControl.Caller.PERIODIC_INVARIANT).ring());
+        sampler.sample(custom, new PluginControl(this, PluginControl.Caller.READ_ONLY).ring());
     }
 
     /** Samples the state of the ring, and returns all that has been recorded for the metrics. */

@@ -198,7 +198,7 @@ final class TimelinePhase {
     private void schedule(CustomInvariant custom) {
         custom.every()
                 .ifPresent(interval -> parts.scheduledChecks.at(ring.now().plus(interval), () -> {
-                    invariants.check(custom, new PluginControl(parts, PluginControl.Caller.PERIODIC_INVARIANT).ring());
+                    invariants.check(custom, new PluginControl(parts, PluginControl.Caller.READ_ONLY).ring());
                     schedule(custom);
                 }));
     }

@@ -12,7 +12,7 @@ class GaugeTest {
     }
 
     private static Gauge steps(boolean coversIntervals) {
-        var gauge = new Gauge(coversIntervals);
+        var gauge = coversIntervals ? Gauge.ofIntervals() : Gauge.ofLevel();
         gauge.add(ofSeconds(10), 1);
         gauge.add(ofSeconds(20), 5);
         gauge.add(ofSeconds(30), 2);

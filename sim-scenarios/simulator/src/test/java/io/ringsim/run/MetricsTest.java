@@ -73,9 +73,9 @@ class MetricsTest {
     @Test
     void aScaleInThatFillsTheDisksFailsItsThresholdAndIsAWarning() {
         var result = run(
-                "model.disk.capacity=850MiB",
+                "model.disk.capacity=950MiB",
                 "timeline=[{ name: shrink, at: 10s, do: decommission, node: n4 }]",
-                "expect=[{ metric: disk_used.peak, max: 90% }, { metric: disk_used, max: 850MiB },"
+                "expect=[{ metric: disk_used.peak, max: 90% }, { metric: disk_used, max: 950MiB },"
                         + " { disk_used.peak: 75%, before: shrink }, { metric: disk_used.end, min: 90%, during: shrink }]");
 
         assertThat(result.expectations())
@@ -83,9 +83,9 @@ class MetricsTest {
                 .containsExactly(false, true, true, true);
         long fullest =
                 result.nodes().stream().mapToLong(RunResult.NodeRun::load).max().orElseThrow();
-        assertThat(value(result, "disk_used.peak_percent")).isCloseTo(100.0 * fullest / (850 << 20), within(0.01));
+        assertThat(value(result, "disk_used.peak_percent")).isCloseTo(100.0 * fullest / (950 << 20), within(0.01));
         assertThat(answer(result))
-                .containsPattern("Fullest disk! n. at 9.*up from 70.6%: nearly full, because it received");
+                .containsPattern("Fullest disk! n. at 9.*up from 63.2%: nearly full, because it received");
     }
 
     @Test
@@ -163,6 +163,7 @@ class MetricsTest {
             expect=[{ metric: step.jion.duration, max: 1h }]      | did you mean step.join.duration?
             expect=[{ metric: disk_used.peak, max: 5m }]          | use a value such as 500GiB or 80%
             expect=[{ metric: disk_used.peak, min: 1B, max: 9% }] | cannot be compared with '1B' and '9%'
+            expect=[{ cpu.peak: 1 }]                              | use a value such as 80%
             expect=[{ bootstrap.duration: 300 }]                  | use a value such as 5m
             expect=[{ metric: balance }]                          | neither min nor max
             expect=[{ metric: balance, min: 2, max: 1 }]          | max is less than min
@@ -268,7 +269,9 @@ class MetricsTest {
         var end = result.operations().get(2).ended();
         assertThat(value(result, "under_replicated_s"))
                 .isBetween(seconds(alter.ended(), end), seconds(alter.started(), end));
-        assertThat(answer(result)).contains("n5 without data");
+        assertThat(answer(result))
+                .contains("n5 without data", "between datacenters")
+                .contains("(raise model.stream_throughput_outbound) and inter-DC stream throttle");
     }
 
     @Test
@@ -278,6 +281,38 @@ class MetricsTest {
 
         assertThat(answer(both)).contains("At risk! 5s under-replicated", "lacked 2 replicas");
         assertThat(value(idle, "under_replicated_s")).isZero();
+    }
+
+    @Test
+    void theDowntimeOfARestartIsTimeAtRisk() {
+        var result = passed("timeline=[{ at: 1s, do: restart, node: n1, down: 2m }]");
+
+        assertThat(value(result, "under_replicated_s")).isBetween(120.0, value(result, "restart.duration_s"));
+    }
+
+    @Test
+    void allEmptyReplicasOfARangeAreMissing() {
+        var result = passed(
+                "keyspaces.app.replication.dc1=1",
+                "timeline=[{ at: 1s, do: alter, node: n1, dc: dc1, replication_factor: 3 },"
+                        + " { after: previous, do: repair, node: all, primary_range: true }]");
+
+        assertThat(value(result, "missing_replicas.peak")).isEqualTo(2);
+        assertThat(value(result, "missing_replicas.end")).isZero();
+        assertThat(result.operations())
+                .flatMap(RunResult.OperationRun::limits)
+                .map(Limit::kind)
+                .doesNotContain(Limit.Kind.SESSION_OVERHEAD);
+    }
+
+    @Test
+    void aConditionIsEvaluatedAtTheEndOfItsTimeLimit() {
+        var result = passed("timeline=[{ when: 'run_time > 3s within 5s', do: flush, node: n1 },"
+                + " { when: 'disk_used > 1MiB for 15s within 15s', do: flush, node: n2 }]");
+
+        assertThat(result.operations())
+                .map(RunResult.OperationRun::started)
+                .containsExactly(Duration.ofSeconds(5), Duration.ofSeconds(15));
     }
 
     /** The second setting is the remedy that the limit names. */
@@ -354,9 +389,9 @@ class MetricsTest {
             assertThat(ring.metric("under_replicated", Duration.ofSeconds(10)).values())
                     .containsExactly(0.0, 5.0, 0.0);
             assertThat(ring.metrics().keySet()).map(Metric::column).contains("disk_used.peak_bytes");
-            assertThatThrownBy(() -> ring.metric("under_replication"))
+            assertThatThrownBy(() -> ring.metric("bootsrap.duration"))
                     .isInstanceOf(IllegalArgumentException.class)
-                    .hasMessageContaining("did you mean under_replicated?");
+                    .hasMessageContaining("did you mean bootstrap.duration?");
             assertThatThrownBy(() -> ring.metric("bootstrap.duration"))
                     .isInstanceOf(IllegalStateException.class)
                     .hasMessageContaining("no bootstrap has completed");

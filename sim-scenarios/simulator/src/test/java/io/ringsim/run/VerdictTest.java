@@ -202,7 +202,8 @@ class VerdictTest {
         assertThat(nobody.outcome()).isEqualTo(Verdict.FAILED);
         assertThat(nobody.expectations())
                 .extracting(RunResult.ExpectationRun::detail)
-                .containsExactly("no member is running", "no member is running", "nothing was streamed");
+                .containsExactly(
+                        "no member is running", "no member is running", "no value, because nothing was streamed");
         assertThat(nobody.expectations()).noneMatch(RunResult.ExpectationRun::passed);
     }
 

@@ -72,8 +72,7 @@ final class RunPrinter {
             text.append(", ").append(result.summary());
         }
         text.append('\n');
-        var answer = Answer.of(result);
-        answer.forEach(line -> text.append(answerLine(line)));
+        Answer.of(result).forEach(line -> text.append(answerLine(line)));
         text.append('\n');
         for (RunResult.OperationRun operation : result.operations()) {
             operation(operation, result, text);
@@ -82,11 +81,7 @@ final class RunPrinter {
 
         result.clients().ifPresent(clients -> text.append(ClientTable.of(clients)));
         resources(result.resources(), text);
-        for (var warning : RunWarnings.of(List.of(result))) {
-            if (answer.stream().noneMatch(line -> line.text().startsWith(warning))) {
-                text.append("Warning: ").append(warning).append("\n\n");
-            }
-        }
+        RunWarnings.besidesAnswer(result).forEach(warning -> text.append("Warning: " + warning + "\n\n"));
         text.append(CheckTables.ofRun(result, isVerbose, shell.terminal()));
         text.append("Virtual time ").append(Amounts.duration(result.virtualTime()));
         text.append(", wall time ").append(Amounts.duration(result.wallTime()));

@@ -24,7 +24,7 @@ class ClientTableTest {
     }
 
     private static List<String> warnings(RequestCounts... requests) {
-        return RunWarnings.of(List.of(new RunResult(
+        return RunWarnings.besidesAnswer(new RunResult(
                 "s",
                 1,
                 Optional.empty(),
@@ -54,7 +54,7 @@ class ClientTableTest {
                 Optional.empty(),
                 Optional.empty(),
                 List.of(),
-                List.of())));
+                List.of()));
     }
 
     private static RunResult.ClientsRun clients(RequestCounts... requests) {
@@ -85,7 +85,8 @@ class ClientTableTest {
                 .containsPattern("write +20 +1 +0 +2ms +2ms +5s +5s")
                 .doesNotContain("read");
         assertThat(warnings(WRITES)).isEmpty();
-        assertThat(text()).startsWith("No client request was completed.");
+        assertThat(text()).isEmpty();
+        assertThat(clients().summary()).isEqualTo("No client request was completed.");
     }
 
     @Test

@@ -130,7 +130,7 @@ public final class Expectations {
                 : kind.form().readAll(keys, known);
     }
 
-    /** Takes the first key that is no option for a misspelled kind or metric. */
+    /** Treats the first key that is not an option as a misspelled kind or metric. */
     private static void reportMissingKind(Keys keys, List<String> kinds, ScenarioSymbols known) {
         var misspelled = keys.misspelled(kinds);
         var unknown =

@@ -40,8 +40,11 @@ public record MetricThreshold(
 
     private static final Duration PHASE_RESOLUTION = Duration.ofSeconds(10);
 
-    /** Returns the metric in the unit of the bounds.
-     * @throws MalformedText if the bounds are not in the metric's unit */
+    /**
+     * Returns the metric in the unit of the bounds.
+     *
+     * @throws MalformedText if the bounds are not in the metric's unit
+     */
     MetricQuery query(MetricTable table) {
         List<String> bounds = Stream.concat(min.stream(), max.stream()).toList();
         var query = table.find(metric, bounds).in(selector.groups());
@@ -97,7 +100,7 @@ public record MetricThreshold(
         if (!holds) {
             double bound = query.parse((isAbove ? max : min).orElseThrow());
             text = text.equals(query.metric().format(bound)) ? text + " (" + Metric.plain(value) + ")" : text;
-            boolean isLatency = query.metric().unit() == Metric.Unit.MILLISECONDS && !metric.endsWith("stale_age");
+            boolean isLatency = query.metric().unit() == Metric.Unit.MILLISECONDS;
             var latency =
                     isLatency ? Optional.of(Duration.ofNanos(Math.round(bound * 1e6))) : Optional.<Duration>empty();
             missed = isOfClients ? Optional.of(new MissedThreshold(metric, latency)) : missed;

@@ -2,6 +2,7 @@ package io.ringsim.check.expectation;
 
 import io.ringsim.input.MalformedText;
 import io.ringsim.input.Suggestion;
+import io.ringsim.input.Units;
 import io.ringsim.metric.Metric;
 import io.ringsim.metric.MetricTable;
 import io.ringsim.ring.NodeId;
@@ -31,6 +32,7 @@ final class ThresholdReader {
     static final String BYTES_OUT = "bytes_out";
     private static final String SKEW = "skew";
     private static final String NODE = "node";
+    private static final String RATIO = "{ \"type\": \"number\", \"minimum\": 1 }";
 
     /** The keys whose value is a bound, with the metrics that they stand for. */
     private static final Map<String, String> ALIASES = new LinkedHashMap<>();
@@ -46,6 +48,9 @@ final class ThresholdReader {
 
     /** The keys whose value names the metric or its subject, and that have {@code min} and {@code max} beside them. */
     private static final List<String> NAMING_KEYS = List.of(METRIC, BYTES_IN, BYTES_OUT, SKEW);
+
+    /** The aliases whose bounds may be fractions, like the other shares of a scenario: 0.001 stands for 0.1%. */
+    private static final List<String> FRACTIONS = List.of("error_rate", "availability");
 
     private static final Key<Optional<Duration>> WINDOW = Key.optional(
             "window",
@@ -64,10 +69,11 @@ final class ThresholdReader {
         var withNode = selectors.optionalKey(NODE, "word");
         var schemas = new ArrayList<String>();
         for (var key : NAMING_KEYS) {
+            var bound = key.equals(BYTES_IN) || key.equals(BYTES_OUT) ? "size" : key.equals(SKEW) ? RATIO : "bound";
             var named = MappingSchema.EMPTY
                     .requiredKey(key, "word")
-                    .optionalKey("min", "bound")
-                    .optionalKey("max", "bound");
+                    .optionalKey("min", bound)
+                    .optionalKey("max", bound);
             schemas.add(named.and(key.equals(METRIC) ? withNode : selectors)
                     .where(MappingSchema.anyOf("min", "max"))
                     .json());
@@ -111,13 +117,15 @@ final class ThresholdReader {
         boolean isSingle = !NAMING_KEYS.contains(key) && !(keys.value(key).orElseThrow() instanceof Yaml.Mapping);
         var bounds =
                 isSingle || NAMING_KEYS.contains(key) ? keys : keys.map(key).orElseThrow();
-        var min = isSingle ? Optional.<String>empty() : bound("min", bounds, name, known);
-        var max = bound(isSingle ? key : "max", bounds, name, known);
+        boolean takesFraction = FRACTIONS.contains(key);
+        var min = isSingle ? Optional.<String>empty() : bound("min", bounds, name, takesFraction, known);
+        var max = bound(isSingle ? key : "max", bounds, name, takesFraction, known);
         if (!isSingle
                 && !bounds.has("min")
                 && !bounds.has("max")
                 && bounds.misspelled(List.of("min", "max")).isEmpty()) {
-            bounds.error("neither min nor max is given", "use for example { metric: disk_used.peak, max: 80% }");
+            var example = name.map(found -> known.metrics().find(found).get(0).example());
+            bounds.error("neither min nor max is given", "use max: " + example.orElse("LIMIT"));
         }
         if (bounds != keys) {
             bounds.finish();
@@ -163,8 +171,10 @@ final class ThresholdReader {
         return "skew." + keyspace;
     }
 
-    private static Optional<String> bound(String key, Keys keys, Optional<String> name, ScenarioSymbols known) {
-        return keys.read(key, text -> {
+    private static Optional<String> bound(
+            String key, Keys keys, Optional<String> name, boolean takesFraction, ScenarioSymbols known) {
+        return keys.read(key, written -> {
+            var text = takesFraction ? Metric.plain(100 * Units.fraction(written)) + "%" : written;
             name.ifPresent(metric -> known.metrics().find(metric, List.of(text)));
             return text;
         });
@@ -188,10 +198,12 @@ final class ThresholdReader {
                 threshold.node().isEmpty() || source == MetricTable.Source.SESSIONS,
                 name + " cannot be limited to one node",
                 "remove node; it applies to streamed, streamed_out and file_retries");
-        if (threshold.min().isPresent() && threshold.max().isPresent()) {
-            boolean isOrdered = query.parse(threshold.min().get())
-                    <= query.parse(threshold.max().get());
-            KeyType.require(isOrdered, "max is less than min", "make min less than or equal to max");
-        }
+        double max = threshold.max().map(query::parse).orElse(Double.POSITIVE_INFINITY);
+        double min = threshold.min().map(query::parse).orElse(0.0);
+        KeyType.require(min <= max, "max is less than min", "make min less than or equal to max");
+        boolean isImbalance = query.metric().unit() == Metric.Unit.RATIO
+                && !known.metrics().plugins().contains(query.metric());
+        KeyType.require(
+                !isImbalance || max >= 1, name + " is never less than 1", "use a max of at least 1, such as 1.15");
     }
 }

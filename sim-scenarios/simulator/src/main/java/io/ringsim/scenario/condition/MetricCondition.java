@@ -1,5 +1,7 @@
 package io.ringsim.scenario.condition;
 
+import static java.util.Objects.requireNonNull;
+
 import io.ringsim.input.MalformedText;
 import io.ringsim.input.Units;
 import io.ringsim.metric.Measurements;
@@ -12,6 +14,7 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeSet;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -99,7 +102,9 @@ public record MetricCondition(
     /** Evaluates the comparison once, without regard to {@link #lasting}. */
     @Override
     public boolean holds(Observations run) {
-        return isMet(shortfall(run.measurements()));
+        var measurements = run.measurements();
+        var query = query(measurements.table());
+        return isMet(shortfall(query, read(query, measurements)));
     }
 
     private boolean isMet(double shortfall) {
@@ -107,19 +112,17 @@ public record MetricCondition(
     }
 
     /** Returns the amount by which the metric falls short of the bound; NaN if it has no value. */
-    private double shortfall(Measurements run) {
-        double above = read(run).value() - query(run.table()).parse(bound);
+    private double shortfall(MetricQuery query, Reading reading) {
+        double above = reading.value() - query.parse(bound);
         return operator.startsWith(">") ? -above : above;
     }
 
-    /** A total, such as {@code streamed}, covers the whole run by default, and so does a duration. */
-    private Reading read(Measurements run) {
-        var query = query(run.table());
+    /** By default, a duration covers the whole run. So does a total, such as {@code streamed}, unless it has to last. */
+    private Reading read(MetricQuery query, Measurements run) {
         boolean isDuration = query.row().source().compareTo(MetricTable.Source.OPERATIONS) <= 0;
         boolean isTotal = query.row().growth() == MetricTable.Growth.TOTAL && lasting.isZero();
-        return window.isEmpty() && (isTotal || isDuration)
-                ? query.read(run)
-                : query.readLast(window.orElse(interval()), run);
+        boolean isOfWholeRun = window.isEmpty() && (isTotal || isDuration);
+        return isOfWholeRun ? query.read(run) : query.readLast(window.orElse(interval()), run);
     }
 
     /** The evaluations of the condition while one step waits for it. */
@@ -153,23 +156,27 @@ public record MetricCondition(
             var now = run.ring().now();
             if (!hasHeld && now.compareTo(next) >= 0) {
                 evaluate(run.measurements());
-                next = now.plus(interval());
+                var times = new TreeSet<>(List.of(now.plus(interval())));
+                within.ifPresent(limit -> times.add(since.plus(limit)));
+                trueSince.ifPresent(start -> times.add(start.plus(lasting)));
+                next = requireNonNull(times.higher(now));
             }
             return hasHeld;
         }
 
         private void evaluate(Measurements run) {
-            var reading = read(run);
+            var query = query(run.table());
+            var reading = read(query, run);
             if (!reading.hasValue()) {
                 // A window without a request neither confirms nor interrupts the comparison.
                 state = closest == Double.POSITIVE_INFINITY ? reading.detail() : state;
                 return;
             }
-            double shortfall = shortfall(run);
+            double shortfall = shortfall(query, reading);
             if (shortfall < closest) {
                 closest = shortfall;
                 approachedAt = run.now();
-                state = "the closest value was " + query(run.table()).metric().format(reading.value());
+                state = "the closest value was " + query.metric().format(reading.value());
             }
             if (!isMet(shortfall)) {
                 trueSince = Optional.empty();
@@ -194,7 +201,7 @@ public record MetricCondition(
 
         @Override
         public boolean hasExpired(Duration now) {
-            return within.isPresent() && next.compareTo(since.plus(within.get())) > 0;
+            return within.isPresent() && now.compareTo(since.plus(within.get())) >= 0;
         }
 
         @Override
