@@ -45,6 +45,8 @@ final class RingSampler implements RingObserver {
     private final Map<CustomMetric, MetricPlugin> plugins = new HashMap<>();
     private int endedOperations;
     private final BitSet seenOperations = new BitSet();
+    private long sampledEvents = -1;
+    private Duration sampledAt = Duration.ZERO;
     private boolean hasHints;
     private long dueAt = Long.MAX_VALUE;
 
@@ -95,6 +97,13 @@ final class RingSampler implements RingObserver {
     /** Samples all built-in gauges of the ring's state. */
     void sample() {
         sampleReplicas();
+        // Many expectations can read the metrics at one instant.
+        long events = ring.simulation().trace().events();
+        if (events == sampledEvents && ring.now().equals(sampledAt)) {
+            return;
+        }
+        sampledEvents = events;
+        sampledAt = ring.now();
         sampleDisks();
         if (measuresCompaction) {
             sampleBacklog(NodeBacklog.COMPACTION_BACKLOG);

@@ -236,7 +236,7 @@ final class RunVerdict {
         return parts.timeline
                 .untriggered()
                 .map(trigger -> Failure.of(
-                        Violation.of(ViolationKind.STEP_NOT_TRIGGERED, trigger).withCause(trigger)));
+                        Violation.of(ViolationKind.STEP_NOT_TRIGGERED, trigger + parts.timeline.observed()).withCause(trigger)));
     }
 
     private static String open(List<Expectation.Finding> findings) {

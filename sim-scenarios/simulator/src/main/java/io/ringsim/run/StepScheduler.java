@@ -140,6 +140,11 @@ final class StepScheduler {
         }
     }
 
+    /** Returns what the first condition for which a step waits has observed, as a suffix for {@link #untriggered}. */
+    String observed() {
+        return conditions().stream().findFirst().map(StepScheduler::stateOf).orElse("");
+    }
+
     private static String stateOf(Condition condition) {
         return condition.observed().isEmpty() ? "" : " (" + condition.observed() + ")";
     }
@@ -283,7 +288,7 @@ final class StepScheduler {
     /** Describes the trigger of a step that has not started, or returns empty if all have. */
     Optional<String> untriggered() {
         return Stream.concat(
-                        conditions().stream().map(condition -> "when " + condition.text() + stateOf(condition)),
+                        conditions().stream().map(condition -> "when " + condition.text()),
                         awaitingSteps.stream()
                                 .map(index -> steps.get(index).label() + " waits for "
                                         + steps.get(order.awaitedBy(index)
