@@ -43,6 +43,9 @@ final class Noise {
     /** Whether a few rows are flushed or repaired depends on the timing of single writes. */
     private static final double BYTES = 1 << 20;
 
+    /** In percentage points: a single flush or compaction shifts a utilization. */
+    private static final double POINTS = 1;
+
     /** The standard errors that a count may differ by. */
     private static final double COUNT_ERRORS = 3;
 
@@ -61,6 +64,9 @@ final class Noise {
         if (requests > 0 && PERCENTILES.contains(statistic)) {
             return PERCENTILE_ERRORS * value * relativeError(metric, result, seed, requests);
         }
+        if (requests > 0 && statistic.equals("stale_rate")) { // its denominator is the reads, not all requests
+            return COUNT_ERRORS * value / Math.sqrt(Math.max(1, sibling(metric, "stale_reads", result, seed)));
+        }
         if (requests > 0 && metric.unit() == Metric.Unit.PERCENT) {
             return COUNT_ERRORS * 100 * Math.sqrt(sibling(metric, "failed", result, seed)) / requests;
         }
@@ -68,6 +74,7 @@ final class Noise {
             case COUNT -> COUNT_ERRORS * Math.sqrt(value);
             case SECONDS -> granularity(metric, result, value) / Math.sqrt(2);
             case BYTES -> BYTES / Math.sqrt(2);
+            case PERCENT -> POINTS / Math.sqrt(2);
             default -> 0;
         };
     }
