@@ -31,7 +31,10 @@ public final class ScenarioMetrics {
                 .map(RingSpec.Datacenter::name)
                 .toList();
         var subjects = subjects(scenario.timeline(), scenario.workloads(), datacenters, keyspaces);
-        return CustomMetric.tableOf(scenario.metrics()).all(subjects);
+        boolean hasClients = !subjects.groups().isEmpty();
+        return CustomMetric.tableOf(scenario.metrics()).all(subjects).stream()
+                .filter(metric -> hasClients || !metric.name().startsWith("clients."))
+                .toList();
     }
 
     /** Returns the metrics of one seed of a scenario, without those of its random steps. */
