@@ -79,7 +79,8 @@ class InterruptTest {
 
         assertThat(process.terminate()).isEqualTo(130);
 
-        assertThat(Files.readString(folder.resolve("stdout.log"))).contains("endless: 2 seeds, 2 undecided");
+        assertThat(Files.readString(folder.resolve("stdout.log"))).contains("endless: 500 seeds, 500 not run");
+        assertThat(folder.resolve("out/endless/3")).doesNotExist();
         assertThat(folder.resolve("out/endless/.results")).isEmptyDirectory();
         assertThat(RunFolder.read(folder.resolve("out/endless/1")).result().reason())
                 .isEqualTo("interrupted");

@@ -9,12 +9,16 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.TreeSet;
 
 /** An earlier result, with which the scenarios of a command are compared. */
 public final class Baseline {
+    /** The metrics of a whole run, without those that mostly repeat another, such as {@code disk_used.end}. */
+    private static final String OVERALL = "(?!streamed_out|skew)[^.]+(\\.(?!end|mean|max|availability)[^.]+)?";
+
     private final List<ScenarioResult> earlier;
-    private final Tolerances tolerances;
+    final Tolerances tolerances;
     private final List<String> files;
 
     /**
@@ -22,7 +26,7 @@ public final class Baseline {
      *
      * @param regressions the regressions of each scenario that has any
      * @param otherSeeds the scenarios that ran with other seeds, so that their metrics also differ at random
-     * @param differences the settings that differ, and the metrics that have regressed or are undecided
+     * @param notes the scenarios that have each undecided change, and each change of settings without a regression
      */
     public record Comparison(
             Map<String, List<String>> regressions,
@@ -30,10 +34,7 @@ public final class Baseline {
             List<String> fixed,
             List<String> added,
             List<String> missing,
-            Map<String, Differences> differences) {}
-
-    /** The differences of one scenario from its baseline. */
-    public record Differences(List<ChangedSetting> settings, List<MetricChange> metrics) {}
+            Map<String, List<String>> notes) {}
 
     /** Creates a baseline for the given scenario files, which include the files that a filter leaves out. */
     public Baseline(SuiteResult earlier, Tolerances tolerances, List<String> files) {
@@ -50,7 +51,7 @@ public final class Baseline {
                 new ArrayList<>(),
                 new ArrayList<>(),
                 new ArrayList<>(),
-                new LinkedHashMap<>());
+                new TreeMap<>());
         var filteredOut = new ArrayList<>(files);
         filteredOut.removeAll(results.stream().map(ScenarioResult::file).toList());
         earlier.stream()
@@ -59,89 +60,53 @@ public final class Baseline {
         for (var result : results) {
             var old = find(result);
             old.ifPresent(found -> comparison.missing().remove(found.name()));
-            old.filter(found -> !found.seeds().equals(result.seeds()))
-                    .ifPresent(any -> comparison.otherSeeds().add(result.name()));
-            differences(result).ifPresent(all -> comparison.differences().put(result.name(), notable(all)));
-            var regressions = regressions(result);
-            if (old.filter(Baseline::hasRun).isEmpty()) {
+            if (old.isEmpty() || old.get().finished() == 0) {
                 comparison.added().add(result.name());
-            } else if (!regressions.isEmpty()) {
-                comparison.regressions().put(result.name(), regressions);
-            } else if (result.outcome() == Status.PASSED
-                    && !old.get().failures().isEmpty()) {
-                comparison.fixed().add(result.name());
+            } else {
+                compare(old.get(), result, comparison);
             }
         }
         return comparison;
     }
 
-    private static Differences notable(Differences all) {
-        return new Differences(
-                all.settings(),
-                all.metrics().stream()
-                        .filter(change -> change.verdict() != Verdict.ACCEPTED)
-                        .toList());
-    }
-
-    /** Returns the settings that differ and the change of every metric, or empty if the baseline lacks the scenario. */
-    public Optional<Differences> differences(ScenarioResult result) {
-        return find(result).filter(Baseline::hasRun).map(old -> {
-            var metrics = new LinkedHashMap<String, Metric>();
-            for (var side : List.of(old, result)) {
-                side.samples().forEach(sample -> metrics.put(sample.metric().column(), sample.metric()));
-            }
-            return new Differences(
-                    ChangedSetting.between(old.settings(), result.settings()),
-                    metrics.values().stream()
-                            .map(metric -> change(old, result, metric))
-                            .toList());
-        });
-    }
-
-    Optional<MetricChange> change(ScenarioResult result, Metric metric) {
-        return find(result).map(old -> change(old, result, metric));
-    }
-
-    private MetricChange change(ScenarioResult old, ScenarioResult result, Metric metric) {
-        return new RegressionRule(metric, old, old.values(metric), result, result.values(metric))
-                .judge(isComparable(old, result) ? tolerances.of(metric) : Double.POSITIVE_INFINITY);
-    }
-
-    /** The metrics of runs that ended early are not comparable. */
-    private static boolean isComparable(ScenarioResult old, ScenarioResult result) {
-        return old.outcome() == Status.PASSED && result.outcome() == Status.PASSED;
-    }
-
-    /** Returns a line with the settings that differ and then one for each regression, or nothing without a regression. */
-    public List<String> regressions(ScenarioResult result) {
-        var old = find(result).filter(Baseline::hasRun);
-        var lines = new ArrayList<>(old.map(found -> regressions(found, result)).orElse(List.of()));
-        if (!lines.isEmpty()) {
-            lines.add(
-                    0,
-                    ChangedSetting.describe(
-                            ChangedSetting.between(old.orElseThrow().settings(), result.settings())));
-        }
-        return lines;
-    }
-
-    private List<String> regressions(ScenarioResult old, ScenarioResult result) {
+    private void compare(ScenarioResult old, ScenarioResult result, Comparison comparison) {
+        var regressions = new ArrayList<String>();
+        var notes = new ArrayList<String>();
         var newFailures = new TreeSet<>(result.failedSeeds());
         old.failedSeeds().forEach(newFailures::remove);
         if (!newFailures.isEmpty()) {
-            return List.of(Amounts.count(newFailures.size(), "new failure") + ", first with seed " + newFailures.first()
-                    + "; in the baseline, " + old.counts());
+            regressions.add(Amounts.count(newFailures.size(), "new failure") + ", first with seed "
+                    + newFailures.first() + "; in the baseline, " + old.outcomes());
         }
-        var lines = new ArrayList<String>();
-        for (var sample : result.samples()) {
-            var change = change(old, result, sample.metric());
+        var judged = result.measured().filter(metric -> Double.isFinite(tolerance(old, result, metric)));
+        for (var metric : judged.toList()) {
+            var change = change(old, result, metric, tolerances.of(metric));
             if (change.verdict() == Verdict.REGRESSED) {
-                lines.add(change.describe(sample.metric().name()));
-            } else if (isComparable(old, result)) {
-                lines.addAll(slowerOperations(old, result, sample.metric()));
+                regressions.add(change.describe(metric.name()));
+                continue;
+            }
+            regressions.addAll(slowerOperations(old, result, metric));
+            if (change.verdict() != Verdict.ACCEPTED && change.isWorse()) {
+                notes.add(metric.name() + " is " + change.verdict().text);
             }
         }
-        return lines;
+        var settings = ChangedSetting.between(old, result);
+        if (!regressions.isEmpty()) {
+            regressions.add(0, ChangedSetting.describe(settings));
+            comparison.regressions().put(result.name(), regressions);
+        } else if (!settings.isEmpty()) {
+            notes.add(ChangedSetting.describe(settings));
+        }
+        notes.forEach(note -> comparison
+                .notes()
+                .computeIfAbsent(note, any -> new ArrayList<>())
+                .add(result.name()));
+        if (result.outcome() == Status.PASSED && !old.failures().isEmpty()) {
+            comparison.fixed().add(result.name());
+        }
+        if (!old.seeds().equals(result.seeds())) {
+            comparison.otherSeeds().add(result.name());
+        }
     }
 
     /** Describes the single operations of a kind that have regressed. */
@@ -152,8 +117,8 @@ public final class Baseline {
             if (metric.name().equals(kind.name())) {
                 old.operations().stream()
                         .filter(before -> before.metric().equals(metric))
-                        .map(before -> new RegressionRule(metric, old, before.values(), result, now.values())
-                                .judgeSingleOperation(tolerances.of(kind)))
+                        .map(before -> new RegressionRule(metric, old, before.values(), result, now.values()))
+                        .map(rule -> rule.judge(tolerances.of(kind), Noise.SINGLE_OPERATION))
                         .filter(change -> change.verdict() == Verdict.REGRESSED)
                         .forEach(change -> lines.add(change.describe(metric.description())));
             }
@@ -161,17 +126,44 @@ public final class Baseline {
         return lines;
     }
 
+    /** Returns the change of a metric. A scenario that the baseline lacks has no values in it. */
+    public MetricChange change(ScenarioResult result, Metric metric) {
+        return find(result)
+                .map(old -> change(old, result, metric, tolerance(old, result, metric)))
+                .orElse(new MetricChange(metric, Optional.empty(), Optional.empty(), Verdict.ACCEPTED));
+    }
+
+    private static MetricChange change(ScenarioResult from, ScenarioResult to, Metric metric, double tolerance) {
+        return new RegressionRule(metric, from, from.values(metric), to, to.values(metric)).judge(tolerance);
+    }
+
+    /** The metrics of runs that ended early are not comparable. */
+    private double tolerance(ScenarioResult old, ScenarioResult result, Metric metric) {
+        boolean isComparable = old.outcome() == Status.PASSED && result.outcome() == Status.PASSED;
+        return isComparable ? tolerances.of(metric) : Double.POSITIVE_INFINITY;
+    }
+
+    /** Returns the metrics that have regressed, and the overall metrics that differ beyond the noise in either direction. */
+    List<Metric> notablyChanged(ScenarioResult result) {
+        var old = find(result).orElse(result);
+        return result.measured()
+                .filter(metric -> change(result, metric).verdict() == Verdict.REGRESSED
+                        || (metric.name().matches(OVERALL)
+                                && (isWorse(old, result, metric) || isWorse(result, old, metric))))
+                .toList();
+    }
+
+    private static boolean isWorse(ScenarioResult from, ScenarioResult to, Metric metric) {
+        return change(from, to, metric, Tolerances.DEFAULT_PERCENT).verdict() == Verdict.REGRESSED;
+    }
+
     /** Finds a scenario by its file, or else by its name, because the baseline may come from another directory. */
-    Optional<ScenarioResult> find(ScenarioResult result) {
+    private Optional<ScenarioResult> find(ScenarioResult result) {
         return earlier.stream()
                 .filter(old -> old.file().equals(result.file()) && old.variant().equals(result.variant()))
                 .findFirst()
                 .or(() -> earlier.stream()
                         .filter(old -> old.name().equals(result.name()) && !files.contains(old.file()))
                         .findFirst());
-    }
-
-    private static boolean hasRun(ScenarioResult result) {
-        return result.notRun() < result.runs();
     }
 }

@@ -16,7 +16,9 @@ public record ChangedSetting(String key, Optional<String> first, Optional<String
     private static final int SHOWN = 8;
 
     /** Returns the settings that differ, in the order of the files. */
-    static List<ChangedSetting> between(Map<String, String> first, Map<String, String> second) {
+    public static List<ChangedSetting> between(ScenarioResult old, ScenarioResult result) {
+        var first = old.settings();
+        var second = result.settings();
         var keys = new LinkedHashSet<>(first.keySet());
         keys.addAll(second.keySet());
         return keys.stream()

@@ -6,13 +6,8 @@ import java.math.BigDecimal;
 import java.util.Optional;
 import java.util.function.Function;
 
-/**
- * The mean of a metric in a baseline and in a later result, where they have the metric.
- *
- * @param noise the largest change that randomness explains; present only if the change exceeds the tolerance
- */
-public record MetricChange(
-        Metric metric, Optional<Double> first, Optional<Double> second, Verdict verdict, Optional<Double> noise) {
+/** The mean of a metric in a baseline and in a later result, where they have the metric. */
+public record MetricChange(Metric metric, Optional<Double> first, Optional<Double> second, Verdict verdict) {
     /** The judgement of a change. */
     public enum Verdict {
         /** The metric is not compared, or is not worse by more than its tolerance. */
@@ -39,9 +34,23 @@ public record MetricChange(
         return first.filter(from -> from != 0).flatMap(from -> absolute().map(change -> 100 * change / from));
     }
 
-    /** Formats the change with its sign and unit, or returns an empty string if there is none. */
+    /** Returns whether the second value is worse than the first. */
+    boolean isWorse() {
+        double increase = absolute().orElse(0.0);
+        return metric.direction() == Metric.Direction.LOWER_IS_BETTER ? increase > 0 : increase < 0;
+    }
+
+    String firstText() {
+        return first.map(metric::format).orElse("-");
+    }
+
+    /** Formats the change with its sign and unit, or returns an empty string if it is missing or negligible. */
     String absoluteText() {
-        return signed(absolute(), value -> metric.format(value).replace("%", " points"));
+        return percent().isPresent() && percentText().isEmpty() ? "" : signed(absolute(), this::amount);
+    }
+
+    private String amount(double value) {
+        return metric.format(value).replace("%", " points");
     }
 
     /** Formats the relative change, or returns an empty string if that is missing or would round to zero. */
@@ -52,9 +61,8 @@ public record MetricChange(
 
     /** Describes a change that has both values: {@code streamed changed from 2 MiB to 3 MiB (+1 MiB, +50%)}. */
     String describe(String subject) {
-        return subject + " changed from " + metric.format(first.orElseThrow()) + " to "
-                + metric.format(second.orElseThrow()) + " (" + absoluteText()
-                + (percentText().isEmpty() ? "" : ", " + percentText()) + ")";
+        return subject + " changed from " + firstText() + " to " + metric.format(second.orElseThrow()) + " ("
+                + signed(absolute(), this::amount) + (percentText().isEmpty() ? "" : ", " + percentText()) + ")";
     }
 
     private static String signed(Optional<Double> change, Function<Double, String> format) {

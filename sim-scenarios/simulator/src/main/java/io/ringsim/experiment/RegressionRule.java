@@ -66,33 +66,27 @@ final class RegressionRule {
         return judge(tolerance, Noise.systematic(metric, before.mean().orElse(0.0)));
     }
 
-    /** Judges one of several operations of a kind, which varies more than their mean. */
-    MetricChange judgeSingleOperation(double tolerance) {
-        return judge(tolerance, Noise.SINGLE_OPERATION);
+    /** Judges with a given lower bound of the noise. */
+    MetricChange judge(double tolerance, double leastNoise) {
+        return new MetricChange(metric, before.mean(), after.mean(), verdict(tolerance, leastNoise));
     }
 
-    private MetricChange judge(double tolerance, double leastNoise) {
-        if (Double.isInfinite(tolerance) || before.values.isEmpty() || after.values.isEmpty()) {
-            return change(Verdict.ACCEPTED, Optional.empty());
+    private Verdict verdict(double tolerance, double leastNoise) {
+        if (before.values.isEmpty() || after.values.isEmpty()) {
+            return Verdict.ACCEPTED;
         }
         if (hasTooFewRequests(before) || hasTooFewRequests(after)) {
-            return change(Verdict.TOO_FEW_REQUESTS, Optional.empty());
+            return Verdict.TOO_FEW_REQUESTS;
         }
-        if (!exceeds(before, after, tolerance, 0)) {
-            return change(Verdict.ACCEPTED, Optional.empty());
+        if (Double.isInfinite(tolerance) || !exceeds(before, after, tolerance, 0)) {
+            return Verdict.ACCEPTED;
         }
         double noise = Math.max(leastNoise, withinRuns(before, after));
         // The t-test has no power with two or three seeds, and must not hide what each of them shows by itself.
         if (!isPaired || !regressesInEverySeed(tolerance)) {
             noise = Math.max(noise, isPaired ? betweenPairs() : betweenSeeds());
         }
-        return change(
-                exceeds(before, after, tolerance, noise) ? Verdict.REGRESSED : Verdict.WITHIN_NOISE,
-                Optional.of(noise));
-    }
-
-    private MetricChange change(Verdict verdict, Optional<Double> noise) {
-        return new MetricChange(metric, before.mean(), after.mean(), verdict, noise);
+        return exceeds(before, after, tolerance, noise) ? Verdict.REGRESSED : Verdict.WITHIN_NOISE;
     }
 
     private boolean hasTooFewRequests(Side side) {

@@ -10,15 +10,25 @@ import io.ringsim.metric.SampleMean;
 import io.ringsim.report.DataTable;
 import io.ringsim.report.Markup.Element;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.function.BiPredicate;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** The table that the terminal and the results page show for a sweep, an experiment, a suite or a comparison. */
 public final class ResultTable {
+    /** The default table has at most this many columns for operations, for steps and for levels. */
+    private static final int MAX_OF_A_KIND = 2;
+
+    /** The factor by which two means must differ to be worth a column. */
+    private static final double NOTABLE = 1.02;
+
+    final SuiteResult suite;
     final List<ScenarioResult> rows;
-    final Optional<Baseline> baseline;
+    private final Optional<Baseline> baseline;
 
     /** The dotted paths of the varied keys. */
     final List<String> keys;
@@ -30,27 +40,82 @@ public final class ResultTable {
 
     private final MetricSelection selection;
 
-    public ResultTable(List<ScenarioResult> rows, Optional<Baseline> baseline, MetricSelection selection) {
-        this.rows = rows;
+    public ResultTable(SuiteResult suite, Optional<Baseline> baseline, MetricSelection selection) {
+        this.suite = suite;
         this.baseline = baseline;
         this.selection = selection;
-        keys = rows.stream()
-                .flatMap(row -> row.variant().keySet().stream())
-                .distinct()
-                .toList();
-        var means = rows.stream().map(ScenarioResult::means).toList();
-        metrics =
-                means.stream().flatMap(row -> row.keySet().stream()).distinct().toList();
-        if (isSuite()) {
-            shown = selection.orSummary(metrics);
-        } else {
-            shown = rows.size() == 1 && baseline.isPresent() ? selection.orOverview(metrics) : selection.orMain(means);
-        }
+        rows = suite.scenarios();
+        keys = suite.keys();
+        metrics = suite.metrics();
+        shown = selection.patterns().isEmpty() ? mainMetrics() : selection.orAll(metrics);
     }
 
-    /** Returns whether the rows come from several files. */
-    boolean isSuite() {
-        return rows.stream().map(ScenarioResult::file).distinct().count() > 1;
+    /** Returns the few metrics that fit a table and are informative. */
+    private List<Metric> mainMetrics() {
+        if (suite.isSuite()) {
+            return named("operations.duration", "streamed", "clients.p99", "clients.error_rate");
+        }
+        var main = new ArrayList<>(durations());
+        main.addAll(clients());
+        var unlessZero = named("streamed", "under_replicated", "clients.stale_reads", "*.drain_time", "*_backlog.peak");
+        unlessZero.stream().filter(metric -> Collections.max(means(metric)) > 0).forEach(main::add);
+        named("disk_used.peak_percent").stream()
+                .filter(metric -> Collections.max(means(metric)) >= 1)
+                .forEach(main::add);
+        named("disk_used.peak_bytes", "balance", "clients.throughput").stream()
+                .filter(this::differs)
+                .forEach(main::add);
+        if (isPlain()) {
+            baseline.ifPresent(earlier -> main.addAll(earlier.notablyChanged(rows.get(0))));
+        }
+        var byName = new LinkedHashMap<String, Metric>();
+        main.forEach(metric -> byName.putIfAbsent(metric.name(), metric));
+        return main.isEmpty() ? named("run_time") : List.copyOf(byName.values());
+    }
+
+    /** Returns the duration of each kind of operation if there are few, and their total unless it repeats the first. */
+    private List<Metric> durations() {
+        var kinds = metrics.stream().filter(MetricSelection::isOperation).toList();
+        var total = named("operations.duration");
+        if (kinds.isEmpty() || kinds.size() > MAX_OF_A_KIND) {
+            return total;
+        }
+        var newTotal = total.stream().filter(metric -> !means(metric).equals(means(kinds.get(0))));
+        return Stream.concat(kinds.stream(), newTotal).toList();
+    }
+
+    /** Returns latencies and error rates: of each step if the rows have the same few steps, or else of the whole run. */
+    private List<Metric> clients() {
+        var steps = named("clients.during.*.p99");
+        boolean areShared = steps.stream().allMatch(step -> means(step).size() == rows.size());
+        if (areShared && !steps.isEmpty() && steps.size() <= MAX_OF_A_KIND) {
+            return named("clients.during.*.p99", "clients.during.*.error_rate");
+        }
+        String levels = "clients.level.*.error_rate";
+        return named("clients.p99", named(levels).size() == MAX_OF_A_KIND ? levels : "clients.error_rate");
+    }
+
+    private List<Metric> named(String... patterns) {
+        return new MetricSelection(List.of(patterns)).orAll(metrics);
+    }
+
+    /** Returns the mean of a metric in each row that has the metric. */
+    private List<Double> means(Metric metric) {
+        return rows.stream()
+                .map(row -> row.metrics().get(metric.column()))
+                .filter(Objects::nonNull)
+                .toList();
+    }
+
+    private boolean differs(Metric metric) {
+        return rows.size() == 1 || Collections.max(means(metric)) > NOTABLE * Collections.min(means(metric));
+    }
+
+    /** Returns the patterns of {@code --metric} and {@code --tolerance} for which no run has a value. */
+    public List<String> unmatched() {
+        var patterns = new ArrayList<>(selection.patterns());
+        baseline.ifPresent(earlier -> patterns.addAll(earlier.tolerances.patterns()));
+        return new MetricSelection(patterns).unmatched(metrics);
     }
 
     /** Returns whether there is only one scenario without varied keys. Its table has a row for each metric. */
@@ -66,7 +131,7 @@ public final class ResultTable {
     /** Returns the columns that identify a row: its scenario in a suite, and its varied values. */
     DataTable<ScenarioResult> labels() {
         var table = DataTable.of(rows);
-        if (isSuite()) {
+        if (suite.isSuite()) {
             return table.text("Scenario", ScenarioResult::name);
         }
         for (var key : keys) {
@@ -81,7 +146,7 @@ public final class ResultTable {
         for (var metric : shown) {
             table = table.number(metric.name(), row -> row.format(metric));
             if (baseline.isPresent()) {
-                table = table.text("Change", row -> change(row, metric).map(ResultTable::brief))
+                table = table.text("Change", row -> brief(change(row, metric)))
                         .html((row, text) -> cell(change(row, metric), text));
             }
         }
@@ -92,16 +157,11 @@ public final class ResultTable {
         var row = rows.get(0);
         var table = DataTable.of(shown).text("Metric", Metric::name);
         if (baseline.isPresent()) {
-            return table.number(
-                            "Baseline",
-                            metric -> change(row, metric)
-                                    .flatMap(MetricChange::first)
-                                    .map(metric::format)
-                                    .orElse("-"))
+            return table.number("Baseline", metric -> change(row, metric).firstText())
                     .number("Result", row::format)
-                    .number("Change", metric -> change(row, metric).map(MetricChange::absoluteText))
-                    .number("", metric -> change(row, metric).map(MetricChange::percentText))
-                    .text("", metric -> change(row, metric).map(change -> change.verdict().text))
+                    .number("Change", metric -> change(row, metric).absoluteText())
+                    .number("", metric -> change(row, metric).percentText())
+                    .text("", metric -> change(row, metric).verdict().text)
                     .html((metric, text) -> cell(change(row, metric), text));
         }
         if (row.runs() == 1) {
@@ -110,16 +170,14 @@ public final class ResultTable {
         return table.number("Mean", row::format)
                 .number(
                         "Min",
-                        metric -> row.sample(metric)
-                                .map(sample -> metric.format(sample.summary().min())))
+                        metric -> row.summary(metric).map(SampleMean::min).map(metric::format))
                 .number(
                         "Max",
-                        metric -> row.sample(metric)
-                                .map(sample -> metric.format(sample.summary().max())));
+                        metric -> row.summary(metric).map(SampleMean::max).map(metric::format));
     }
 
-    private Optional<MetricChange> change(ScenarioResult row, Metric metric) {
-        return baseline.flatMap(earlier -> earlier.change(row, metric));
+    private MetricChange change(ScenarioResult row, Metric metric) {
+        return baseline.orElseThrow().change(row, metric);
     }
 
     private static String brief(MetricChange change) {
@@ -131,42 +189,26 @@ public final class ResultTable {
         };
     }
 
-    private static Element cell(Optional<MetricChange> change, String text) {
-        var verdict = change.map(MetricChange::verdict).orElse(Verdict.ACCEPTED);
-        return element("td", verdict == Verdict.REGRESSED ? "bad change" : "change")
-                .with("title", verdict.text)
-                .text(text);
+    private static Element cell(MetricChange change, String text) {
+        String style = change.verdict() == Verdict.REGRESSED ? "bad change" : "change";
+        return element("td", style).with("title", change.verdict().text).text(text);
     }
 
-    /** Returns the sentences that explain the notation of the table. */
+    /** Returns the sentences that explain the notation of the table, and what it leaves out. */
     public List<String> legend() {
         var legend = new ArrayList<String>();
-        if (showsAny((row, mean) -> mean.ci95().isPresent())) {
-            legend.add("Values are means over the seeds +/- their 95% confidence intervals.");
-        }
-        if (showsAny((row, mean) -> mean.count() < row.runs() - row.notRun())) {
+        if (rows.stream().anyMatch(row -> row.finished() > 1)) {
             legend.add(
-                    "n is the number of runs that have the metric; an operation has a duration only if it completed.");
+                    "Values are means +/- their 95% confidence intervals; n counts the runs with a value, if some have none.");
         }
         if (baseline.isPresent() && !isPlain()) {
             legend.add("Changes are against the baseline; ? marks an undecided one.");
         }
         if (metrics.size() > shown.size() && selection.patterns().isEmpty()) {
-            legend.add("--metric or --format csv shows " + Amounts.count(metrics.size() - shown.size(), "more metric")
-                    + ".");
+            legend.add("Left out: " + Amounts.count(metrics.size() - shown.size(), "metric")
+                    + "; --metric '*' shows all.");
         }
         return legend;
-    }
-
-    private boolean showsAny(BiPredicate<ScenarioResult, SampleMean> test) {
-        for (var row : rows) {
-            for (var sample : row.samples()) {
-                if (shown.contains(sample.metric()) && test.test(row, sample.summary())) {
-                    return true;
-                }
-            }
-        }
-        return false;
     }
 
     /** Returns whether the table would have neither metrics nor variants. */
@@ -180,6 +222,6 @@ public final class ResultTable {
         long uses = keys.stream()
                 .filter(other -> ("." + other).endsWith("." + last))
                 .count();
-        return last.length() > 4 && uses == 1 ? last : key;
+        return last.length() > 4 && uses <= 1 ? last : key;
     }
 }

@@ -16,7 +16,6 @@ import io.ringsim.report.StyleSheet;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -48,13 +47,13 @@ public final class ResultsPage {
             Map<Integer, PlottedMean> means,
             List<PlottedRun> runs) {}
 
-    record PlottedMean(float mean, Optional<Float> ci95, String text) {}
+    record PlottedMean(double mean, Optional<Double> ci95, String text, Map<Long, Float> values) {}
 
     /** The seed is a string, because JavaScript would round a large number. */
-    record PlottedRun(String seed, Status outcome, Optional<String> link, Map<Integer, Float> values) {}
+    record PlottedRun(String seed, Status outcome, Optional<String> link) {}
 
-    private ResultsPage(SuiteResult suite, ResultTable table, String root) {
-        this.suite = suite;
+    private ResultsPage(ResultTable table, String root) {
+        suite = table.suite;
         this.table = table;
         this.root = root;
         metrics = Stream.concat(table.shown.stream(), table.metrics.stream())
@@ -67,12 +66,12 @@ public final class ResultsPage {
      *
      * @param root the URI of the output directory as seen from the page: empty, or ending with a slash
      */
-    public static String html(SuiteResult suite, ResultTable table, String root) {
-        return new ResultsPage(suite, table, root).html();
+    public static String html(ResultTable table, String root) {
+        return new ResultsPage(table, root).html();
     }
 
     private String html() {
-        String title = table.isSuite() ? suite.totals() : table.rows.get(0).scenario();
+        String title = suite.isSuite() ? suite.totals() : table.rows.get(0).scenario();
         var body = new ArrayList<Element>();
         body.add(header(title));
         suite.findings().forEach(finding -> body.add(article(finding)));
@@ -85,7 +84,7 @@ public final class ResultsPage {
             return HtmlPage.of(title, css, body);
         }
         body.add(element("h2").text("Plots"));
-        body.add(element("section", table.isSuite() ? "suite" : "experiment").with("id", "plots"));
+        body.add(element("section", suite.isSuite() ? "suite" : "experiment").with("id", "plots"));
         body.add(element("h2").text("Runs"));
         table.rows.forEach(row -> body.add(runs(row)));
         body.add(element("script")
@@ -96,17 +95,15 @@ public final class ResultsPage {
     }
 
     private Element header(String title) {
-        boolean passed = !suite.interrupted() && table.rows.stream().allMatch(this::passed);
-        String style = style(passed, suite.warnings());
+        String style = style(suite.passed(), suite.warnings());
         var header = element("header", style).add(element("h1").text(title));
-        if (!table.isSuite()) {
-            var descriptions = table.rows.stream()
-                    .map(ScenarioResult::description)
-                    .distinct()
-                    .toList();
+        if (!suite.isSuite()) {
+            var first = table.rows.get(0);
+            boolean isShared =
+                    table.rows.stream().allMatch(row -> row.description().equals(first.description()));
             header = header.add(
-                    element("p").text(descriptions.size() == 1 ? descriptions.get(0) : ""),
-                    element("p", style).text(table.isPlain() ? outcomes(table.rows.get(0)) : suite.totals()));
+                    element("p").text(isShared ? first.description() : ""),
+                    element("p", style).text(table.isPlain() ? outcomes(first) : suite.totals()));
         }
         return header.add(element("ul")
                 .add(suite.notes().stream().map(element("li")::text).toList()));
@@ -136,18 +133,19 @@ public final class ResultsPage {
                                 .with("href", target(row))
                                 .text(text)));
         return HtmlTable.of(
-                Amounts.count(table.rows.size(), table.isSuite() ? "scenario" : "variant"), table.withMetrics(labels));
+                Amounts.count(table.rows.size(), suite.isSuite() ? "scenario" : "variant"), table.withMetrics(labels));
     }
 
     private Element runs(ScenarioResult row) {
-        var seeds = listedSeeds(row);
+        var seeds = new TreeSet<>(row.storedSeeds());
+        seeds.addAll(row.reports().keySet());
         var details = element("details")
                 .with("id", id(row))
                 .add(element("summary")
                         .text(row.name() + ": ")
                         .add(element("span", style(passed(row), row.warnings())).text(outcomes(row))))
                 .add(element("p").text(table.isPlain() ? "" : row.description()));
-        long finished = row.runs() - row.notRun();
+        long finished = row.finished();
         if (row.storedSeeds().size() < finished) {
             details = details.add(element("p")
                     .text("This page has the values of " + row.storedSeeds().size() + " of " + finished
@@ -158,7 +156,7 @@ public final class ResultsPage {
                     .text("To write the report of a seed without a link, run ")
                     .add(element("code").text(row.command() + " --seed N")));
         }
-        var runs = DataTable.of(seeds)
+        var runs = DataTable.of(List.copyOf(seeds))
                 .text("Run", seed -> "seed " + seed)
                 .html((seed, text) -> element("td").add(link(report(row, seed), text)))
                 .text("Outcome", seed -> RunJson.word(row.outcomeOf(seed)))
@@ -172,75 +170,38 @@ public final class ResultsPage {
         return table.isPlain() || !passed(row) ? details.with("open", "open") : details;
     }
 
-    private static List<Long> listedSeeds(ScenarioResult row) {
-        var seeds = new TreeSet<>(row.storedSeeds());
-        seeds.addAll(row.reports().keySet());
-        return List.copyOf(seeds);
-    }
-
-    /** A suite is plotted by scenario, and an experiment by its keys. A baseline adds a key with two values. */
+    /** A suite is plotted by scenario, and an experiment by its keys. */
     private Plots plots() {
-        var names = new ArrayList<>(
-                table.isSuite()
-                        ? List.of("scenario")
-                        : table.keys.stream().map(table::heading).toList());
-        var variants = new ArrayList<PlottedVariant>();
-        for (var row : table.rows) {
-            var values = table.isSuite()
-                    ? List.of(row.name())
-                    : List.copyOf(row.variant().values());
-            if (table.baseline.isEmpty()) {
-                variants.add(plotted(row, row, values));
-            } else {
-                table.baseline
-                        .get()
-                        .find(row)
-                        .ifPresent(old -> variants.add(plotted(old, row, with(values, "baseline"))));
-                variants.add(plotted(row, row, with(values, "current")));
-            }
-        }
-        table.baseline.ifPresent(any -> names.add("result"));
+        var variants = table.rows.stream().map(this::plotted).toList();
+        var names = suite.isSuite() ? List.of("scenario") : table.keys;
         var axes = new ArrayList<KeyAxis>();
         for (String name : names) {
             int index = axes.size();
             var values = variants.stream().map(variant -> variant.values().get(index));
-            axes.add(KeyAxis.of(name, values.distinct().toList()));
+            axes.add(KeyAxis.of(table.heading(name), values.distinct().toList()));
         }
         return new Plots(axes, metrics, table.shown.size(), variants);
     }
 
-    private static List<String> with(List<String> values, String last) {
-        return Stream.concat(values.stream(), Stream.of(last)).toList();
-    }
-
-    /** Returns the points of a row, or of its baseline, whose reports are in another directory. */
-    private PlottedVariant plotted(ScenarioResult result, ScenarioResult row, List<String> values) {
-        boolean isLarge = (long) result.storedSeeds().size() * table.rows.size() * metrics.size() > MAX_RUN_VALUES;
-        boolean isCurrent = result.equals(row);
-        var runs = new TreeMap<Long, PlottedRun>();
-        for (long seed : result.storedSeeds()) {
-            var link = isCurrent ? report(row, seed) : Optional.<String>empty();
-            runs.put(seed, new PlottedRun(Long.toString(seed), result.outcomeOf(seed), link, new TreeMap<>()));
-        }
+    private PlottedVariant plotted(ScenarioResult row) {
+        boolean isLarge = (long) row.storedSeeds().size() * table.rows.size() * metrics.size() > MAX_RUN_VALUES;
         var means = new TreeMap<Integer, PlottedMean>();
-        for (int i = 0; i < metrics.size(); i++) {
-            int index = i;
-            var sample = result.sample(metrics.get(index));
-            if (sample.isEmpty()) {
-                continue;
+        for (var sample : row.samples()) {
+            var values = new TreeMap<Long, Float>();
+            if (!isLarge || table.shown.contains(sample.metric())) {
+                sample.values().forEach((seed, value) -> values.put(seed, value.floatValue()));
             }
-            var mean = sample.get().summary();
-            String text = result.format(metrics.get(index)).replace("+/-", "±");
-            means.put(index, new PlottedMean((float) mean.mean(), mean.ci95().map(Double::floatValue), text));
-            if (!isLarge || index < table.shown.size()) {
-                sample.get()
-                        .values()
-                        .forEach((seed, value) ->
-                                Objects.requireNonNull(runs.get(seed)).values().put(index, value.floatValue()));
-            }
+            var mean = sample.summary();
+            String text = mean.format(sample.metric(), row.finished()).replace("+/-", "±");
+            means.put(metrics.indexOf(sample.metric()), new PlottedMean(mean.mean(), mean.ci95(), text, values));
         }
-        boolean passed = result.outcome() == Status.PASSED;
-        return new PlottedVariant(values, result.outcomes(), passed, target(row), means, List.copyOf(runs.values()));
+        var runs = row.storedSeeds().stream()
+                .map(seed -> new PlottedRun(Long.toString(seed), row.outcomeOf(seed), report(row, seed)))
+                .toList();
+        var labels = suite.isSuite()
+                ? List.of(row.name())
+                : List.copyOf(row.variant().values());
+        return new PlottedVariant(labels, row.outcomes(), row.outcome() == Status.PASSED, target(row), means, runs);
     }
 
     /** Returns the link to the report of a single run, or else to the list of runs. */
@@ -264,11 +225,10 @@ public final class ResultsPage {
     }
 
     private String outcomes(ScenarioResult row) {
-        return row.outcomes()
-                + (suite.status(row) == Status.REGRESSED ? ", regressed" : "")
-                + (row.warnings().isEmpty()
-                        ? ""
-                        : ", " + Amounts.count(row.warnings().size(), "warning"));
+        String warnings = row.warnings().isEmpty()
+                ? ""
+                : ", " + Amounts.count(row.warnings().size(), "warning");
+        return (suite.status(row) == Status.REGRESSED ? "regressed" : row.outcomes()) + warnings;
     }
 
     private boolean passed(ScenarioResult row) {

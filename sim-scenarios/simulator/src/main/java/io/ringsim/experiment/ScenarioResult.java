@@ -1,18 +1,19 @@
 package io.ringsim.experiment;
 
-import io.ringsim.data.Amounts;
 import io.ringsim.explain.Offender;
 import io.ringsim.file.ScenarioWriter;
 import io.ringsim.history.EarlyEnd;
 import io.ringsim.history.RunResult;
 import io.ringsim.input.Source;
 import io.ringsim.metric.Metric;
+import io.ringsim.metric.SampleMean;
 import io.ringsim.report.RunJson;
 import io.ringsim.report.StoredRun;
 import io.ringsim.scenario.Expectation;
 import io.ringsim.sweep.FailureGroup;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -36,7 +37,7 @@ import java.util.stream.Stream;
  * @param scenario the scenario's name without the varied values
  * @param settings the value of each dotted key of the scenario, including defaults
  * @param storedSeeds the seeds whose values are in the samples: all that have ended, or the first of a large sweep
- * @param operations the duration of each single operation whose kind occurs several times; the description names it
+ * @param operations the duration of each single operation; the description names it
  */
 public record ScenarioResult(
         String name,
@@ -90,15 +91,14 @@ public record ScenarioResult(
      */
     public static ScenarioResult of(VariantResult result, Path out, int variants) {
         var folder = result.folder();
-        var failures = result.totals().failures().stream()
-                .filter(group -> !isInterrupted(group.first()))
-                .map(group -> failure(
-                        group,
-                        folder.replay(group.first()),
-                        folder.holds(group.first())
-                                ? Optional.of(folder.run(group.first().seed()))
-                                : Optional.empty()))
-                .toList();
+        var failures = new ArrayList<Failure>();
+        for (var group : result.totals().failures()) {
+            var first = group.first();
+            if (!isInterrupted(first)) {
+                var saved = folder.holds(first) ? Optional.of(folder.run(first.seed())) : Optional.<Path>empty();
+                failures.add(failure(group, folder.replay(first), saved));
+            }
+        }
         long notRun = folder.seeds().count()
                 - result.totals().count(RunResult.Verdict.PASSED)
                 - failures.stream().mapToLong(failure -> failure.seeds().size()).sum();
@@ -109,31 +109,24 @@ public record ScenarioResult(
                 .limit(Math.max(MIN_STORED_SEEDS, STORED_RUNS / variants))
                 .forEach(run -> {
                     values.put(run.seed(), result.metricsOf(run));
-                    operations.put(run.seed(), repeatedOperations(run));
+                    operations.put(run.seed(), singleOperations(run));
                 });
         var samples = MetricSample.of(result.means(), values);
         var settings = ChangedSetting.valuesOf(Source.of(folder.file(), ScenarioWriter.write(folder.scenario())));
-        settings.put(
-                "seed",
-                folder.seeds().first()
-                        + (folder.seeds().count() > 1 ? ".." + folder.seeds().last() : ""));
+        var seeds = folder.seeds();
+        settings.put("seed", seeds.first() + (seeds.count() > 1 ? ".." + seeds.last() : ""));
         var reports = new TreeMap<Long, String>();
-        result.runs()
-                .filter(folder::holds)
-                .forEach(run -> reports.put(
-                        run.seed(),
-                        out.toUri()
-                                .relativize(folder.run(run.seed())
-                                        .resolve("report.html")
-                                        .toUri())
-                                .toString()));
+        result.runs().filter(folder::holds).forEach(run -> {
+            var report = folder.run(run.seed()).resolve("report.html");
+            reports.put(run.seed(), out.toUri().relativize(report.toUri()).toString());
+        });
         return new ScenarioResult(
                 folder.label(),
                 folder.file(),
                 folder.variant().values(),
                 worst(failures, notRun),
-                folder.seeds().first() + ".." + folder.seeds().last(),
-                folder.seeds().count(),
+                seeds.first() + ".." + seeds.last(),
+                seeds.count(),
                 notRun,
                 result.runs().map(RunResult::wallTime).reduce(Duration.ZERO, Duration::plus),
                 folder.command(),
@@ -177,7 +170,7 @@ public record ScenarioResult(
                 ChangedSetting.valuesOf(Source.read(stored.lock())),
                 List.of(run.seed()),
                 samples,
-                MetricSample.ofCommon(Map.of(run.seed(), repeatedOperations(run))));
+                MetricSample.ofCommon(Map.of(run.seed(), singleOperations(run))));
     }
 
     private static Status worst(List<Failure> failures, long notRun) {
@@ -195,12 +188,10 @@ public record ScenarioResult(
     }
 
     /** The metric of a kind of operation is a mean, which would hide that one of several operations is slower. */
-    private static Map<Metric, Double> repeatedOperations(RunResult run) {
-        var counts = run.operations().stream()
-                .collect(Collectors.groupingBy(RunResult.OperationRun::operation, TreeMap::new, Collectors.counting()));
+    private static Map<Metric, Double> singleOperations(RunResult run) {
         var durations = new LinkedHashMap<Metric, Double>();
         for (var one : run.operations()) {
-            if (one.outcome() == Expectation.Outcome.COMPLETED && counts.getOrDefault(one.operation(), 0L) > 1) {
+            if (one.outcome() == Expectation.Outcome.COMPLETED) {
                 var metric = new Metric(
                         one.operation() + ".duration",
                         Metric.Unit.SECONDS,
@@ -232,19 +223,29 @@ public record ScenarioResult(
                 .toList();
     }
 
-    /** Returns how many of the runs passed, and how many did not run. */
-    public String counts() {
-        return (runs - notRun - failedSeeds().size()) + " of " + Amounts.count(runs, "run") + " passed"
-                + (notRun > 0 ? ", " + notRun + " did not run" : "");
+    /** Returns the number of runs that have ended. */
+    long finished() {
+        return runs - notRun;
     }
 
-    /** Formats the counts of the outcomes that occurred: {@code 5 passed, 1 failed}. */
+    /** Formats the number of runs with each outcome: {@code 5 passed, 1 failed}. */
     public String outcomes() {
+        return outcomes(List.of(this));
+    }
+
+    static String outcomes(List<ScenarioResult> results) {
         var counts = new LinkedHashMap<String, Long>();
-        counts.put("passed", runs - notRun - failedSeeds().size());
-        failures.forEach(one ->
-                counts.merge(RunJson.word(one.outcome()), (long) one.seeds().size(), Long::sum));
-        counts.put("not run", notRun);
+        for (var result : results) {
+            counts.merge("passed", result.finished() - result.failedSeeds().size(), Long::sum);
+            result.failures.forEach(one ->
+                    counts.merge(RunJson.word(one.outcome()), (long) one.seeds().size(), Long::sum));
+        }
+        counts.put("not run", results.stream().mapToLong(ScenarioResult::notRun).sum());
+        return counts(counts);
+    }
+
+    /** Formats the counts that are not zero, each followed by its word. */
+    static String counts(Map<String, Long> counts) {
         return counts.entrySet().stream()
                 .filter(count -> count.getValue() > 0)
                 .map(count -> count.getValue() + " " + count.getKey())
@@ -261,19 +262,20 @@ public record ScenarioResult(
         return notRun == 0 || storedSeeds.contains(seed) ? Status.PASSED : Status.INCOMPLETE;
     }
 
-    /** Returns the mean of each metric that at least one run has. */
-    public Map<Metric, Double> means() {
-        var means = new LinkedHashMap<Metric, Double>();
-        samples.forEach(sample -> means.put(sample.metric(), sample.summary().mean()));
-        return means;
+    /** Returns the metrics that at least one run has. */
+    Stream<Metric> measured() {
+        return samples.stream().map(MetricSample::metric);
     }
 
     /** Finds a metric by its name and unit, because another version of RingSim may describe it in other words. */
-    Optional<MetricSample> sample(Metric metric) {
+    private Optional<MetricSample> sample(Metric metric) {
         return samples.stream()
-                .filter(sample -> sample.metric().name().equals(metric.name())
-                        && sample.metric().unit() == metric.unit())
+                .filter(sample -> sample.metric().column().equals(metric.column()))
                 .findFirst();
+    }
+
+    Optional<SampleMean> summary(Metric metric) {
+        return sample(metric).map(MetricSample::summary);
     }
 
     /** Returns the value of a metric in each stored seed that has the metric. */
@@ -283,8 +285,6 @@ public record ScenarioResult(
 
     /** Formats the mean of a metric, or returns a dash if no run has the metric. */
     String format(Metric metric) {
-        return sample(metric)
-                .map(sample -> sample.summary().format(metric, runs - notRun))
-                .orElse("-");
+        return summary(metric).map(mean -> mean.format(metric, finished())).orElse("-");
     }
 }

@@ -43,13 +43,13 @@ public final class SuiteFiles {
     }
 
     /** Writes the files. {@code variants} has the runs of the suite's scenarios, in the same order. */
-    public static void write(Path out, SuiteResult suite, List<VariantResult> variants, ResultTable table) {
-        var files = new SuiteFiles(suite);
+    public static void write(Path out, ResultTable table, List<VariantResult> variants) {
+        var files = new SuiteFiles(table.suite);
         try { // FolderFiles.write would fail if concurrent commands shared the directory
-            Files.writeString(out.resolve(SuiteResult.FILE), Json.pretty(suite));
+            Files.writeString(out.resolve(SuiteResult.FILE), Json.pretty(table.suite));
             Files.writeString(out.resolve(JUNIT), files.junit(variants));
             Files.writeString(out.resolve(SUMMARY), files.summary());
-            Files.writeString(out.resolve(PAGE), ResultsPage.html(suite, table, ""));
+            Files.writeString(out.resolve(PAGE), ResultsPage.html(table, ""));
         } catch (IOException failed) {
             throw new UncheckedIOException(failed);
         }
@@ -75,7 +75,7 @@ public final class SuiteFiles {
                 .forEach(run -> cases.add(JunitXml.testcase(name, run, scenario.command() + " --seed " + run.seed())
                         .with("file", scenario.file())));
         if (scenario.notRun() > 0) {
-            cases.add(testcase(name, "remaining runs", suite.interrupted() ? "error" : "skipped", scenario.counts()));
+            cases.add(testcase(name, "remaining runs", suite.interrupted() ? "error" : "skipped", scenario.outcomes()));
         }
         if (!suite.regressions(scenario).isEmpty()) {
             // A run that did not pass already counts as a failure.
@@ -105,7 +105,7 @@ public final class SuiteFiles {
         text.append("| Outcome | Scenario | Runs | Wall time |\n|---|---|---|--:|\n");
         suite.worstFirst()
                 .forEach(one -> text.append("| " + RunJson.word(suite.status(one)) + " | " + escaped(one.name()) + " | "
-                        + one.counts() + " | " + Amounts.duration(one.wallTime()) + " |\n"));
+                        + one.outcomes() + " | " + Amounts.duration(one.wallTime()) + " |\n"));
         return text.toString();
     }
 

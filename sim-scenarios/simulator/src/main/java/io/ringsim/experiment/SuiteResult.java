@@ -4,16 +4,16 @@ import io.ringsim.data.Amounts;
 import io.ringsim.experiment.ScenarioResult.Status;
 import io.ringsim.input.BadInput;
 import io.ringsim.input.Source;
+import io.ringsim.metric.Metric;
 import io.ringsim.report.Json;
 import io.ringsim.report.RunJson;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
@@ -42,7 +42,7 @@ public record SuiteResult(
     /**
      * Reads the result that an earlier command wrote to its output directory.
      *
-     * @throws BadInput if the directory has no result
+     * @throws BadInput if the directory has no result, or one of an earlier version
      */
     public static SuiteResult read(Path directory) {
         Path file = directory.resolve(FILE);
@@ -52,7 +52,14 @@ public record SuiteResult(
                     "no " + FILE + " to compare with",
                     "specify the --out directory of an earlier ringsim run");
         }
-        return Json.read(Source.read(file), SuiteResult.class);
+        record Scenario(Optional<List<Long>> storedSeeds) {}
+        record Outline(List<Scenario> scenarios) {}
+        var source = Source.read(file);
+        if (Json.read(source, Outline.class).scenarios.stream().anyMatch(one -> one.storedSeeds.isEmpty())) {
+            String problem = "an earlier version of RingSim wrote this file, without the values of each seed";
+            throw BadInput.in(file.toString(), problem, "run the baseline again");
+        }
+        return Json.read(source, SuiteResult.class);
     }
 
     /** Returns this result with its differences from a baseline. */
@@ -64,18 +71,21 @@ public record SuiteResult(
         return baseline.filter(changes -> !changes.regressions().isEmpty()).isPresent();
     }
 
-    /** Returns the outcome of a scenario with the given regressions. */
-    public static Status status(ScenarioResult scenario, List<String> regressions) {
-        return scenario.outcome() == Status.PASSED && !regressions.isEmpty() ? Status.REGRESSED : scenario.outcome();
-    }
-
-    Status status(ScenarioResult scenario) {
-        return status(scenario, regressions(scenario));
+    /** Returns the outcome of one of the scenarios, given the baseline. */
+    public Status status(ScenarioResult scenario) {
+        boolean hasRegressed =
+                scenario.outcome() == Status.PASSED && !regressions(scenario).isEmpty();
+        return hasRegressed ? Status.REGRESSED : scenario.outcome();
     }
 
     List<String> regressions(ScenarioResult scenario) {
         return baseline.map(changes -> changes.regressions().get(scenario.name()))
                 .orElse(List.of());
+    }
+
+    /** Returns whether the scenarios come from several files. */
+    boolean isSuite() {
+        return scenarios.stream().map(ScenarioResult::file).distinct().count() > 1;
     }
 
     List<ScenarioResult> worstFirst() {
@@ -84,8 +94,7 @@ public record SuiteResult(
 
     /** Returns the failures and regressions, the worst scenario first. */
     public List<Finding> findings() {
-        boolean isSuite =
-                scenarios.stream().map(ScenarioResult::file).distinct().count() > 1;
+        boolean isSuite = isSuite();
         var findings = new ArrayList<Finding>();
         for (var scenario : worstFirst()) {
             String place = (isSuite ? scenario.file() : scenario.scenario())
@@ -94,8 +103,7 @@ public record SuiteResult(
                 long first = failure.seeds().get(0);
                 String seeds = failure.seeds().size() == 1
                         ? "seed " + first
-                        : failure.seeds().size() + " of " + (scenario.runs() - scenario.notRun()) + " seeds, first "
-                                + first;
+                        : failure.seeds().size() + " of " + scenario.finished() + " seeds, first " + first;
                 String heading = place + ", " + seeds + ": " + RunJson.word(failure.outcome());
                 findings.add(new Finding(scenario, heading, failure.summary(), Optional.of(failure)));
             }
@@ -118,7 +126,7 @@ public record SuiteResult(
             note(notes, "Not run or not finished:", names(one -> one.notRun() > 0));
         }
         baseline.ifPresent(changes -> {
-            differences(changes).forEach((title, names) -> {
+            changes.notes().forEach((title, names) -> {
                 if (names.size() < scenarios.size()) {
                     note(notes, title + "; in", names);
                 } else {
@@ -129,33 +137,14 @@ public record SuiteResult(
                     notes,
                     "Warning: the baseline has other seeds, so fewer changes can be detected:",
                     changes.otherSeeds());
-            note(
-                    notes,
-                    "Metrics are compared only for the first seeds of",
-                    names(one -> one.storedSeeds().size() < one.runs() - one.notRun()));
+            var large = names(one -> one.storedSeeds().size() < one.finished());
+            note(notes, "Metrics are compared only for the first seeds of", large);
             note(notes, "Not in the baseline (new):", changes.added());
             note(notes, "Only in the baseline (missing):", changes.missing());
             note(notes, "Fixed since the baseline:", changes.fixed());
             notes.add("Baseline: " + Amounts.count(changes.regressions().size(), "scenario") + " regressed");
         });
         return notes;
-    }
-
-    /** Returns the scenarios that have each undecided metric and, unless they have regressed, each change of settings. */
-    private static Map<String, List<String>> differences(Baseline.Comparison comparison) {
-        var names = new TreeMap<String, List<String>>();
-        comparison.differences().forEach((name, differences) -> {
-            var titles = new ArrayList<String>();
-            if (!differences.settings().isEmpty() && !comparison.regressions().containsKey(name)) {
-                titles.add(ChangedSetting.describe(differences.settings()));
-            }
-            differences.metrics().stream()
-                    .filter(change -> change.verdict() != MetricChange.Verdict.REGRESSED)
-                    .forEach(change -> titles.add(change.metric().name() + " is " + change.verdict().text));
-            titles.forEach(title ->
-                    names.computeIfAbsent(title, any -> new ArrayList<>()).add(name));
-        });
-        return names;
     }
 
     private List<String> names(Predicate<ScenarioResult> filter) {
@@ -172,14 +161,43 @@ public record SuiteResult(
 
     /** Returns the number of scenarios with each outcome: {@code 5 scenarios: 1 failed, 4 passed (50 runs)}. */
     public String totals() {
-        long runs =
-                scenarios.stream().mapToLong(one -> one.runs() - one.notRun()).sum();
-        var counts =
-                scenarios.stream().collect(Collectors.groupingBy(this::status, TreeMap::new, Collectors.counting()));
+        long runs = scenarios.stream().mapToLong(ScenarioResult::finished).sum();
+        var counts = new LinkedHashMap<String, Long>();
+        worstFirst().forEach(one -> counts.merge(RunJson.word(status(one)), 1L, Long::sum));
         return (interrupted ? "Interrupted. " : "") + Amounts.count(scenarios.size(), "scenario") + ": "
-                + counts.entrySet().stream()
-                        .map(count -> count.getValue() + " " + RunJson.word(count.getKey()))
-                        .collect(Collectors.joining(", "))
-                + " (" + Amounts.count(runs, "run") + ")";
+                + ScenarioResult.counts(counts) + " (" + Amounts.count(runs, "run") + ")";
+    }
+
+    /** Returns the size and the outcomes of one file's sweep: {@code 2 variants, 6 runs, 5 passed, 1 failed}. */
+    public String sweepTotals() {
+        long runs = scenarios.stream().mapToLong(ScenarioResult::runs).sum();
+        String size = scenarios.get(0).variant().isEmpty()
+                ? Amounts.count(runs, "seed")
+                : Amounts.count(scenarios.size(), "variant") + ", " + Amounts.count(runs, "run");
+        return size + ", " + ScenarioResult.outcomes(scenarios);
+    }
+
+    /** Returns whether a check has failed in any run. */
+    public boolean hasFailure() {
+        var failures = scenarios.stream().flatMap(one -> one.failures().stream());
+        return failures.anyMatch(failure -> failure.outcome() == Status.FAILED);
+    }
+
+    /** Returns whether all runs have ended and passed, and no scenario has regressed. */
+    public boolean passed() {
+        return !interrupted && scenarios.stream().allMatch(one -> status(one) == Status.PASSED);
+    }
+
+    /** Returns the dotted paths of the varied keys. */
+    public List<String> keys() {
+        return scenarios.stream()
+                .flatMap(one -> one.variant().keySet().stream())
+                .distinct()
+                .toList();
+    }
+
+    /** Returns the metrics that at least one run has. */
+    public List<Metric> metrics() {
+        return scenarios.stream().flatMap(ScenarioResult::measured).distinct().toList();
     }
 }

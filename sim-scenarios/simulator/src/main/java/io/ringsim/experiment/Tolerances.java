@@ -13,7 +13,8 @@ public final class Tolerances {
             "How much worse a metric may get, for example 5%% (default: 10%%), or clients.p99=25%% or streamed=off for single metrics.";
 
     private static final Pattern OPTION = Pattern.compile("(?:(.+)=)?(?:(\\d+(?:\\.\\d+)?)%|off)");
-    private static final double DEFAULT_PERCENT = 10;
+    static final double DEFAULT_PERCENT = 10;
+
     /** Compared besides the operations. The run and its steps are not, because the timeline dictates their times. */
     private static final List<String> DEFAULT_METRICS =
             List.of("streamed", "clients.p50", "clients.p99", "clients.error_rate");
@@ -31,7 +32,6 @@ public final class Tolerances {
      * @throws BadInput if a value is malformed, or names none of the known metrics
      */
     public Tolerances(List<String> options, List<Metric> known) {
-
         for (String option : options) {
             var parts = OPTION.matcher(option);
             if (!parts.matches()) {
@@ -49,6 +49,11 @@ public final class Tolerances {
                 rules.add(0, new Rule(metrics, percent));
             }
         }
+    }
+
+    /** Returns the patterns of the metrics that have their own tolerance. */
+    List<String> patterns() {
+        return rules.stream().map(rule -> rule.metrics().patterns().get(0)).toList();
     }
 
     /** Returns the tolerance of a metric in percent, which is infinite if the metric is not compared. */

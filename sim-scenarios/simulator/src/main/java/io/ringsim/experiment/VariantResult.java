@@ -6,11 +6,14 @@ import io.ringsim.metric.Metric;
 import io.ringsim.metric.SampleMean;
 import io.ringsim.report.FolderFiles;
 import io.ringsim.sweep.SweepResult;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.LongFunction;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.commons.math3.stat.descriptive.SummaryStatistics;
 
@@ -22,6 +25,8 @@ public final class VariantResult {
     private final SweepResult totals = new SweepResult();
     private final Map<Metric, SampleMean> means = new LinkedHashMap<>();
     private final RunWarnings warnings = new RunWarnings();
+
+    /** A hash of the trace, outcome and metrics of each seed; empty without runs. A trace omits background traffic. */
     private String digest = "";
 
     /**
@@ -69,18 +74,39 @@ public final class VariantResult {
         return warnings.messages();
     }
 
-    /** Returns a hash of the trace, outcome and metrics of each seed; empty without runs. A trace omits background traffic. */
-    String digest() {
-        return digest;
-    }
-
     /** Returns the mean of each metric that at least one run has. */
     public Map<Metric, SampleMean> means() {
         return Collections.unmodifiableMap(means);
     }
 
-    /** Returns the value of a key of {@link ExperimentResult#keys}, or an empty string if only another file varies the key. */
-    public String value(String key) {
-        return folder.variant().values().getOrDefault(key, "");
+    /** Returns a sentence for each varied key that changed nothing, and then the warnings of each variant's runs. */
+    public static List<String> warningsOf(List<VariantResult> variants) {
+        var warnings = new ArrayList<String>();
+        var byScenario = variants.stream()
+                .collect(Collectors.groupingBy(one -> one.folder.name(), LinkedHashMap::new, Collectors.toList()));
+        byScenario.forEach((name, own) -> {
+            for (String key : own.get(0).folder.variant().values().keySet()) {
+                if (hasNoEffect(key, own)) {
+                    warnings.add(name + ": varying " + key
+                            + " changed nothing: all its values give the same trace, outcome and metrics");
+                }
+            }
+        });
+        variants.forEach(one -> one.warnings().forEach(text -> warnings.add(one.folder.label() + ": " + text)));
+        return warnings;
+    }
+
+    /** Returns whether the variants of a scenario that differ only in the key have the same results. */
+    private static boolean hasNoEffect(String key, List<VariantResult> variants) {
+        var digests = new LinkedHashMap<Map<String, String>, String>();
+        for (var variant : variants) {
+            var others = new TreeMap<>(variant.folder.variant().values());
+            others.remove(key);
+            String first = digests.computeIfAbsent(others, any -> variant.digest);
+            if (first.isEmpty() || !first.equals(variant.digest)) {
+                return false;
+            }
+        }
+        return digests.size() < variants.size();
     }
 }

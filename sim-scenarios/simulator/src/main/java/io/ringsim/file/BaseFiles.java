@@ -64,7 +64,7 @@ final class BaseFiles {
         return new Yaml.Mapping(base.place(), entries);
     }
 
-    static boolean isSet(Yaml document, String path) {
+    private static boolean isSet(Yaml document, String path) {
         var parts = path.split("\\.", 2);
         var entry = document instanceof Yaml.Mapping mapping ? mapping.entries().get(parts[0]) : null;
         return entry != null && (parts.length == 1 || isSet(entry.value(), parts[1]));

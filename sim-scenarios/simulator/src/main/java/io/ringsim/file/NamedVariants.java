@@ -1,7 +1,6 @@
 package io.ringsim.file;
 
 import io.ringsim.input.Problems;
-import io.ringsim.input.SourceSpan;
 import io.ringsim.input.Suggestion;
 import io.ringsim.yaml.Keys;
 import io.ringsim.yaml.Overrides;
@@ -70,18 +69,6 @@ final class NamedVariants {
                 changed = BaseFiles.merge(changed, new Yaml.Mapping(document.place(), Map.of(path, change)));
             }
         }
-        warnIfVaried(document, overlay, entry.key(), problems);
         return changed;
-    }
-
-    private static void warnIfVaried(Yaml document, Yaml.Mapping overlay, SourceSpan place, Problems problems) {
-        var vary = ((Yaml.Mapping) document).entries().get("vary");
-        if (vary != null && vary.value() instanceof Yaml.Mapping paths) {
-            for (String path : paths.entries().keySet()) {
-                if (BaseFiles.isSet(overlay, path) || overlay.entries().containsKey(path)) {
-                    problems.warning(place, "vary replaces this variant's " + path, "remove the key from one of them");
-                }
-            }
-        }
     }
 }

@@ -104,8 +104,8 @@
       if (!mean || !isVisible(variant)) return [];
       const line = lineOf(variant);
       if (view.axis === SEED) {
-        return variant.runs.filter(run => metric in run.values).map(run => ({
-          x: position.get(run.seed), y: run.values[metric], margin: 0, line, passed: run.outcome === 'passed',
+        return variant.runs.filter(run => run.seed in mean.values).map(run => ({
+          x: position.get(run.seed), y: mean.values[run.seed], margin: 0, line, passed: run.outcome === 'passed',
           label: [...variant.values, 'seed ' + run.seed].join(', '), outcome: run.outcome, link: run.link ?? variant.link,
         }));
       }

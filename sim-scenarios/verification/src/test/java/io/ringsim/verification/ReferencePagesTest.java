@@ -28,7 +28,7 @@ class ReferencePagesTest {
 
             <!-- Generated from Probe by ReferencePagesTest. -->
 
-            A probe marks a rare situation or a short window in a node. A sweep lists the probes that no seed reached, and a step can [start at a probe](../guides/find-a-bug.md#inject-a-fault-at-a-probe).
+            A probe marks a rare situation or a short window in a node. A sweep with `--verbose` lists the probes that no seed reached, and a step can [start at a probe](../guides/find-a-bug.md#inject-a-fault-at-a-probe).
 
             | probe | situation |
             |---|---|

@@ -7,6 +7,7 @@ import io.ringsim.cli.terminal.Printout;
 import io.ringsim.cli.terminal.Shell;
 import io.ringsim.cli.terminal.Terminal;
 import io.ringsim.experiment.Baseline;
+import io.ringsim.experiment.ChangedSetting;
 import io.ringsim.experiment.MetricChange;
 import io.ringsim.experiment.ResultTable;
 import io.ringsim.experiment.ResultsPage;
@@ -24,7 +25,6 @@ import io.ringsim.report.StoredRun;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -107,6 +107,10 @@ public final class CompareCommand implements Callable<Integer> {
         Row(String kind, String name, Optional<String> first, Optional<String> second) {
             this(kind, name, first, second, Optional.empty(), Optional.empty());
         }
+
+        Row(MetricChange of) {
+            this("metric", of.metric().column(), of.first(), of.second(), of.absolute(), of.percent());
+        }
     }
 
     record Document(String schema, Side first, Side second, List<Row> settings, List<Row> metrics) {}
@@ -128,23 +132,39 @@ public final class CompareCommand implements Callable<Integer> {
         }
         StoredRun one = Replays.read(first);
         StoredRun other = Replays.read(second);
+        if (one.isPartial()) {
+            throw BadInput.in(first, "the run was interrupted, so it has no metrics", "run it again");
+        }
+        var earlier = asSuite(one, other.result().scenario());
         var later = asSuite(other, other.result().scenario());
-        var baseline = baseline(asSuite(one, other.result().scenario()), later);
-        var differences = baseline.differences(later.scenarios().get(0))
-                .orElseThrow(() -> BadInput.in(first, "the run was interrupted, so it has no metrics", "run it again"));
-        printout(new Side(one), new Side(other), differences).print(shell, output.format());
+        var baseline = baseline(earlier, later);
+        var result = later.scenarios().get(0);
+        var changes = new MetricSelection(metrics)
+                .orAll(measured(earlier, later)).stream()
+                        .map(metric -> new Row(baseline.change(result, metric)))
+                        .toList();
+        var settings = ChangedSetting.between(earlier.scenarios().get(0), result).stream()
+                .map(setting -> new Row("setting", setting.key(), setting.first(), setting.second()))
+                .toList();
+        printout(new Side(one), new Side(other), settings, changes).print(shell, output.format());
         return report(later.comparedWith(baseline), baseline, other.folder());
     }
 
     private static SuiteResult asSuite(StoredRun run, String name) {
+        if (!run.isPartial() && run.result().metrics().isEmpty()) {
+            throw BadInput.in(run.folder().toString(), "an earlier version of RingSim wrote this run", "run it again");
+        }
         return SuiteResult.of(List.of(ScenarioResult.of(run, name)), List.of(), run.isPartial(), Optional.empty());
     }
 
-    private Baseline baseline(SuiteResult earlier, SuiteResult later) {
-        var known = Stream.concat(earlier.scenarios().stream(), later.scenarios().stream())
-                .flatMap(one -> one.means().keySet().stream())
+    private static List<Metric> measured(SuiteResult earlier, SuiteResult later) {
+        return Stream.concat(earlier.metrics().stream(), later.metrics().stream())
                 .distinct()
                 .toList();
+    }
+
+    private Baseline baseline(SuiteResult earlier, SuiteResult later) {
+        var known = measured(earlier, later);
         new MetricSelection(metrics).requireAmong(known, "--metric");
         return new Baseline(
                 earlier,
@@ -154,37 +174,19 @@ public final class CompareCommand implements Callable<Integer> {
 
     /** Prints the comparison, writes its page if asked to, and returns the exit code. */
     private int report(SuiteResult suite, Baseline baseline, Path folder) {
-        var table = new ResultTable(suite.scenarios(), Optional.of(baseline), new MetricSelection(metrics));
+        var table = new ResultTable(suite, Optional.of(baseline), new MetricSelection(metrics));
         var printer = new ResultsPrinter(shell, output.format());
-        printer.printFindings(suite);
-        printer.printTable(table);
-        printer.printNotes(suite, true);
+        printer.print(suite, table, true);
         if (!page.isEmpty()) {
             FolderFiles.write(
                     Path.of(page).toAbsolutePath(),
-                    ResultsPage.html(suite, table, folder.toUri().toString()));
+                    ResultsPage.html(table, folder.toUri().toString()));
             printer.printReport(Path.of(page));
         }
         return suite.hasRegression() ? ExitCode.FAILED : suite.interrupted() ? ExitCode.UNDECIDED : ExitCode.OK;
     }
 
-    private Printout printout(Side one, Side other, Baseline.Differences comparison) {
-        var settings = comparison.settings().stream()
-                .map(setting -> new Row("setting", setting.key(), setting.first(), setting.second()))
-                .toList();
-        var byMetric = new LinkedHashMap<Metric, MetricChange>();
-        comparison.metrics().forEach(change -> byMetric.put(change.metric(), change));
-        var changes = new MetricSelection(metrics)
-                .orAll(List.copyOf(byMetric.keySet())).stream()
-                        .map(byMetric::get)
-                        .map(change -> new Row(
-                                "metric",
-                                change.metric().column(),
-                                change.first(),
-                                change.second(),
-                                change.absolute(),
-                                change.percent()))
-                        .toList();
+    private Printout printout(Side one, Side other, List<Row> settings, List<Row> changes) {
         var outcome = new Row(
                 "run", "outcome", Optional.of(RunJson.word(one.outcome())), Optional.of(RunJson.word(other.outcome())));
         var rows = Stream.of(List.of(outcome), settings, changes)

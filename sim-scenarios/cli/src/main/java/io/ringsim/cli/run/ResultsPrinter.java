@@ -6,13 +6,12 @@ import io.ringsim.cli.terminal.Shell;
 import io.ringsim.cli.terminal.Terminal;
 import io.ringsim.cli.terminal.TextTable;
 import io.ringsim.data.Amounts;
-import io.ringsim.experiment.ExperimentResult;
+import io.ringsim.experiment.Baseline;
 import io.ringsim.experiment.ResultTable;
 import io.ringsim.experiment.ScenarioResult;
 import io.ringsim.experiment.ScenarioResult.Status;
 import io.ringsim.experiment.SuiteResult;
 import io.ringsim.history.RequestCounts;
-import io.ringsim.history.RunResult;
 import io.ringsim.probe.Probe;
 import io.ringsim.report.DataTable;
 import io.ringsim.report.RunJson;
@@ -22,6 +21,7 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
@@ -31,7 +31,6 @@ import java.util.stream.Collectors;
 final class ResultsPrinter {
     private static final int FAILURES_SHOWN = 20;
     private static final int OTHER_SEEDS_SHOWN = 12;
-    private static final int PROBES_SHOWN = 12;
     private static final String REQUESTS_NOTE =
             "Each retry counts here. clients.error_rate also counts the requests that found no node to connect to.\n\n";
 
@@ -46,46 +45,54 @@ final class ResultsPrinter {
     }
 
     /** Prints the line with which a suite reports that a scenario has ended. */
-    void printLine(ScenarioResult scenario, List<String> regressions) {
-        var status = SuiteResult.status(scenario, regressions);
-        var color = status == Status.PASSED ? Color.GREEN : Color.RED;
-        out.print(terminal.paint(color, String.format(Locale.ROOT, "%-10s", RunJson.word(status))) + scenario.name()
-                + " (" + (scenario.runs() > 1 ? scenario.counts() + ", " : "") + Amounts.duration(scenario.wallTime())
-                + ")\n");
+    void printLine(ScenarioResult scenario, Optional<Baseline> baseline) {
+        var status =
+                SuiteResult.of(List.of(scenario), List.of(), false, baseline).status(scenario);
+        String word = String.format(Locale.ROOT, "%-10s", RunJson.word(status));
+        String runs = scenario.runs() > 1 ? scenario.outcomes() + ", " : "";
+        out.print(paint(word, status == Status.PASSED, List.of()) + scenario.name() + " (" + runs
+                + Amounts.duration(scenario.wallTime()) + ")\n");
         out.flush();
     }
 
-    /** Prints the number of runs with each outcome. "passed" is not green if a run has a warning. */
-    void printHeadline(String name, ExperimentResult result) {
-        boolean isWarned = !result.warnings().isEmpty();
-        String outcomes = result.outcomes(outcome -> outcome == RunResult.Verdict.PASSED && isWarned
-                ? terminal.paint(Color.YELLOW, RunJson.word(outcome))
-                : terminal.verdict(outcome));
-        out.print(name + ": " + result.size() + ", " + outcomes + "\n");
+    private String paint(String text, boolean passed, List<String> warnings) {
+        var good = warnings.isEmpty() ? Color.GREEN : Color.YELLOW;
+        return terminal.paint(passed ? good : Color.RED, text);
     }
 
-    /** Prints one line that counts the checks that ran. */
-    void printChecks(SweepResult sweep) {
-        var checks = sweep.checks();
-        long everywhere =
-                checks.stream().filter(check -> check.ran() == sweep.seeds()).count();
-        long nowhere = checks.stream().filter(check -> check.ran() == 0).count();
-        out.print("Checks: " + everywhere + " ran in every seed, " + (checks.size() - everywhere - nowhere)
-                + " in some, " + nowhere + " did not run; --verbose lists checks, probes and metrics\n");
+    private String outcomes(ScenarioResult scenario) {
+        return paint(scenario.outcomes(), scenario.outcome() == Status.PASSED, scenario.warnings());
+    }
+
+    /** Prints the number of runs of one file with each outcome. */
+    void printHeadline(SuiteResult sweep) {
+        String totals = paint(sweep.sweepTotals(), sweep.passed(), sweep.warnings());
+        out.print(sweep.scenarios().get(0).scenario() + ": " + totals + "\n");
     }
 
     /** Prints what the seeds of a variant covered: probes, requests and checks. */
-    void printCoverage(SweepResult sweep, boolean isVerbose) {
-        String requests = sweep.requests().isEmpty() ? "" : requests(sweep) + REQUESTS_NOTE;
-        out.print(terminal.fit("\n" + unreached(sweep.unreached(), isVerbose) + requests
-                + (isVerbose ? CheckTables.ofSweep(sweep.checks()) : "")));
-        if (!isVerbose) {
-            printChecks(sweep);
+    void printCoverage(ScenarioResult variant, SweepResult sweep) {
+        var text = new StringBuilder(variant.name() + ": " + outcomes(variant) + "\n\n");
+        if (!sweep.unreached().isEmpty()) {
+            int all = Probe.values().length;
+            text.append("Probes: " + (all - sweep.unreached().size()) + " of " + all + " reached. Not reached:\n");
+            sweep.unreached().forEach(probe -> text.append("  " + probe + ": " + probe.description() + "\n"));
+            text.append("\n");
         }
+        text.append(sweep.requests().isEmpty() ? "" : requests(sweep) + REQUESTS_NOTE);
+        out.print(terminal.fit(text + CheckTables.ofSweep(sweep.checks())));
+    }
+
+    /** Prints the failures and regressions, the table, the notes and, if asked, the totals. */
+    void print(SuiteResult suite, ResultTable table, boolean hasTotals) {
+        printFindings(suite);
+        printTable(table);
+        suite.notes().forEach(note -> out.print(note + "\n"));
+        out.print(hasTotals ? suite.totals() + "\n" : "");
     }
 
     /** Prints the failures and regressions. Those of one scenario are limited, so that they do not bury the others. */
-    void printFindings(SuiteResult suite) {
+    private void printFindings(SuiteResult suite) {
         var counts = new LinkedHashMap<String, Integer>();
         for (var finding : suite.findings()) {
             String heading = "\n" + terminal.paint(Color.RED, finding.heading());
@@ -115,40 +122,8 @@ final class ResultsPrinter {
         }
     }
 
-    private String outcomes(ScenarioResult scenario) {
-        var good = scenario.warnings().isEmpty() ? Color.GREEN : Color.YELLOW;
-        return terminal.paint(scenario.outcome() == Status.PASSED ? good : Color.RED, scenario.outcomes());
-    }
-
-    /** Prints the warnings and notes, and the totals of a suite or a comparison. */
-    void printNotes(SuiteResult suite, boolean hasTotals) {
-        suite.notes().forEach(note -> out.print(note + "\n"));
-        out.print(hasTotals ? suite.totals() + "\n" : "");
-    }
-
     void printReport(Path page) {
         out.print("Report " + page + "\n");
-    }
-
-    /** Lists the probes that no run reached; all of them and with descriptions only if {@code isVerbose}. */
-    private static String unreached(List<Probe> probes, boolean isVerbose) {
-        if (probes.isEmpty()) {
-            return "";
-        }
-        int all = Probe.values().length;
-        var heading = "Probes: " + (all - probes.size()) + " of " + all + " reached. Not reached:";
-        if (isVerbose) {
-            return probes.stream()
-                    .map(probe -> "\n  " + probe + ": " + probe.description())
-                    .collect(Collectors.joining("", heading, "\n\n"));
-        }
-        var more = probes.size() > PROBES_SHOWN
-                ? " and " + (probes.size() - PROBES_SHOWN) + " more, which --verbose lists"
-                : "";
-        return probes.stream()
-                .limit(PROBES_SHOWN)
-                .map(Probe::toString)
-                .collect(Collectors.joining(", ", heading + " ", more + "\n\n"));
     }
 
     private static String requests(SweepResult sweep) {

@@ -10,7 +10,6 @@ import io.ringsim.cli.terminal.ProgressStyle;
 import io.ringsim.cli.terminal.Shell;
 import io.ringsim.data.Amounts;
 import io.ringsim.experiment.Baseline;
-import io.ringsim.experiment.ExperimentResult;
 import io.ringsim.experiment.ResultTable;
 import io.ringsim.experiment.ResultsPage;
 import io.ringsim.experiment.ScenarioResult;
@@ -127,7 +126,7 @@ public final class RunCommand implements Callable<Integer> {
     @Option(
             names = {"-v", "--verbose"},
             description =
-                    "Prints every check and tolerated anomaly of a run, or the full summary of a sweep. JSON always includes them.")
+                    "Prints every check and tolerated anomaly of a run, or the checks, probes and requests of a sweep. JSON always includes them.")
     private boolean isVerbose;
 
     @Mixin
@@ -175,14 +174,13 @@ public final class RunCommand implements Callable<Integer> {
             var summaries = results.stream()
                     .map(variant -> ScenarioResult.of(variant, Path.of(out), results.size()))
                     .toList();
-            var suite = SuiteResult.of(
-                    summaries, new ExperimentResult(results).warnings(), interrupt.isRequested(), baseline);
-            var table = new ResultTable(summaries, baseline, new MetricSelection(metrics));
+            var suite = SuiteResult.of(summaries, VariantResult.warningsOf(results), interrupt.isRequested(), baseline);
+            var table = new ResultTable(suite, baseline, new MetricSelection(metrics));
             if (writesResults) {
-                SuiteFiles.write(Path.of(out), suite, results, table);
+                SuiteFiles.write(Path.of(out), table, results);
             }
             var pages = writePages(files, results, suite, baseline);
-            print(new ExperimentResult(results), suite, table, isSweep);
+            print(results, suite, table, isSweep);
             var printer = new ResultsPrinter(shell, output.format());
             pages.forEach(printer::printReport);
             if (isSuite || baseline.isPresent()) {
@@ -196,7 +194,7 @@ public final class RunCommand implements Callable<Integer> {
             if (suite.interrupted()) {
                 return ExitCode.INTERRUPTED;
             }
-            return errorCode == ExitCode.OK ? exitCode(new ExperimentResult(results), suite) : errorCode;
+            return errorCode == ExitCode.OK ? exitCode(suite) : errorCode;
         }
     }
 
@@ -235,10 +233,10 @@ public final class RunCommand implements Callable<Integer> {
             var runs = results.stream()
                     .filter(variant -> variant.folder().file().equals(file.path()))
                     .toList();
-            var own = SuiteResult.of(rows, new ExperimentResult(runs).warnings(), suite.interrupted(), baseline);
+            var own = SuiteResult.of(rows, VariantResult.warningsOf(runs), suite.interrupted(), baseline);
             Path page = Path.of(out, FolderFiles.name(rows.get(0).scenario()), "experiment.html");
             FolderFiles.write(
-                    page, ResultsPage.html(own, new ResultTable(rows, baseline, new MetricSelection(metrics)), "../"));
+                    page, ResultsPage.html(new ResultTable(own, baseline, new MetricSelection(metrics)), "../"));
             if (!scenarios.isSuite() || rows.size() > 1) {
                 pages.add(page);
             }
@@ -246,72 +244,42 @@ public final class RunCommand implements Callable<Integer> {
         return pages;
     }
 
-    private void print(ExperimentResult result, SuiteResult suite, ResultTable table, boolean isSweep) {
-        var selection = new MetricSelection(metrics);
-        selection
-                .unmatched(result.metrics())
-                .forEach(name -> shell.printErr("--metric: warning: no run has a value for " + name));
-        boolean isCompared = suite.baseline().isPresent();
-        if (isSweep) {
-            new RunData(shell, output.format(), result, selection).print(true, suite);
-            printSweep(result, suite, table);
-            return;
-        }
-        var variant = result.variants().get(0);
-        if (output.format() == Format.TEXT || (metrics.isEmpty() && output.format() != Format.CSV)) {
-            variant.runs().forEach(runPrinter(variant)::print);
-        } else {
-            new RunData(shell, output.format(), result, selection).print(false, suite);
-            variant.runs().forEach(runPrinter(variant)::printSummary);
-        }
+    private void print(List<VariantResult> results, SuiteResult suite, ResultTable table, boolean isSweep) {
+        table.unmatched().forEach(name -> shell.printErr("warning: no run has a value for " + name));
+        var data = new RunData(shell, output.format(), results, suite, new MetricSelection(metrics));
         var printer = new ResultsPrinter(shell, output.format());
-        if (isCompared) {
-            printer.printFindings(suite);
-        }
-        if (isCompared || !metrics.isEmpty()) {
-            printer.printTable(table);
-        }
-        if (isCompared) {
-            printer.printNotes(suite, true);
-        }
-    }
-
-    /** Prints a sweep or a suite. A plain sweep with failures omits its tables, so that the failures stay on the screen. */
-    private void printSweep(ExperimentResult result, SuiteResult suite, ResultTable table) {
-        var printer = new ResultsPrinter(shell, output.format());
+        var first = results.get(0);
         boolean isText = output.format() == Format.TEXT;
-        boolean isSuite = scenarios.isSuite();
-        boolean isPlain = !isSuite && result.keys().isEmpty();
-        boolean isBrief =
-                isPlain && !isVerbose && !suite.scenarios().get(0).failures().isEmpty();
-        var first = result.variants().get(0);
-        if (isText && isVerbose && !isPlain) {
-            result.variants().forEach(variant -> printDetails(variant, printer));
+        if (isSweep && isText) {
+            printOpening(results, suite, printer);
+        } else if (isSweep) {
+            data.print(true);
+        } else if (isText || (metrics.isEmpty() && output.format() != Format.CSV)) {
+            first.runs().forEach(runPrinter(first)::print);
+        } else {
+            data.print(false);
+            first.runs().forEach(runPrinter(first)::printSummary);
         }
-        if (isText && !isSuite) {
-            printer.printHeadline(first.folder().name(), result);
-        }
-        if (isText && isBrief) {
-            printer.printChecks(first.totals());
-        }
-        printer.printFindings(suite);
-        if (isText && isPlain && !isBrief) {
-            printer.printCoverage(first.totals(), isVerbose);
-        }
-        if (!isBrief || !metrics.isEmpty()) {
+        if (isSweep || suite.baseline().isPresent()) {
+            printer.print(suite, table, scenarios.isSuite() || suite.baseline().isPresent());
+        } else if (!metrics.isEmpty()) {
             printer.printTable(table);
         }
-        printer.printNotes(suite, isSuite || suite.baseline().isPresent());
     }
 
-    /** Prints all checks of one variant of an experiment or a suite. */
-    private void printDetails(VariantResult variant, ResultsPrinter printer) {
-        if (variant.folder().seeds().count() == 1
-                && variant.folder().variant().values().isEmpty()) {
-            variant.runs().forEach(runPrinter(variant)::print);
-        } else {
-            printer.printHeadline(variant.folder().label(), new ExperimentResult(List.of(variant)));
-            printer.printCoverage(variant.totals(), true);
+    /** Prints the checks of each variant if asked to, and then the headline, which a suite does not have. */
+    private void printOpening(List<VariantResult> variants, SuiteResult suite, ResultsPrinter printer) {
+        for (int i = 0; isVerbose && i < variants.size(); i++) {
+            var variant = variants.get(i);
+            var summary = suite.scenarios().get(i);
+            if (summary.runs() == 1 && summary.variant().isEmpty()) {
+                variant.runs().forEach(runPrinter(variant)::print);
+            } else {
+                printer.printCoverage(summary, variant.totals());
+            }
+        }
+        if (!scenarios.isSuite()) {
+            printer.printHeadline(suite);
         }
     }
 
@@ -333,13 +301,9 @@ public final class RunCommand implements Callable<Integer> {
     }
 
     private List<VariantResult> runAll(ScenarioSweep runs, ProgressStyle style, Optional<Baseline> baseline) {
-        Consumer<VariantResult> ended = variant -> {
-            var result = ScenarioResult.of(variant, Path.of(out), runs.variants());
-            new ResultsPrinter(shell, output.format())
-                    .printLine(
-                            result,
-                            baseline.map(earlier -> earlier.regressions(result)).orElse(List.of()));
-        };
+        var printer = new ResultsPrinter(shell, output.format());
+        Consumer<VariantResult> ended =
+                variant -> printer.printLine(ScenarioResult.of(variant, Path.of(out), runs.variants()), baseline);
         if (sweep.listen.isEmpty()) {
             return runs.run(style, queue -> {}, ended);
         }
@@ -350,10 +314,10 @@ public final class RunCommand implements Callable<Integer> {
         }
     }
 
-    private static int exitCode(ExperimentResult result, SuiteResult suite) {
-        if (result.count(RunResult.Verdict.FAILED) > 0 || suite.hasRegression()) {
+    private static int exitCode(SuiteResult suite) {
+        if (suite.hasFailure() || suite.hasRegression()) {
             return ExitCode.FAILED;
         }
-        return result.count(RunResult.Verdict.UNDECIDED) > 0 ? ExitCode.UNDECIDED : ExitCode.OK;
+        return suite.passed() ? ExitCode.OK : ExitCode.UNDECIDED;
     }
 }

@@ -2,7 +2,6 @@ package io.ringsim.cli.run;
 
 import io.ringsim.cli.terminal.Format;
 import io.ringsim.cli.terminal.Shell;
-import io.ringsim.experiment.ExperimentResult;
 import io.ringsim.experiment.SuiteResult;
 import io.ringsim.experiment.VariantResult;
 import io.ringsim.history.RequestCounts;
@@ -39,21 +38,23 @@ final class RunData {
 
     private final Shell shell;
     private final Format format;
-    private final ExperimentResult result;
+    private final List<VariantResult> variants;
+    private final SuiteResult suite;
     private final List<Metric> metrics;
 
-    RunData(Shell shell, Format format, ExperimentResult result, MetricSelection selection) {
+    RunData(Shell shell, Format format, List<VariantResult> variants, SuiteResult suite, MetricSelection selection) {
         this.shell = shell;
         this.format = format;
-        this.result = result;
-        metrics = selection.orAll(result.metrics());
+        this.variants = variants;
+        this.suite = suite;
+        metrics = selection.orAll(suite.metrics());
     }
 
     /** Prints all runs, unless the format is text. */
-    void print(boolean isSweep, SuiteResult suite) {
+    void print(boolean isSweep) {
         switch (format) {
             case TEXT -> {}
-            case JSON -> json(isSweep, suite);
+            case JSON -> json(isSweep);
             case NDJSON -> forEachRun((variant, run) -> shell.out().print(line(variant, run) + "\n"));
             case CSV -> csv();
         }
@@ -78,8 +79,9 @@ final class RunData {
                 .csv("wall_time", row -> row.run.wallTime())
                 .csv("events", row -> row.run.events())
                 .csv("trace_hash", row -> row.run.traceHash());
-        for (var key : result.keys()) {
-            table = table.csv(key, row -> row.variant.value(key));
+        for (var key : suite.keys()) {
+            table = table.csv(
+                    key, row -> row.variant.folder().variant().values().getOrDefault(key, ""));
         }
         for (var metric : metrics) {
             table = table.csv(
@@ -90,16 +92,12 @@ final class RunData {
     }
 
     /** Prints an indented document in which each run takes one line. Only one run at a time is in memory. */
-    private void json(boolean isSweep, SuiteResult suite) {
+    private void json(boolean isSweep) {
         record Head(String schema, List<String> warnings, SuiteResult suite, Optional<List<SweepJson>> sweeps) {}
-        var sweeps = result.variants().stream().map(this::json);
-        shell.out()
-                .print(unclosed(Json.pretty(new Head(
-                                "ringsim/runs/1",
-                                result.warnings(),
-                                suite,
-                                isSweep ? Optional.of(sweeps.toList()) : Optional.empty())))
-                        + ",\n  \"runs\": [");
+        var sweeps =
+                isSweep ? Optional.of(variants.stream().map(this::json).toList()) : Optional.<List<SweepJson>>empty();
+        var head = new Head("ringsim/runs/1", suite.warnings(), suite, sweeps);
+        shell.out().print(unclosed(Json.pretty(head)) + ",\n  \"runs\": [");
         var isFirst = new AtomicBoolean(true);
         forEachRun((variant, run) ->
                 shell.out().print((isFirst.getAndSet(false) ? "" : ",") + "\n    " + line(variant, run)));
@@ -125,7 +123,7 @@ final class RunData {
     }
 
     private void forEachRun(BiConsumer<VariantResult, RunResult> action) {
-        result.variants().forEach(variant -> variant.runs().forEach(run -> action.accept(variant, run)));
+        variants.forEach(variant -> variant.runs().forEach(run -> action.accept(variant, run)));
     }
 
     record SweepJson(

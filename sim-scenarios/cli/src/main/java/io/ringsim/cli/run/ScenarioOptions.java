@@ -62,13 +62,6 @@ final class ScenarioOptions {
                     "Runs a sweep: one variant for each value, all with the same seeds. Repeat it to run every combination.")
     private List<String> varied = new ArrayList<>();
 
-    @Option(
-            names = "--variant",
-            paramLabel = "NAME",
-            split = ",",
-            description = "Runs only these entries of the scenario's variants.")
-    private List<String> named = new ArrayList<>();
-
     @Option(names = "--until", paramLabel = "TIME", description = "Stops the run at this virtual time.")
     private String until = "";
 
@@ -94,10 +87,6 @@ final class ScenarioOptions {
         if (!seeds.isEmpty() && seed.isPresent()) {
             throw BadInput.in("--seeds", "--seed and --seeds cannot be combined", "omit one of them");
         }
-        var options = new ArrayList<>(varied);
-        if (!named.isEmpty()) {
-            options.add(Variant.KEY + "=" + String.join(",", named));
-        }
         var errors = new LinkedHashSet<Problem>();
         var warnings = new LinkedHashSet<Problem>();
         var seen = new HashSet<Path>();
@@ -110,7 +99,7 @@ final class ScenarioOptions {
                 }
                 var problems = new Problems();
                 try {
-                    var experiment = adjusted(ScenarioFiles.readExperiment(file, settings, options, problems, shell));
+                    var experiment = adjusted(ScenarioFiles.readExperiment(file, settings, varied, problems, shell));
                     check(file, experiment, isDryRun);
                     experiments.put(file, experiment);
                     naming.add(name, file, experiment.first().name());

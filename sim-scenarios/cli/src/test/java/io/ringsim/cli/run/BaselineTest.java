@@ -26,8 +26,7 @@ class BaselineTest {
             "workload.keys.count=15",
             "workload.for=70s",
             "keyspaces.shop.tables.orders.rows=30",
-            "keyspaces.shop.tables.orders.row=120B",
-            "timeline.0.at=12750ms");
+            "keyspaces.shop.tables.orders.row=120B");
 
     /** A bootstrap streams for about 10 s. */
     private static final String SCENARIO = """
@@ -70,13 +69,22 @@ class BaselineTest {
         var harmless = run(0, file, "harmless", seeds, "--set=workload.clients=3");
         var slower = run(1, file, "slower", seeds, "--set=model.stream_throughput_outbound=830KiB/s");
 
-        assertThat(harmless.out()).contains("clients.p99 is undecided, too few requests", "clients from 2 to 3");
-        var regression = "regressed\n  Settings that differ: model.stream_throughput_outbound from .* to 830KiB/s\n"
-                + "  bootstrap.duration changed from \\S+ to \\S+ \\(\\+\\S+, \\+(19|20)[.\\d]*%\\)\n";
+        assertThat(harmless.out())
+                .containsPattern("clients.*p99 .*undecided, too few requests")
+                .contains("clients from 2 to 3");
+        var regression = """
+                regressed
+                  Settings that differ: model.stream_throughput_outbound from .* to 830KiB/s
+                  bootstrap.duration changed from \\S+ to \\S+ \\(\\+\\S+, \\+(19|20)[.\\d]*%\\)
+                """;
         assertThat(slower.out()).containsPattern(regression);
         assertThat(compare("base", "slower").out()).containsPattern(regression);
         assertThat(compare("base", "harmless").exitCode()).isZero();
-        assertThat(compare("base/latest", "slower/latest").out()).containsPattern(regression);
+        assertThat(compare("base/latest", "slower/latest").out())
+                .containsPattern(regression)
+                .containsOnlyOnce("disk_used")
+                .contains("Left out: ")
+                .doesNotContain("clients.p95");
         assertThat(compare("base/latest", "harmless/latest").exitCode()).isZero();
         assertThat(compare("slower", "base").exitCode()).isZero();
     }
@@ -116,11 +124,19 @@ class BaselineTest {
     @Tag("nightly")
     @ParameterizedTest
     @ValueSource(strings = {"--seeds=42..42", "--seeds=1..10"})
-    void tenHarmlessEditsOfTheRecipesGiveNoRegression(String seeds) {
+    void tenHarmlessEditsOfTheRecipesGiveNoRegression(String seeds) throws IOException {
         run(0, RECIPES, "base", seeds, "--keep=0");
 
         for (String edit : HARMLESS) {
             run(0, RECIPES, "edit-" + HARMLESS.indexOf(edit), seeds, "--keep=0", "--set=" + edit);
+        }
+        // The tenth edit delays the first step, which starts either at a time or on a condition.
+        try (var recipes = Files.newDirectoryStream(Path.of(RECIPES), "[!_]*.yaml")) {
+            for (Path recipe : recipes) {
+                boolean isTimed = Files.readString(recipe).contains("timeline:\n  - { at:");
+                String edit = isTimed ? "timeline.0.at=12750ms" : "timeline.0.wait=2750ms";
+                run(0, recipe.toString(), "later", seeds, "--keep=0", "--set=" + edit);
+            }
         }
         run(1, RECIPES, "slower", seeds, "--keep=0", "--set=model.stream_throughput_outbound=1MiB/s");
     }

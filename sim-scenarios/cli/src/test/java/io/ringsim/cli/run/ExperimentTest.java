@@ -23,8 +23,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -78,6 +78,12 @@ class ExperimentTest {
                 List.of(),
                 Optional.empty(),
                 List.of());
+        var metrics = new LinkedHashMap<String, Double>();
+        if (passes) {
+            metrics.put("bootstrap.duration_s", (double) time.toSeconds());
+        }
+        metrics.put("run_time_s", (double) time.toSeconds());
+        metrics.put("streamed_bytes", 0.0);
         return new RunResult(
                 scenario.name(),
                 seed,
@@ -103,7 +109,7 @@ class ExperimentTest {
                 Optional.empty(),
                 new TreeMap<>(),
                 Optional.empty(),
-                Map.of(),
+                metrics,
                 List.of(),
                 Optional.empty(),
                 Optional.empty(),
@@ -180,6 +186,25 @@ class ExperimentTest {
                         "cafe13,10s,",
                         "cafe12,20s,32",
                         "cafe13,20s,");
+    }
+
+    @Test
+    void aMetricThatNoRunHasGetsAWarning() {
+        assertThat(run("--metric=move.duration").err()).contains("no run has a value for move.duration");
+        assertThat(run("--baseline=" + folder, "--tolerance=move.duration=5%").err())
+                .contains("no run has a value for move.duration");
+    }
+
+    @Test
+    void theResultsOfAnEarlierVersionAreNoBaseline() throws IOException {
+        run();
+        Path results = folder.resolve("results.json");
+        Files.writeString(results, Files.readString(results).replaceAll("\"(storedSeeds|samples)\"", "\"no-$1\""));
+
+        var ran = run("--baseline=" + folder);
+
+        assertThat(ran.exitCode()).isEqualTo(2);
+        assertThat(ran.err()).containsOnlyOnce("results.json").contains("earlier version", "run the baseline again");
     }
 
     @Test
@@ -309,7 +334,7 @@ class ExperimentTest {
     void aResumedSweepStopsAtTheSameFailure() {
         var first = run(DELAYS, "--seeds=11..30", "--stop-at-first");
 
-        assertThat(first.out()).contains("5 runs, 4 passed, 1 failed");
+        assertThat(first.out()).contains("40 runs, 4 passed, 1 failed, 35 not run");
         assertThat(run(DELAYS, "--seeds=11..30", "--stop-at-first").out()).isEqualTo(first.out());
         assertThat(runs).hasValue(0);
     }
@@ -414,7 +439,7 @@ class ExperimentTest {
         assertThat(run("--set=variants.short.model.ring_delay=7s", "--seed=1").out())
                 .containsPattern("short +1 passed +8s");
         assertThat(CommandResult.with("validate", file.toString()).out()).contains("2 variants with 2 seeds");
-        assertThat(run("--dry-run").out()).contains("grow (long), seed 12", "node: n5");
+        assertThat(run("--dry-run").out()).contains("grow (long), seed 12", "bootstrap n5");
         assertThat(RingScenario.files(file.toString()).tests().map(DynamicTest::getDisplayName))
                 .contains("grow.yaml (short), seed 12");
     }
@@ -423,14 +448,14 @@ class ExperimentTest {
     void oneVariantRunsByNameInItsOwnFolderAndFindsItsBaseline() throws IOException {
         Files.writeString(folder.resolve("_base.yaml"), SCENARIO + VARIANTS);
         Files.writeString(file, "extends: _base.yaml\nvariants: { third: {} }");
-        assertThat(run("--jobs=1", "--variant=third,long", "-Fjson")
+        assertThat(run("--jobs=1", "--vary=variant=third,long", "-Fjson")
                         .json()
                         .at("/suite/scenarios/1/command")
                         .asText())
                 .endsWith("grow.yaml --set variant=long");
         Path inSweep = latest();
 
-        assertThat(run("--variant=long").out()).startsWith("grow, seed 42: passed");
+        assertThat(run("--set=variant=long").out()).startsWith("grow, seed 42: passed");
         assertThat(latest()).isEqualTo(inSweep);
         assertThat(run("--set=variant=long", "--baseline=" + folder).out()).doesNotContain("(new)");
         assertThat(latest()).isEqualTo(inSweep);
@@ -441,7 +466,7 @@ class ExperimentTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "--variant=shrot|did you mean short?",
+                "--set=variant=shrot|did you mean short?",
                 "--set=variants.short.seeds=1..2|a variant cannot set seeds",
                 "--set=variants.short=5|must be a mapping",
                 "--set=variants.short.modle={}|in the variant {variant=short}",

@@ -100,8 +100,7 @@ class RunCommandTest {
     @Test
     void aPassingRunSummarizesItsChecksUnlessItIsVerbose() {
         assertThat(run(SMALL, "--seed", "2").out())
-                .contains(
-                        "Checks: 1 passed, 1 skipped (every replica holds its ranges), 1 not applicable, 1 anomaly tolerated;")
+                .contains("Checks: 1 passed, 1 skipped (every replica holds its ranges), 1 anomaly tolerated;")
                 .doesNotContain("3 views");
         assertThat(run(SMALL, "--seed", "2", "--verbose").out())
                 .containsPattern("same ring view +passed +3 views")
@@ -185,16 +184,15 @@ class RunCommandTest {
     }
 
     @Test
-    void aSweepWithAFailureEndsWithItAndOnlyCountsTheChecks() {
+    void aSweepShowsItsFailuresAndListsTheChecksOnlyIfItIsVerbose() {
         assertThat(run(SMALL, "--seeds", "11..13").out().lines())
                 .hasSizeLessThan(10)
-                .anyMatch(
-                        line -> line.matches("Checks: . ran in every seed, . in some, [1-9] did not run; --verbose .*"))
                 .last()
                 .asString()
                 .startsWith("Report ");
         assertThat(run(SMALL, "--seeds", "11..13").out())
-                .containsSubsequence("Checks: ", "seed 13: failed", "--seed 13");
+                .containsSubsequence("2 passed, 1 failed", "seed 13: failed", "--seed 13")
+                .doesNotContain("Check");
         assertThat(run(SMALL, "--seeds", "11..13", "--verbose").out()).contains("seed 13: failed", "Check, in seeds");
     }
 
