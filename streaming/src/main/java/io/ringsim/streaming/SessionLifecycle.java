@@ -88,18 +88,27 @@ final class SessionLifecycle {
                 .onSignal(PostStop.class, stop -> failed(setup.wire().self() + " is shutting down", tally, true));
     }
 
-    /**
-     * Starts a state in which the peer does not know the session yet. No keep-alives are sent, because the peer would
-     * reject them, and the socket timeout does not apply.
-     */
+    /** Starts a state in which the peer does not know the session yet. */
     BehaviorBuilder<Command> unconnected() {
-        var builder = Behaviors.receive(Command.class).onMessageEquals(Tick.INSTANCE, () -> {
+        return withoutPeer(Behaviors.receive(Command.class), "selecting files", SessionCounters.ZERO);
+    }
+
+    /**
+     * Adds the common handlers for an end that only commits its files, and whose peer may already have completed.
+     * SessionFailed is ignored, because it may be the reply to a keep-alive that crossed the peer's last message.
+     */
+    BehaviorBuilder<Command> committing(BehaviorBuilder<Command> builder, SessionCounters tally) {
+        return withoutPeer(builder.onMessage(SessionFailed.class, late -> Behaviors.same()), "committing files", tally);
+    }
+
+    /** No keep-alives are sent, because the peer would reject them, and the socket timeout does not apply. */
+    private BehaviorBuilder<Command> withoutPeer(
+            BehaviorBuilder<Command> builder, String activity, SessionCounters tally) {
+        var ticking = builder.onMessageEquals(Tick.INSTANCE, () -> {
             var stalled = timeouts.stallReason();
-            return stalled.isEmpty()
-                    ? Behaviors.same()
-                    : failed("selecting files: " + stalled, SessionCounters.ZERO, false);
+            return stalled.isEmpty() ? Behaviors.same() : failed(activity + ": " + stalled, tally, false);
         });
-        return withCommonHandlers(builder, SessionCounters.ZERO);
+        return withCommonHandlers(ticking, tally);
     }
 
     /** Starts a state of the handshake, in which nothing has been transferred yet. */

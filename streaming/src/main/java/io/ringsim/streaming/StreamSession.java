@@ -49,7 +49,8 @@ import java.util.function.Predicate;
  *       to the session's retry limit; in profile 4.1 it fails the session.
  *   <li><i>Wait-complete.</i> An end sends {@link Complete} when its tasks are done, and completes once it has both
  *       sent and received that message. In profile 4.1 only the follower sends Complete, and completes without waiting.
- *       Profile 0.6 has no Complete.
+ *       Profile 0.6 has no Complete. In these two profiles an end can outlive its peer's session while it commits
+ *       files. It then sends no keep-alives, and ignores {@link SessionFailed}.
  * </ol>
  *
  * <p>The session <i>fails</i> if the peer sends {@link SessionFailed}, the connection is lost, a timeout expires, the
@@ -159,6 +160,9 @@ final class StreamSession implements Handshake.Session {
     /** The id under which the store holds references to the outgoing SSTables. */
     private final String selection;
 
+    /** The number of files that the peer has announced. */
+    private int incomingFiles;
+
     private StreamSession(
             ActorContext<Command> context,
             Setup setup,
@@ -227,6 +231,7 @@ final class StreamSession implements Handshake.Session {
     @Override
     public Behavior<Command> stream(List<StreamableFile> files, List<Summary> incoming) {
         lifecycle.enter(SessionStep.Type.STREAMING);
+        incomingFiles = incoming.stream().mapToInt(Summary::files).sum();
         var work = spawnTasks(files, incoming);
         lifecycle.prepared(files, incoming);
         return advance(work, false);
@@ -345,7 +350,17 @@ final class StreamSession implements Handshake.Session {
                 .onMessage(FileReceived.class, file -> onFileReceived(file, work, peerComplete))
                 .onMessage(TableSent.class, task -> onTableSent(task.table(), work, peerComplete))
                 .onMessage(TableReceived.class, task -> onTableReceived(task.table(), work, peerComplete));
-        return lifecycle.withCommonHandlers(builder, work.tally());
+        return mayPeerHaveCompleted(work, peerComplete)
+                ? lifecycle.committing(builder, work.tally())
+                : lifecycle.withCommonHandlers(builder, work.tally());
+    }
+
+    /** A peer that waits for no Complete ends with its own Complete, or in profile 0.6 once all files are acknowledged. */
+    private boolean mayPeerHaveCompleted(OpenTasks work, boolean peerComplete) {
+        boolean isAllAcknowledged = work.sending().isEmpty() && work.tally().filesReceived() == incomingFiles;
+        return protocol() == StreamProtocol.V0_6
+                ? isAllAcknowledged
+                : peerComplete && !protocol().sendsComplete(initiator);
     }
 
     private Behavior<Command> onTableSent(TableId table, OpenTasks work, boolean peerComplete) {

@@ -4,6 +4,7 @@ import static io.ringsim.streaming.StreamRing.ITEMS;
 import static io.ringsim.streaming.StreamRing.ORDERS;
 import static io.ringsim.streaming.StreamRing.node;
 import static io.ringsim.streaming.StreamRing.range;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import akka.actor.testkit.typed.javadsl.BehaviorTestKit;
 import akka.actor.testkit.typed.javadsl.TestInbox;
@@ -91,6 +92,19 @@ final class SessionFixture {
                 .filter(Ended.class::isInstance)
                 .map(Ended.class::cast)
                 .toList();
+    }
+
+    /** Asserts that the session, whose only task is the commit of ITEMS, completes although the peer's end is gone. */
+    void assertCommitsWithoutPeer(StreamingSettings settings) {
+        sent.clear();
+        kit.run(new SessionFailed(ID, "n2 has no such session"));
+        now += settings.timeouts().streamingSocketTimeout().toNanos();
+        kit.run(StreamSession.Tick.INSTANCE);
+        assertThat(outcomes()).isEmpty();
+        assertThat(sent).isEmpty();
+
+        kit.run(new TableReceived(ITEMS));
+        assertThat(outcomes()).singleElement().matches(ended -> ended.result().completed());
     }
 
     private final class SetClock implements Clock {

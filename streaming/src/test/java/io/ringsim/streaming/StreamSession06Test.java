@@ -59,6 +59,26 @@ class StreamSession06Test {
     }
 
     @Test
+    void aReceiverOutlivesTheSessionOfItsSenderOnlyAfterTheLastFile() {
+        var committing = receivingOneFile();
+        committing.kit.run(new StreamSession.FileReceived(ITEMS, 0, SessionFixture.HEADER));
+        committing.assertCommitsWithoutPeer(StreamingSettings.profile06());
+
+        var receiving = receivingOneFile();
+        receiving.kit.run(new StreamMessage.SessionFailed(SessionFixture.ID, "n1 has no such session"));
+        assertThat(receiving.outcomes())
+                .singleElement()
+                .matches(ended -> !ended.result().completed());
+    }
+
+    private static SessionFixture receivingOneFile() {
+        var end = SessionFixture.following(StreamingSettings.profile06());
+        var summaries = List.of(new StreamMessage.Summary(ITEMS, 1, 100));
+        end.kit.run(new StreamMessage.StreamInitiate(SessionFixture.ID, "Bootstrap", summaries));
+        return end;
+    }
+
+    @Test
     void aCorruptFileIsSentAgain() {
         try (var ring = ring(2)) {
             var leaver = ring.start(1, table(ORDERS, 400_000, 2));

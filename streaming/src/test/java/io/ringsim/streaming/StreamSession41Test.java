@@ -165,7 +165,7 @@ class StreamSession41Test {
         var outcomes = end.outcomes();
         boolean allowed = ALLOWED.getOrDefault(state, List.of()).contains(message.getClass());
         if (message instanceof SessionFailed) {
-            assertThat(outcomes).hasSize(1);
+            assertThat(outcomes).hasSize(state == State.WAIT_COMPLETE_OF_OWN_TASKS ? 0 : 1);
             assertThat(end.sent).isEmpty();
         } else if (allowed) {
             assertThat(outcomes).allMatch(ended -> ended.result().completed());
@@ -213,6 +213,14 @@ class StreamSession41Test {
                 .hasSize(1)
                 .allMatch(ended -> ended.result().completed());
         assertThat(initiator.sent).doesNotContain(new Complete(ID));
+    }
+
+    @Test
+    void anInitiatorThatStillCommitsOutlivesTheSessionOfItsFollower() {
+        var end = in(State.WAIT_COMPLETE_OF_OWN_TASKS);
+        end.kit.run(new TableSent(ORDERS));
+
+        end.assertCommitsWithoutPeer(StreamingSettings.profile41());
     }
 
     @Test
