@@ -151,7 +151,8 @@ final class TimelinePhase {
             parts.operations.checkEnded(); // those that were rejected at once
             int ended = ring.endedOperations(); // before the checks, which may run the simulation past another end
             checkAfterEvents();
-            if (invariants.hasFatalViolation() || isFinished.getAsBoolean()) {
+            boolean mayStepBeDue = ring.endedOperations() > ended;
+            if (invariants.hasFatalViolation() || (!mayStepBeDue && isFinished.getAsBoolean())) {
                 return Optional.empty();
             }
             var limit = limits.reached();
