@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableSet;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** The ranges that a node's store was asked to discard, in all its generations. The checks treat them like a cleanup. */
@@ -25,12 +26,18 @@ public final class DiscardHistory {
         served.add(time);
     }
 
-    /** Returns whether the store has rejected requests for a range of the keyspace at or after a time. */
-    public boolean rejectedSince(Duration time, String keyspace) {
+    /**
+     * Returns the start of each discard for which the store has rejected requests at or after a time, oldest first.
+     *
+     * @param isRequested tests whether the discarded ranges matter to the caller
+     */
+    public List<Duration> rejectingSince(Duration time, String keyspace, Predicate<Coverage> isRequested) {
         var lastServed = served.lower(time);
         return entries.stream()
-                .filter(entry -> entry.keyspace().equals(keyspace))
-                .anyMatch(entry -> lastServed == null || entry.time().compareTo(lastServed) >= 0);
+                .filter(entry -> entry.keyspace().equals(keyspace) && isRequested.test(entry.ranges()))
+                .map(Entry::time)
+                .filter(start -> lastServed == null || start.compareTo(lastServed) >= 0)
+                .toList();
     }
 
     void add(Duration time, Maintenance.Discard discard, SizedStore store) {

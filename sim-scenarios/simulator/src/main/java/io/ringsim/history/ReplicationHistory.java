@@ -3,6 +3,8 @@ package io.ringsim.history;
 import io.ringsim.ring.Keyspace;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.ReplicationStrategy;
+import io.ringsim.schema.KeyspaceDefinition;
+import io.ringsim.schema.Schema;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -10,13 +12,15 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
  * The replication strategies that each keyspace has had, and when coordinators used them. The nodes learn of an
- * {@code alter} at different times, so several strategies can be in use at once. Not thread-safe.
+ * {@code alter} at different times, so several strategies can be in use at once. The version of the definition identifies
+ * each use, because an alter can restore an earlier strategy, and a node can skip alters. Not thread-safe.
  */
 public final class ReplicationHistory {
     /** A strategy, the serving nodes that use it now, and the times of its first and last use. */
@@ -33,10 +37,12 @@ public final class ReplicationHistory {
         }
     }
 
-    /** The index of the period that each node has reached, by keyspace. */
-    private final Map<NodeId, SortedMap<String, Integer>> reached = new HashMap<>();
+    /** The period that each node has reached, by keyspace. */
+    private final Map<NodeId, SortedMap<String, Period>> reached = new HashMap<>();
 
-    private final Map<String, List<Period>> periods = new HashMap<>();
+    /** The periods of each keyspace, by the version of its definition. */
+    private final Map<String, NavigableMap<Integer, Period>> periods = new HashMap<>();
+
     private final List<Keyspace> declared;
 
     ReplicationHistory(List<Keyspace> declared) {
@@ -44,57 +50,55 @@ public final class ReplicationHistory {
     }
 
     /** A keyspace that a step creates is replicated like the first one. */
-    private List<Period> periodsOf(String keyspace) {
+    private NavigableMap<Integer, Period> periodsOf(String keyspace) {
         return periods.computeIfAbsent(keyspace, name -> {
             var first = declared.stream()
                     .filter(any -> any.name().equals(name))
                     .findFirst()
                     .orElse(declared.get(0));
-            return new ArrayList<>(List.of(new Period(first.replication(), Duration.ZERO)));
+            return new TreeMap<>(Map.of(0, new Period(first.replication(), Duration.ZERO)));
         });
     }
 
-    private SortedMap<String, Integer> reachedBy(NodeId node) {
+    private SortedMap<String, Period> reachedBy(NodeId node) {
         return reached.computeIfAbsent(node, any -> new TreeMap<>());
     }
 
     /**
-     * Records the keyspaces with which a node coordinates requests. A strategy that no node has had since this node's
-     * previous one is a new alteration.
+     * Records the keyspaces with which a node coordinates requests.
      *
-     * @param keyspaces empty if the node does not serve clients
+     * @param schema the entries of the node's schema; empty if the node does not serve clients
      */
-    void record(Duration at, NodeId node, List<Keyspace> keyspaces) {
-        var indexes = reachedBy(node);
-        indexes.forEach((keyspace, index) -> {
-            var period = periodsOf(keyspace).get(index);
+    void record(Duration at, NodeId node, List<Schema.Entry> schema) {
+        for (var period : reachedBy(node).values()) {
             if (period.users.remove(node)) {
                 period.until = at;
             }
-        });
-        for (var keyspace : keyspaces) {
-            var all = periodsOf(keyspace.name());
-            int index = indexes.getOrDefault(keyspace.name(), 0);
-            while (index < all.size() && !all.get(index).strategy.equals(keyspace.replication())) {
-                index++;
+        }
+        for (var entry : schema) {
+            if (entry.definition().orElse(null) instanceof KeyspaceDefinition definition) {
+                var keyspace = definition.keyspace();
+                var all = periodsOf(keyspace.name());
+                if (entry.version() > all.lastKey()) {
+                    all.lastEntry().getValue().until = at;
+                }
+                var period = all.computeIfAbsent(entry.version(), any -> new Period(keyspace.replication(), at));
+                period.users.add(node);
+                reachedBy(node).put(keyspace.name(), period);
             }
-            if (index == all.size()) {
-                all.get(index - 1).until = at;
-                all.add(new Period(keyspace.replication(), at));
-            }
-            all.get(index).users.add(node);
-            indexes.put(keyspace.name(), index);
         }
     }
 
-    /** Returns the strategies of a keyspace, oldest first. */
+    /** Returns the strategy of each version of a keyspace, oldest first. Consecutive strategies can be equal. */
     public List<ReplicationStrategy> all(String keyspace) {
-        return periodsOf(keyspace).stream().map(period -> period.strategy).toList();
+        return periodsOf(keyspace).values().stream()
+                .map(period -> period.strategy)
+                .toList();
     }
 
     /** Returns the indexes in {@link #all} of the strategies that a coordinator may have used between two times. */
     public List<Integer> inUse(String keyspace, Duration from, Duration until) {
-        var all = periodsOf(keyspace);
+        var all = List.copyOf(periodsOf(keyspace).values());
         var indexes = new ArrayList<Integer>();
         for (int i = 0; i < all.size(); i++) {
             var period = all.get(i);
@@ -113,6 +117,11 @@ public final class ReplicationHistory {
         return all.subList(inUse(keyspace, time, time).get(0), all.size());
     }
 
+    /** Returns whether a coordinator has used another strategy than the latest at or after a time. */
+    public boolean isAlteredSince(String keyspace, Duration time) {
+        return Set.copyOf(since(keyspace, time)).size() > 1;
+    }
+
     /** Returns the newest strategy that any node had at a time. */
     public ReplicationStrategy at(String keyspace, Duration time) {
         return all(keyspace).get(Collections.max(inUse(keyspace, time, time)));
@@ -120,12 +129,13 @@ public final class ReplicationHistory {
 
     /** Returns the newest strategy that any node has seen. */
     public ReplicationStrategy latest(String keyspace) {
-        var all = periodsOf(keyspace);
-        return all.get(all.size() - 1).strategy;
+        return periodsOf(keyspace).lastEntry().getValue().strategy;
     }
 
     /** Returns the last strategy that a node had while it served clients, or else the first. */
     ReplicationStrategy on(NodeId node, String keyspace) {
-        return periodsOf(keyspace).get(reachedBy(node).getOrDefault(keyspace, 0)).strategy;
+        return reachedBy(node)
+                .getOrDefault(keyspace, periodsOf(keyspace).firstEntry().getValue())
+                .strategy;
     }
 }

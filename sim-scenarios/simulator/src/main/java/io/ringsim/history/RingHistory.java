@@ -84,7 +84,7 @@ public final class RingHistory implements RingViews {
     private void record(Duration at, Node.State state) {
         timelines.record(at, state);
         boolean isServing = NodeRole.of(state.mode()) == NodeRole.SERVING;
-        replications.record(at, state.node(), isServing ? state.keyspaces() : List.of());
+        replications.record(at, state.node(), isServing ? state.schema().entries() : List.of());
         if (isServing) {
             record(at, state.node(), state.knowledge().view());
         }

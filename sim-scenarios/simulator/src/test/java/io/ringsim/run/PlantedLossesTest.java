@@ -22,15 +22,19 @@ import io.ringsim.network.Network;
 import io.ringsim.node.ExposedState;
 import io.ringsim.node.Subsystems;
 import io.ringsim.probe.Probe;
+import io.ringsim.ring.KeyspaceRanges;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Partitioner;
+import io.ringsim.ring.TokenRange;
 import io.ringsim.spi.LocalStore;
+import io.ringsim.spi.Maintenance;
 import io.ringsim.spi.Membership;
 import io.ringsim.spi.RangeStreamer;
 import io.ringsim.verdict.Check;
 import io.ringsim.verdict.CheckResult;
 import io.ringsim.verdict.ViolationKind;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -67,6 +71,22 @@ class PlantedLossesTest {
         workload: { clients: 1, rate: 1/s, mix: { adds: 100% }, keys: { count: 1 }, for: 1m, equal_timestamps: 1%, clock_skew: 2s }
         timeline:
           - { at: 37s, fault: crash, node: n1, restart_after: 2s }
+        """;
+
+    /** From 12 s on, each node takes about 10 s to discard its old copy of the range that it regains. */
+    private static final String REGAINED = """
+        ringsim: 1
+        ring: { datacenters: { dc1: { nodes: 3, num_tokens: 1, tokens: even } } }
+        keyspaces:
+          shop:
+            replication: { class: SimpleStrategy, replication_factor: 3 }
+            tables: { t: { rows: 2, row: 20B }, archive: { data_per_node: 100MiB } }
+        model: { compaction_throughput: 10MiB/s, storage: { gc_grace: 10s } }
+        workload: { clients: 1, rate: 2/s, mix: { writes: 100%% }, keys: { count: 10 }, consistency: %s, for: %s }
+        timeline:
+          - { at: 1s, do: alter, node: n1, replication_factor: 2 }
+          - { at: 12s, do: alter, node: n1, replication_factor: 3 }
+          - { at: 45s, do: repair, node: all, primary_range: true }
         """;
 
     /** Node subsystems whose store is wrapped. */
@@ -212,5 +232,34 @@ class PlantedLossesTest {
 
         assertExcused(run(scenario), Check.READS_ARE_CONSISTENT, Rule.UNSYNCED_WRITE);
         assertFails(run(scenario, well -> new WithStore(well, forgetsTheCounter)), ViolationKind.INCREMENT_MISSED);
+    }
+
+    @Test
+    void anAlterExcusesOnlyTheRequestsThatItsOwnDiscardRejects() {
+        var atAll = REGAINED.formatted("ALL", "40s");
+        assertExcused(run(atAll), Check.REQUESTS_SUCCEED, Rule.DISCARDING_REPLICA);
+
+        var afterwards = runWithDiscard(atAll, Duration.ofSeconds(35));
+        var ofOtherRanges = runWithDiscard(REGAINED.formatted("QUORUM", "17s"), Duration.ofSeconds(14));
+
+        for (var run : List.of(afterwards, ofOtherRanges)) {
+            assertThat(run.invariants())
+                    .anyMatch(check -> check.name().equals(Check.REQUESTS_SUCCEED.title()) && check.failsRun());
+        }
+    }
+
+    /** Makes the first node discard all ranges without a reason. */
+    private static RunResult runWithDiscard(String scenario, Duration at) {
+        var token = Key.of(Partitioner.MURMUR3, Bytes.utf8("any")).token();
+        var all = List.of(new KeyspaceRanges("shop", List.of(new TokenRange(token, token))));
+        var isPlanted = new AtomicBoolean();
+        StoreBug discards = (node, store) -> {
+            if (!isPlanted.getAndSet(true)) {
+                node.scheduleOnce(
+                        at, store, new Maintenance.Discard(all, node.getSystem().ignoreRef()));
+            }
+            return store;
+        };
+        return run(scenario, well -> new WithStore(well, discards));
     }
 }

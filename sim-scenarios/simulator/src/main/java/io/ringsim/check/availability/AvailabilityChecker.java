@@ -365,7 +365,7 @@ public final class AvailabilityChecker implements RequestObserver, RingObserver 
     private Optional<Exemption> byDiscard(Sent sent, Assessment replicas) {
         var discarding = Stream.concat(
                         replicas.nodes(Standing.HEALTHY).stream(), replicas.nodes(Standing.SUSPECT).stream())
-                .filter(node -> health.isDiscardingAfterAlter(node, sent.call().keyspace(), sent.began()))
+                .filter(node -> health.isDiscardingAfterAlter(node, sent.call(), sent.began()))
                 .toList();
         return discarding.isEmpty()
                 ? Optional.empty()

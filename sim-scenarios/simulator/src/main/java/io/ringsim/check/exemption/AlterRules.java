@@ -13,8 +13,8 @@ import java.util.List;
 import java.util.TreeSet;
 
 /**
- * What an {@code alter} takes from the guarantee of a write. As in Cassandra it streams nothing, so the write stays on the
- * replicas that it had: a new replica lacks it, and a former one no longer serves it.
+ * The rules by which an {@code alter} weakens the guarantee of a write. As in Cassandra, an alter streams nothing, so the
+ * write stays on the replicas that it had: a new replica lacks it, and a former one no longer serves it.
  */
 record AlterRules(RunHistory history) {
     /**
@@ -38,8 +38,9 @@ record AlterRules(RunHistory history) {
                 .map(node -> history.ring().node(node).location().datacenter());
         var writer = new Reach(write.level(), datacenter.orElse(""));
         // A repair has spread the write if a read of all replicas would have found it.
-        var finder = isRepaired(write, began) ? Reach.ALL : reader;
-        int least = least(keyspace, writer, inUse(keyspace, from, until), finder, inUse(keyspace, began, now()));
+        var effectiveReader = isRepaired(write, began) ? Reach.ALL : reader;
+        int least =
+                least(keyspace, writer, inUse(keyspace, from, until), effectiveReader, inUse(keyspace, began, now()));
         return compared(keyspace, writer, reader, least);
     }
 
@@ -52,9 +53,9 @@ record AlterRules(RunHistory history) {
 
     private Overlap compared(String keyspace, Reach writer, Reach reader, int least) {
         var latest = overlapOf(List.of(history.rings().replications().latest(keyspace)));
-        int usual = latest.of(writer, reader);
+        int unaltered = latest.of(writer, reader);
         boolean areQuorums = latest.isQuorum(writer) && latest.isQuorum(reader);
-        return new Overlap(Math.min(least, usual), least < usual, areQuorums && least >= usual);
+        return new Overlap(Math.min(least, unaltered), least < unaltered, areQuorums && least >= unaltered);
     }
 
     /** Returns the fewest common replicas under any strategies that the two coordinators may have used. */
@@ -72,7 +73,7 @@ record AlterRules(RunHistory history) {
 
     /** Returns whether a coordinator has used an older strategy than the latest at or after a time. */
     boolean isAlteredSince(PartitionId partition, Duration time) {
-        return strategiesSince(partition, time).size() > 1;
+        return history.rings().replications().isAlteredSince(partition.table().keyspace(), time);
     }
 
     /** Returns whether an alter has taken replicas from the key of a write since the write began. */

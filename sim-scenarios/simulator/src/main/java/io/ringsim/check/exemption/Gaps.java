@@ -59,6 +59,15 @@ record Gaps(List<Gap> all) {
                 .toList());
     }
 
+    /** Returns the number of nodes whose whole copy is gone. */
+    long lostCopies() {
+        return all.stream()
+                .filter(gap -> gap.copy().isEmpty())
+                .map(Gap::owner)
+                .distinct()
+                .count();
+    }
+
     /**
      * Returns the gaps that have taken a write from a replica on which its guarantee rests.
      *

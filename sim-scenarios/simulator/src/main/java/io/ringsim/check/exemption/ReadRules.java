@@ -64,14 +64,15 @@ public final class ReadRules {
         var overlap = wasOnQuorum
                 ? alters.overlap(write, since, since, reader, began)
                 : alters.overlap(write, write.began(), write.ended(), reader, began);
-        if (overlap.replicas() <= 0) {
+        if (overlap.replicas() <= 0 && alters.isAlteredSince(write.partition(), wasOnQuorum ? since : write.began())) {
             return Optional.of(AlterRules.altered(write.partition()));
         }
         var open = gapsOf(write.partition()).between(since, ended).affecting(write, overlap.areQuorums());
         var firstOfEachCopy = new LinkedHashMap<NodeId, Gaps.Gap>();
         open.forEach(gap -> firstOfEachCopy.putIfAbsent(gap.owner(), gap));
         int copies = firstOfEachCopy.size();
-        if (copies < overlap.replicas() || (copies == 1 && isRepaired(write, open.get(open.size() - 1), began))) {
+        boolean isRestored = copies == 1 && isRepaired(write, open.get(open.size() - 1), began);
+        if (copies == 0 || copies < overlap.replicas() || isRestored) {
             return Optional.empty();
         }
         return Optional.of(List.copyOf(firstOfEachCopy.values()).get(copies - 1).exemption());
@@ -85,7 +86,7 @@ public final class ReadRules {
 
     /**
      * Returns why a counter may lack increments: no more than were destroyed before their fsync, unless a whole copy is
-     * gone.
+     * gone. An alter can only cost the increments that began while a coordinator still used the former replication.
      *
      * @param missing the number of acknowledged increments that a read has missed
      * @param acknowledged the increments that have been acknowledged
@@ -97,11 +98,18 @@ public final class ReadRules {
             long missing,
             List<Increment> acknowledged,
             ToLongFunction<Partition> valueOf) {
-        return gapsOf(partition)
-                .between(since, ring.now())
-                .losing(missing, acknowledged, valueOf)
-                .map(Gaps.Gap::exemption)
-                .or(() -> alteredQuorums(partition, since));
+        var open = gapsOf(partition).between(since, ring.now());
+        var lost = open.losing(missing, acknowledged, valueOf).map(Gaps.Gap::exemption);
+        if (lost.isPresent() || !mayQuorumsBeDisjoint(partition, since)) {
+            return lost;
+        }
+        var later = acknowledged.stream()
+                .filter(increment -> !alters.isAlteredSince(partition, increment.began()))
+                .toList();
+        long missingLater = missing - (acknowledged.size() - later.size());
+        boolean isExplained =
+                missingLater <= 0 || open.losing(missingLater, later, valueOf).isPresent();
+        return isExplained ? Optional.of(AlterRules.altered(partition)) : Optional.empty();
     }
 
     /** Returns why the conditional writes of a partition need not be linearizable. */
@@ -110,16 +118,21 @@ public final class ReadRules {
                 .filter(gap -> !gap.sparesPaxos())
                 .findFirst()
                 .map(gap -> Rule.PAXOS_STATE_LOST.because(gap.exemption().evidence()))
-                .or(() -> alteredQuorums(partition, since));
+                .or(() -> mayQuorumsBeDisjoint(partition, since)
+                        ? Optional.of(AlterRules.altered(partition))
+                        : Optional.empty());
     }
 
-    /** The quorums before and after an alter have no replica in common, or so few that a gap may have taken them. */
-    private Optional<Exemption> alteredQuorums(PartitionId partition, Duration since) {
+    /**
+     * Returns whether the quorums before and after an alter have no replica in common, or only replicas that have lost
+     * their whole copy. Streaming from a quorum does not restore such a copy, because the write is no longer on a quorum.
+     * A power loss does not count here: its own rule excuses the data that it destroyed.
+     */
+    private boolean mayQuorumsBeDisjoint(PartitionId partition, Duration since) {
         var overlap = alters.ofQuorums(partition, since);
-        int lost = gapsOf(partition).between(since, ring.now()).all().size();
-        return overlap.isReduced() && overlap.replicas() <= lost
-                ? Optional.of(AlterRules.altered(partition))
-                : Optional.empty();
+        return overlap.isReduced()
+                && overlap.replicas()
+                        <= gapsOf(partition).between(since, ring.now()).lostCopies();
     }
 
     /** Returns whether quorum reads or conditional writes of a partition may have lost data after a time. */
@@ -129,7 +142,7 @@ public final class ReadRules {
                 return true;
             }
         }
-        return alters.ofQuorums(partition, time).isReduced();
+        return mayQuorumsBeDisjoint(partition, time);
     }
 
     /**
@@ -182,8 +195,9 @@ public final class ReadRules {
                 unrepaired.remove(operation.node());
             }
         }
-        var strategies = rings.replications().since(write.partition().table().keyspace(), write.began());
-        boolean hadOtherCopy = strategies.size() == 1 && strategies.get(0).replicationFactor(rings.latest()) > 1;
+        var latest = rings.replications().latest(write.partition().table().keyspace());
+        boolean hadOtherCopy = !alters.isAlteredSince(write.partition(), write.began())
+                && latest.replicationFactor(rings.latest()) > 1;
         return unrepaired.isEmpty() && write.isOnQuorum() && hadOtherCopy;
     }
 

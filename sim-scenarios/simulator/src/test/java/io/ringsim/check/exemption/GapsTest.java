@@ -127,4 +127,15 @@ class GapsTest {
         assertThat(affecting(powerLoss("n1", 12_000, WITH, WITHOUT, false), removal))
                 .hasSize(2);
     }
+
+    @Test
+    void onlyWholeCopiesCountAsLostAndEachOnlyOnce() {
+        var at = Duration.ofSeconds(20);
+        var n2 = new NodeId("n2");
+        var lostDisk = new Gaps.Gap(
+                Rule.LOST_DISK.because("n2"), n2, at, Duration.ZERO, at, n2::equals, Optional.empty(), true, true);
+
+        assertThat(new Gaps(List.of(powerLoss("n1", 12_000, WITH, WITHOUT, false), lostDisk, lostDisk)).lostCopies())
+                .isEqualTo(1);
+    }
 }
