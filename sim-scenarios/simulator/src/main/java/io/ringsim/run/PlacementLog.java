@@ -64,7 +64,7 @@ final class PlacementLog {
     private boolean areDisksDue;
 
     /** The replicas that lack the data of their ranges. Each set exists once, so it is found by identity. */
-    private final Map<ReplicaSet, List<NodeId>> gaps = new IdentityHashMap<>();
+    private final IdentityHashMap<ReplicaSet, List<NodeId>> gaps = new IdentityHashMap<>();
 
     PlacementLog(RunningRing ring, Gauges gauges) {
         this.ring = ring;

@@ -235,8 +235,9 @@ final class RunVerdict {
     private Optional<Failure> untriggeredStep() {
         return parts.timeline
                 .untriggered()
-                .map(trigger -> Failure.of(
-                        Violation.of(ViolationKind.STEP_NOT_TRIGGERED, trigger + parts.timeline.observed()).withCause(trigger)));
+                .map(trigger ->
+                        Failure.of(Violation.of(ViolationKind.STEP_NOT_TRIGGERED, trigger + parts.timeline.observed())
+                                .withCause(trigger)));
     }
 
     private static String open(List<Expectation.Finding> findings) {

@@ -170,8 +170,11 @@ public record Scenario(
 
     /** Returns a warning for plans if the scenario has load that only a run takes into account. */
     public Optional<String> unplannedLoad() {
-        if (timeline.stream().anyMatch(step -> step.start().guard().filter(Condition::isAboutMetric).isPresent())) {
-            return Optional.of("a plan has no metrics and assumes that each condition on one is true, so a run can differ");
+        if (timeline.stream()
+                .anyMatch(step ->
+                        step.start().guard().filter(Condition::isAboutMetric).isPresent())) {
+            return Optional.of(
+                    "a plan has no metrics and assumes that each condition on one is true, so a run can differ");
         }
         if (tunings().count() > 1
                 || timeline.stream()

@@ -10,12 +10,14 @@ import io.ringsim.check.exemption.Rule;
 import io.ringsim.client.RequestListener.Outcome;
 import io.ringsim.client.RequestListener.Result;
 import io.ringsim.coordinator.CoordinatorSettings;
+import io.ringsim.coordinator.StorageMessage;
 import io.ringsim.data.Amounts;
 import io.ringsim.data.Key;
 import io.ringsim.deployment.RingNode;
 import io.ringsim.deployment.RingObserver;
 import io.ringsim.deployment.RunningRing;
 import io.ringsim.history.RequestCounts;
+import io.ringsim.metadata.MetadataMessage;
 import io.ringsim.node.Node;
 import io.ringsim.ring.NodeId;
 import io.ringsim.setup.RingSettings;
@@ -102,6 +104,7 @@ public final class AvailabilityChecker implements RequestObserver, RingObserver 
     private final Assessor assessor;
     private final Speculations speculations;
     private final MessageDelays delays;
+    private final MessageDelays metadataDelays;
 
     /** The requests of the last read timeout, and the one before them, by their start. */
     private final TreeMap<Duration, Sent> recent = new TreeMap<>();
@@ -119,7 +122,9 @@ public final class AvailabilityChecker implements RequestObserver, RingObserver 
         this.health = health;
         this.speculations = new Speculations(ring);
         this.assessor = new Assessor(ring, health, health.recordAllStates(), speculations);
-        this.delays = new MessageDelays(() -> ring.now().toNanos());
+        this.delays = new MessageDelays(StorageMessage.class, () -> ring.now().toNanos());
+        this.metadataDelays =
+                new MessageDelays(MetadataMessage.class, () -> ring.now().toNanos());
         this.syncDelayNanos = settings.engine().sync() instanceof SyncMode.Group group
                 ? group.window().toNanos()
                 : 0;
@@ -130,6 +135,7 @@ public final class AvailabilityChecker implements RequestObserver, RingObserver 
             RunningRing ring, RingSettings settings, RingHealth health, InvariantChecks invariants) {
         var availability = new AvailabilityChecker(ring, settings, health, invariants);
         ring.network().observe(availability.delays);
+        ring.network().observe(availability.metadataDelays);
         ring.listen(availability);
 
         return availability;
@@ -396,10 +402,15 @@ public final class AvailabilityChecker implements RequestObserver, RingObserver 
         var call = sent.call();
         double hops = (double) call.hops() * assessor.steps(call, sent.coordinator(), sent.began());
         // After a change of the topology, a node fetches the entry and the request is sent again.
-        hops += (call.hops() + 2.0) * assessor.topologyChanges(coordinator, replica, sent.began());
+        long changes = assessor.topologyChanges(coordinator, replica, sent.began());
+        hops += (call.hops() + 2.0) * changes;
         long link = delays.longest(coordinator, replica, sent.began().toNanos());
+        // The fetch has its own connection, which can still be backing off after a fault.
+        long fetch = changes == 0
+                ? 0
+                : metadataDelays.longest(coordinator, replica, sent.began().toNanos());
         long disk = ring.node(replica).busyNanos() - sent.diskTimes().getOrDefault(replica, 0L);
-        return hops * (link + syncDelayNanos / 2.0) + 2.0 * disk >= time.toNanos();
+        return hops * (link + syncDelayNanos / 2.0) + 2.0 * disk + fetch >= time.toNanos();
     }
 
     /** Describes a failed request. */

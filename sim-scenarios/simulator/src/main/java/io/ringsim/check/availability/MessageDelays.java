@@ -1,6 +1,5 @@
 package io.ringsim.check.availability;
 
-import io.ringsim.coordinator.StorageMessage;
 import io.ringsim.network.Channel;
 import io.ringsim.network.WireMessage;
 import io.ringsim.network.simulated.NetworkObserver;
@@ -70,23 +69,25 @@ final class MessageDelays implements NetworkObserver {
     }
 
     private final LongSupplier clock;
+    private final Class<? extends WireMessage> type;
     private final Map<Direction, Link> links = new HashMap<>();
 
-    /** Creates an observer that reads the time, in nanoseconds, from the given clock. */
-    MessageDelays(LongSupplier clock) {
+    /** Creates an observer of the messages of one connection, which reads the time in nanoseconds from the given clock. */
+    MessageDelays(Class<? extends WireMessage> type, LongSupplier clock) {
+        this.type = type;
         this.clock = clock;
     }
 
     @Override
     public void sent(NodeId from, NodeId to, Channel<?> channel, WireMessage message) {
-        if (message instanceof StorageMessage) {
+        if (type.isInstance(message)) {
             link(from, to).sent(message, clock.getAsLong());
         }
     }
 
     @Override
     public void delivered(NodeId from, NodeId to, Channel<?> channel, WireMessage message) {
-        if (message instanceof StorageMessage) {
+        if (type.isInstance(message)) {
             link(from, to).delivered(message, clock.getAsLong());
         }
     }
