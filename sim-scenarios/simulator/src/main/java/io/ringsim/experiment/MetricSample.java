@@ -4,6 +4,7 @@ import io.ringsim.metric.Metric;
 import io.ringsim.metric.SampleMean;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -26,7 +27,10 @@ public record MetricSample(Metric metric, SampleMean summary, Map<Long, Double> 
     /** Returns the samples of the metrics that every one of the seeds has. */
     static List<MetricSample> ofCommon(Map<Long, Map<Metric, Double>> bySeed) {
         var samples = new ArrayList<MetricSample>();
-        for (var metric : bySeed.values().stream().findFirst().orElse(Map.of()).keySet()) {
+        for (var metric : bySeed.values().stream()
+                .findFirst()
+                .orElse(Collections.emptyMap())
+                .keySet()) {
             var values = valuesOf(metric, bySeed);
             if (values.size() == bySeed.size()) {
                 samples.add(new MetricSample(metric, SampleMean.of(statistics(values.values())), values));

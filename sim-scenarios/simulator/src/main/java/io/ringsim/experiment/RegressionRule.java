@@ -102,8 +102,8 @@ final class RegressionRule {
 
     private boolean regressesInEverySeed(double tolerance) {
         for (long seed : before.values.keySet()) {
-            var from = new Side(before.result, Map.of(seed, before.value(seed)));
-            var to = new Side(after.result, Map.of(seed, after.value(seed)));
+            var from = new Side(before.result, Collections.singletonMap(seed, before.value(seed)));
+            var to = new Side(after.result, Collections.singletonMap(seed, after.value(seed)));
             if (!exceeds(from, to, tolerance, withinRuns(from, to))) {
                 return false;
             }

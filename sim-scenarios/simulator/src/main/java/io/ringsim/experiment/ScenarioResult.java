@@ -14,6 +14,7 @@ import io.ringsim.sweep.FailureGroup;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -150,11 +151,11 @@ public record ScenarioResult(
                 ? List.of()
                 : List.of(failure(
                         new FailureGroup(run, List.of(run.seed())), stored.replay(), Optional.of(stored.folder())));
-        var samples = MetricSample.ofCommon(Map.of(run.seed(), run.values()));
+        var samples = MetricSample.ofCommon(Collections.singletonMap(run.seed(), run.values()));
         return new ScenarioResult(
                 name,
                 name,
-                Map.of(),
+                Collections.emptyMap(),
                 worst(failures, notRun),
                 run.seed() + ".." + run.seed(),
                 1,
@@ -163,14 +164,14 @@ public record ScenarioResult(
                 stored.replay(),
                 failures,
                 byColumn(samples),
-                Map.of(run.seed(), "report.html"),
+                Collections.singletonMap(run.seed(), "report.html"),
                 name,
                 "",
                 List.of(),
                 ChangedSetting.valuesOf(Source.read(stored.lock())),
                 List.of(run.seed()),
                 samples,
-                MetricSample.ofCommon(Map.of(run.seed(), singleOperations(run))));
+                MetricSample.ofCommon(Collections.singletonMap(run.seed(), singleOperations(run))));
     }
 
     private static Status worst(List<Failure> failures, long notRun) {
@@ -280,7 +281,7 @@ public record ScenarioResult(
 
     /** Returns the value of a metric in each stored seed that has the metric. */
     Map<Long, Double> values(Metric metric) {
-        return sample(metric).map(MetricSample::values).orElse(Map.of());
+        return sample(metric).map(MetricSample::values).orElse(Collections.emptyMap());
     }
 
     /** Formats the mean of a metric, or returns a dash if no run has the metric. */

@@ -11,6 +11,7 @@ import io.ringsim.yaml.Overrides;
 import io.ringsim.yaml.Yaml;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -163,7 +164,8 @@ public final class ExperimentReader {
         if (keys.isEmpty()) {
             Yaml changed = overridden(document, problems);
             problems.throwIfAny();
-            return List.of(new Variant(ScenarioReader.read(changed, source, folder, problems), Map.of(), List.of()));
+            return List.of(new Variant(
+                    ScenarioReader.read(changed, source, folder, problems), Collections.emptyMap(), List.of()));
         }
         List<List<Yaml>> combinations = List.of(List.of());
         for (var key : keys) {

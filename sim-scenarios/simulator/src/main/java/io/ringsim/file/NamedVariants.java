@@ -6,6 +6,7 @@ import io.ringsim.yaml.Keys;
 import io.ringsim.yaml.Overrides;
 import io.ringsim.yaml.Yaml;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -38,8 +39,9 @@ final class NamedVariants {
     /** Returns the document with the overlay of a variant, which is merged as a file is merged into its base. */
     static Yaml apply(Yaml document, Yaml name, Problems problems) {
         var variants = ((Yaml.Mapping) document).entries().get(KEY);
-        Map<String, Yaml.Entry> overlays =
-                variants != null && variants.value() instanceof Yaml.Mapping mapping ? mapping.entries() : Map.of();
+        Map<String, Yaml.Entry> overlays = variants != null && variants.value() instanceof Yaml.Mapping mapping
+                ? mapping.entries()
+                : Collections.emptyMap();
         var entry = name instanceof Yaml.Scalar scalar ? overlays.get(scalar.text()) : null;
         if (entry == null) {
             problems.error(
@@ -66,7 +68,8 @@ final class NamedVariants {
             } else if (path.contains(".")) {
                 changed = Overrides.set(changed, path, change.value(), change.key(), problems);
             } else {
-                changed = BaseFiles.merge(changed, new Yaml.Mapping(document.place(), Map.of(path, change)));
+                changed = BaseFiles.merge(
+                        changed, new Yaml.Mapping(document.place(), Collections.singletonMap(path, change)));
             }
         }
         return changed;

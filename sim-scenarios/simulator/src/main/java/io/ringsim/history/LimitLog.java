@@ -22,6 +22,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -35,7 +36,7 @@ public final class LimitLog implements RingObserver, NetworkObserver {
     private final LoadLog load;
 
     /** The latest flow of each receiving end. */
-    private final Map<SessionKey, StreamFlow> flows = new HashMap<>();
+    private final Map<SessionKey, StreamFlow> flows = new LinkedHashMap<>();
 
     private final Map<String, List<StreamFlow>> flowsByPlan = new HashMap<>();
     private final Map<NodeId, List<StreamFlow>> flowsByNode = new HashMap<>();
@@ -64,7 +65,7 @@ public final class LimitLog implements RingObserver, NetworkObserver {
         } else if (streamed.event() instanceof RangeStreamer.SessionEnded ended) {
             var result = ended.result();
             var flow = flow(ended.plan(), node, result.peer());
-            flow.onSessionEnded();
+            flow.onSessionEnded(result.bytesReceived());
             var period = new Period(flow.period().from(), now);
             sessions.add(new Measurements.Session(
                     node,
@@ -93,9 +94,11 @@ public final class LimitLog implements RingObserver, NetworkObserver {
         });
     }
 
-    /** Returns an unmodifiable view of the sessions that have ended, as each of their ends reports them. */
+    /** Returns the sessions as each of their ends reports them: those that have ended, and then the open ones. */
     public List<Measurements.Session> sessions() {
-        return Collections.unmodifiableList(sessions);
+        var all = new ArrayList<>(sessions);
+        flows.values().forEach(flow -> flow.addOpenSessions(all));
+        return all;
     }
 
     /** Returns what an operation has spent its time on, the longest part first. Its longest flow stands for all. */

@@ -56,7 +56,7 @@ public final class ReplicationHistory {
                     .filter(any -> any.name().equals(name))
                     .findFirst()
                     .orElse(declared.get(0));
-            return new TreeMap<>(Map.of(0, new Period(first.replication(), Duration.ZERO)));
+            return new TreeMap<>(Collections.singletonMap(0, new Period(first.replication(), Duration.ZERO)));
         });
     }
 
@@ -119,7 +119,7 @@ public final class ReplicationHistory {
 
     /** Returns whether a coordinator has used another strategy than the latest at or after a time. */
     public boolean isAlteredSince(String keyspace, Duration time) {
-        return Set.copyOf(since(keyspace, time)).size() > 1;
+        return new HashSet<>(since(keyspace, time)).size() > 1;
     }
 
     /** Returns the newest strategy that any node had at a time. */

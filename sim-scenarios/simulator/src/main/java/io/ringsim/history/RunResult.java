@@ -186,7 +186,7 @@ public record RunResult(
                 Optional.empty(),
                 new TreeMap<>(),
                 Optional.empty(),
-                Map.of(),
+                Collections.emptyMap(),
                 List.of(),
                 Optional.empty(),
                 Optional.empty(),

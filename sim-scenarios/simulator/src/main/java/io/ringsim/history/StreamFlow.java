@@ -4,6 +4,7 @@ import io.ringsim.deployment.RingNode;
 import io.ringsim.deployment.RunningRing;
 import io.ringsim.hardware.NodeResource;
 import io.ringsim.history.Limit.Kind;
+import io.ringsim.metric.Measurements;
 import io.ringsim.metric.Period;
 import io.ringsim.spi.RangeStreamer;
 import java.time.Duration;
@@ -38,6 +39,11 @@ final class StreamFlow {
     private final Duration started;
     private Duration chargedAt;
     private long uncharged;
+
+    /** The bytes of the sessions that have not ended. */
+    private long unreported;
+
+    private final int receiverStarts;
     private boolean isEntire;
     private int sessions;
     private boolean hasEnded;
@@ -54,6 +60,7 @@ final class StreamFlow {
         this.load = load;
         this.sender = sender;
         this.receiver = receiver;
+        this.receiverStarts = receiver.starts();
         this.started = ring.now();
         this.chargedAt = started;
     }
@@ -91,13 +98,25 @@ final class StreamFlow {
 
     void onReceived(RangeStreamer.Progress progress) {
         var before = fileOffsets.put(progress.file(), progress.bytes());
-        uncharged += Math.max(0, progress.bytes() - (before == null ? 0 : before));
+        long bytes = Math.max(0, progress.bytes() - (before == null ? 0 : before));
+        uncharged += bytes;
+        unreported += bytes;
         if (ring.now().minus(chargedAt).compareTo(BATCH) >= 0) {
             charge();
         }
     }
 
-    void onSessionEnded() {
+    /** Adds what both ends would report if the open sessions ended now. */
+    void addOpenSessions(List<Measurements.Session> reports) {
+        if (sessions > 0 && unreported > 0 && receiver.isRunning() && receiver.starts() == receiverStarts) {
+            var period = new Period(started, ring.now());
+            reports.add(new Measurements.Session(receiver.id(), isBetweenDatacenters(), period, unreported, 0, 0));
+            reports.add(new Measurements.Session(sender.id(), isBetweenDatacenters(), period, 0, unreported, 0));
+        }
+    }
+
+    void onSessionEnded(long bytesReceived) {
+        unreported -= bytesReceived;
         charge();
         sessions = Math.max(0, sessions - 1);
         hasEnded = sessions == 0;

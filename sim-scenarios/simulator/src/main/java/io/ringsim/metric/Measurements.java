@@ -24,7 +24,7 @@ public record Measurements(
     /** An operation. A running one ends now. */
     public record Operation(String name, Period period, boolean isCompleted) {}
 
-    /** One end's report of a stream session that has ended. */
+    /** One end's report of a stream session. An open one ends now. */
     public record Session(
             NodeId node, boolean isBetweenDatacenters, Period period, long bytesReceived, long bytesSent, int retries) {
         long bytesFromOtherDatacenter() {

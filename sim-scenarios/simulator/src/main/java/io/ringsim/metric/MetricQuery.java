@@ -47,6 +47,9 @@ public record MetricQuery(MetricTable.Row row, Metric metric, String subject, So
 
     /** Returns the value over the most recent time. A request counts if it has ended in that time. */
     public Reading readLast(Duration length, Measurements run) {
+        if (row.source() == MetricTable.Source.REQUESTS && run.now().compareTo(length) < 0) {
+            return Reading.none("the clients have not run for a whole window yet");
+        }
         var start = run.now().compareTo(length) > 0 ? run.now().minus(length) : Duration.ZERO;
         return read(Scope.since(start, run).narrow(groups));
     }

@@ -371,7 +371,7 @@ public final class MetricTable {
         var name = CLIENTS + by.word() + "." + group + "." + plain.name().substring(CLIENTS.length());
         var metric =
                 new Metric(name, plain.unit(), plain.direction(), plain.description() + ", " + by.word() + " " + group);
-        return new MetricQuery(row, metric, "", new TreeMap<>(Map.of(by, group)));
+        return new MetricQuery(row, metric, "", new TreeMap<>(Collections.singletonMap(by, group)));
     }
 
     /** Returns the metrics of the given subjects and groups, in the order of reports. */
@@ -427,8 +427,10 @@ public final class MetricTable {
                 groups.put(by, by.isPhase() ? steps : by.namesIn(requests));
             }
         }
-        var keyspaces = List.copyOf(run.gauges().skews.keySet());
-        return new Subjects(
-                Map.of(Source.STEPS, steps, Source.OPERATIONS, operations, Source.KEYSPACES, keyspaces), groups);
+        var names = new TreeMap<Source, List<String>>();
+        names.put(Source.STEPS, steps);
+        names.put(Source.OPERATIONS, operations);
+        names.put(Source.KEYSPACES, List.copyOf(run.gauges().skews.keySet()));
+        return new Subjects(names, groups);
     }
 }

@@ -70,7 +70,7 @@ public record RequestGroup(Dimension by, String name, RequestStats stats, List<O
             };
         }
 
-        /** Returns the time of a phase of the steps with a label, as {@link #select} does for the arrival of a request. */
+        /** Returns the time of a phase of the steps with a label. Their first and last instants are neither before nor after. */
         List<Period> periods(String label, List<? extends StepTimes> steps, Duration now) {
             var during = Period.union(stepsNamed(label, steps).stream()
                     .map(step -> new Period(step.started(), step.ended()))
@@ -80,8 +80,8 @@ public record RequestGroup(Dimension by, String name, RequestStats stats, List<O
             }
             return List.of(
                     this == BEFORE
-                            ? new Period(Duration.ZERO, during.get(0).from())
-                            : new Period(during.get(during.size() - 1).until(), now));
+                            ? new Period(Duration.ZERO, during.get(0).from().minusNanos(1))
+                            : new Period(during.get(during.size() - 1).until().plusNanos(1), now));
         }
 
         /** Returns the sorted values that the requests have for a property that is not a phase. */

@@ -2,6 +2,7 @@ package io.ringsim.metric;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -12,7 +13,7 @@ import java.util.Map;
  * @param values the value in each window, by {@link Metric#column}; NaN where a window has none
  */
 public record TimeSeries(Duration window, Map<String, List<Double>> values) {
-    public static final TimeSeries EMPTY = new TimeSeries(Duration.ofSeconds(1), Map.of());
+    public static final TimeSeries EMPTY = new TimeSeries(Duration.ofSeconds(1), Collections.emptyMap());
 
     private static final int WINDOWS_MAX = 300;
     private static final long[] ROUND_SECONDS = {1, 2, 5, 10, 30, 60, 120, 300, 600, 1800, 3600, 7200, 21_600, 86_400};

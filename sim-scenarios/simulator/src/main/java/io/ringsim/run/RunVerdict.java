@@ -20,9 +20,9 @@ import io.ringsim.verdict.ViolationKind;
 import io.ringsim.workload.History;
 import io.ringsim.workload.RunningWorkload;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -212,7 +212,7 @@ final class RunVerdict {
                 parts.start.isBalanced() ? Optional.of("balanced") : Optional.empty(),
                 parts.probes.counts(),
                 failure,
-                Map.of(),
+                Collections.emptyMap(),
                 List.of(),
                 Optional.empty(),
                 Optional.empty(),

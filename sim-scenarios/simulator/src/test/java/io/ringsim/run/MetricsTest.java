@@ -163,6 +163,7 @@ class MetricsTest {
             expect=[{ metric: step.jion.duration, max: 1h }]      | did you mean step.join.duration?
             expect=[{ metric: disk_used.peak, max: 5m }]          | use a value such as 500GiB or 80%
             expect=[{ metric: disk_used.peak, min: 1B, max: 9% }] | cannot be compared with '1B' and '9%'
+            expect=[{ under_replicated: 15s, window: 10s }]       | cannot exceed the length of its window
             expect=[{ cpu.peak: 1 }]                              | use a value such as 80%
             expect=[{ bootstrap.duration: 300 }]                  | use a value such as 5m
             expect=[{ metric: balance }]                          | neither min nor max
@@ -313,6 +314,27 @@ class MetricsTest {
         assertThat(result.operations())
                 .map(RunResult.OperationRun::started)
                 .containsExactly(Duration.ofSeconds(5), Duration.ofSeconds(15));
+    }
+
+    @Test
+    void aConditionSeesTheBytesOfOpenSessionsAndNoThroughputBeforeTheFirstWindow() {
+        var result = passed(
+                "keyspaces.app.tables.probe={ rows: 10, row: 100B }",
+                "workload={ rate: 4/s }",
+                "timeline=[{ at: 1s, do: decommission, node: n4 }, { when: 'streamed > 200MiB', do: wait },"
+                        + " { when: 'clients.throughput < 1/s within 20s', do: flush, node: n1 }]");
+
+        assertThat(result.steps()).map(RunResult.StepRun::label).containsExactly("decommission n4", "wait");
+        assertThat(result.steps().get(1).started()).isLessThan(Duration.ofSeconds(21));
+    }
+
+    @Test
+    void theFirstAndLastInstantsOfAStepAreNeitherBeforeNorAfterIt() {
+        var result = run(
+                "timeline=[{ name: join, at: 1s, do: bootstrap, node: n5 }, { name: out, at: 1m, fault: kill, node: n1 }]",
+                "expect=[{ missing_replicas: 0, before: out }, { bootstrap.duration: 1h, after: join }]");
+
+        assertThat(result.expectations()).map(RunResult.ExpectationRun::passed).containsExactly(true, false);
     }
 
     /** The second setting is the remedy that the limit names. */

@@ -4,6 +4,7 @@ import io.ringsim.client.ConsistencyLevel;
 import io.ringsim.ring.CustomStrategy;
 import io.ringsim.ring.ReplicationStrategy;
 import io.ringsim.ring.TokenRing;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
@@ -38,7 +39,7 @@ public final class ReplicaOverlap {
         this.first = strategies.get(0);
         this.last = strategies.get(strategies.size() - 1);
         this.ring = ring;
-        Map<String, Integer> before = Map.of();
+        Map<String, Integer> before = Collections.emptyMap();
         for (var strategy : strategies) {
             var factors = factors(strategy);
             for (var factor : factors.entrySet()) {
@@ -53,7 +54,7 @@ public final class ReplicaOverlap {
     /** Returns the factor of each datacenter, or else that of the whole ring under an empty name. */
     private Map<String, Integer> factors(ReplicationStrategy strategy) {
         var factors = ConsistencyLevel.datacenters(strategy);
-        return factors.isEmpty() ? Map.of("", strategy.replicationFactor(ring)) : factors;
+        return factors.isEmpty() ? Collections.singletonMap("", strategy.replicationFactor(ring)) : factors;
     }
 
     /** Returns the minimum number of common replicas; 0 or less if the requests may have none. */

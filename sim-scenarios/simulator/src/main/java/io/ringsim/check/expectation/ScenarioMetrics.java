@@ -79,7 +79,10 @@ public final class ScenarioMetrics {
                 groups.put(by, by.isPhase() ? steps : RequestSelector.names(by, timeline, workloads, datacenters));
             }
         }
-        var names = Map.of(Source.STEPS, steps, Source.OPERATIONS, OperatorAction.NAMES, Source.KEYSPACES, keyspaces);
+        var names = new TreeMap<Source, List<String>>();
+        names.put(Source.STEPS, steps);
+        names.put(Source.OPERATIONS, OperatorAction.NAMES);
+        names.put(Source.KEYSPACES, keyspaces);
         return new MetricTable.Subjects(names, groups);
     }
 }

@@ -201,6 +201,14 @@ final class ThresholdReader {
         double max = threshold.max().map(query::parse).orElse(Double.POSITIVE_INFINITY);
         double min = threshold.min().map(query::parse).orElse(0.0);
         KeyType.require(min <= max, "max is less than min", "make min less than or equal to max");
+        boolean isPartOfWindow =
+                query.metric().unit() == Metric.Unit.SECONDS && query.row().growth() == MetricTable.Growth.TOTAL;
+        if (isPartOfWindow && threshold.window().isPresent() && threshold.max().isPresent()) {
+            KeyType.require(
+                    max < threshold.window().get().toNanos() / 1e9,
+                    name + " cannot exceed the length of its window",
+                    "use a longer window, or none");
+        }
         boolean isImbalance = query.metric().unit() == Metric.Unit.RATIO
                 && !known.metrics().plugins().contains(query.metric());
         KeyType.require(
