@@ -47,6 +47,11 @@ public sealed interface RunEvent {
         return Optional.empty();
     }
 
+    /** Returns a shorter text for a page that has the details elsewhere, or empty if the log text serves. */
+    default Optional<String> briefText() {
+        return Optional.empty();
+    }
+
     /** An event about one node. */
     sealed interface OfNode extends RunEvent {
         NodeId node();
@@ -539,6 +544,11 @@ public sealed interface RunEvent {
         @Override
         public Optional<String> logText() {
             return Optional.of("check failed: " + invariant + ": " + detail);
+        }
+
+        @Override
+        public Optional<String> briefText() {
+            return Optional.of("check failed: " + invariant + ": " + headline);
         }
     }
 

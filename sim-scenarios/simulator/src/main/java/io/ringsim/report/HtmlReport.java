@@ -135,16 +135,10 @@ final class HtmlReport {
         var table = DataTable.of(stored.events())
                 .timestamp("Time", RunEvent::at)
                 .text("Node", RunEvent::subject)
-                .text("Event", HtmlReport::describe);
+                .text("Event", event -> event.briefText().orElseGet(() -> LogLine.describe(event)));
         return List.of(HtmlTable.first(stored.events().size(), stored.eventCount(), "event", "events.ndjson", table));
     }
 
-    /** A violation has only its headline here, because the header or the table of checks has its message. */
-    private static String describe(RunEvent event) {
-        return event instanceof RunEvent.InvariantViolated found
-                ? "check failed: " + found.invariant() + ": " + found.headline()
-                : LogLine.describe(event);
-    }
 
     private static Element footer() {
         var files = RunFolder.FILES.stream()
