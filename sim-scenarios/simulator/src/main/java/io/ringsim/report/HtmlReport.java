@@ -139,7 +139,6 @@ final class HtmlReport {
         return List.of(HtmlTable.first(stored.events().size(), stored.eventCount(), "event", "events.ndjson", table));
     }
 
-
     private static Element footer() {
         var files = RunFolder.FILES.stream()
                 .filter(file -> !file.equals(RunFolder.REPORT))
