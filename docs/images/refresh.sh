@@ -54,7 +54,7 @@ part tutorial-fault '#client-charts > :not(:first-child)' 0
 cp examples/tutorial/5-suite.yaml "$work/scenarios/shop.yaml"
 cp examples/join.yaml "$work/scenarios"
 ./ringsim run "$work/scenarios" --seeds 1..2 --out "$work"
-screenshot tutorial-suite 800,400 "file://$work/index.html"
+screenshot tutorial-suite 1100,300 "file://$work/index.html"
 
 stage 6-bug --seeds 1..10 --stop-at-first
 ./ringsim shrink "$work/latest" -o "$work/small.yaml"
