@@ -7,6 +7,7 @@ import io.ringsim.deployment.RunningRing;
 import io.ringsim.history.Risk;
 import io.ringsim.metric.Gauges;
 import io.ringsim.metric.Period;
+import io.ringsim.operation.Join;
 import io.ringsim.operation.OperationKind.Effect;
 import io.ringsim.ring.Keyspace;
 import io.ringsim.ring.NodeId;
@@ -98,7 +99,11 @@ final class PlacementLog {
                 && (operation.has(Effect.SKIPS_STREAMING) || outcome == Expectation.Outcome.INCOMPLETE);
         areDisksDue |=
                 mayLackData && (operation.movesRanges() || operation.has(Effect.REFILLS_REPLICAS) || !gaps.isEmpty());
-        referenceNode = ring.find(operation.node()).filter(RingNode::isServing).orElse(referenceNode);
+        // A node that joins without streaming can be done before it has learned of the other members.
+        if (!operation.is(Join.class)) {
+            referenceNode =
+                    ring.find(operation.node()).filter(RingNode::isServing).orElse(referenceNode);
+        }
     }
 
     /** Reads the token ring, the keyspaces and, if they may have changed, the disks. */

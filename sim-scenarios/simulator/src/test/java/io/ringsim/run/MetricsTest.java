@@ -285,6 +285,14 @@ class MetricsTest {
     }
 
     @Test
+    void aNodeThatJoinsAnEmptyDatacenterBeforeItKnowsTheRingIsNoRisk() {
+        var result = passed(
+                "profile=\"5.0\"", "timeline=[{ at: 10s, do: bootstrap, count: 2, dc: dc2, auto_bootstrap: false }]");
+
+        assertThat(value(result, "under_replicated_s")).isZero();
+    }
+
+    @Test
     void theDowntimeOfARestartIsTimeAtRisk() {
         var result = passed("timeline=[{ at: 1s, do: restart, node: n1, down: 2m }]");
 
