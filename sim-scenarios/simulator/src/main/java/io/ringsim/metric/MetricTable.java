@@ -77,6 +77,7 @@ public final class MetricTable {
     /** The names that stand for the placeholders and the groups of requests in a run. */
     public record Subjects(Map<Source, List<String>> names, Map<Dimension, List<String>> groups) {}
 
+    private static final String ALL_OPERATIONS = "operations.duration";
     private static final String CLIENTS = "clients.";
     private static final Pattern OF_GROUP =
             Pattern.compile("clients\\.(workload|type|level|datacenter|before|during|after)\\.(.+)\\.([^.]+)");
@@ -100,7 +101,7 @@ public final class MetricTable {
     }
 
     private void addDurations() {
-        var total = lower("operations.duration", SECONDS, "Time from the first operation to the end of the last");
+        var total = lower(ALL_OPERATIONS, SECONDS, "Time from the first operation to the end of the last");
         add(total, Source.RUN, TOTAL, Scope::operationsDuration);
         var operation = lower("OPERATION.duration", SECONDS, "Mean duration of a completed OPERATION");
         rows.add(new Row(operation, Source.OPERATIONS, NONE, Scope::operationDuration));
@@ -213,6 +214,12 @@ public final class MetricTable {
     /** Returns the rows, in the order of reports. */
     public List<Row> rows() {
         return Collections.unmodifiableList(rows);
+    }
+
+    /** Returns whether a metric is a duration in which a running step or operation counts as if it ended now. */
+    public boolean includesRunningSteps(Metric metric) {
+        return metric.name().equals(ALL_OPERATIONS)
+                || find(metric.name()).get(0).row().source == Source.STEPS;
     }
 
     public List<Metric> plugins() {

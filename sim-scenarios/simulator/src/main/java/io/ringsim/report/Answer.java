@@ -139,7 +139,9 @@ public final class Answer {
         var parts = new ArrayList<String>();
         var kinds = grouped(run.operations(), OperationRun::operation).values();
         kinds.forEach(ofKind -> parts.add(title(ofKind) + (kinds.size() > 1 ? " in " + busyTime(ofKind) : "")));
-        return format("operations.duration") + " for " + names(parts);
+        boolean isKnown = run.metrics().containsKey("operations.duration_s");
+        var total = isKnown ? format("operations.duration") : "at least " + busyTime(run.operations());
+        return total + " for " + names(parts);
     }
 
     private static String unfinished(List<OperationRun> all) {

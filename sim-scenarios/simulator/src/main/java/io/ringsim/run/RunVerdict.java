@@ -141,7 +141,14 @@ final class RunVerdict {
         parts.listener.onMeasurements(measurements);
         var table = measurements.table();
         var metrics = new LinkedHashMap<String, Double>();
-        table.values(measurements).forEach((metric, value) -> metrics.put(metric.column(), value));
+        // The end of the run may have cut steps short, and their times would make a failure look fast.
+        boolean isCutShort = result.earlyEnd().isPresent()
+                || result.operations().stream().anyMatch(one -> one.outcome() == Expectation.Outcome.UNFINISHED);
+        table.values(measurements).forEach((metric, value) -> {
+            if (!isCutShort || !table.includesRunningSteps(metric)) {
+                metrics.put(metric.column(), value);
+            }
+        });
         return result.withMetrics(metrics)
                 .withPluginMetrics(table.plugins())
                 .withFullestDisk(parts.sampler.fullestDisk())

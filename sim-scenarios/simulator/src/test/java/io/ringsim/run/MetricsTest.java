@@ -293,6 +293,16 @@ class MetricsTest {
     }
 
     @Test
+    void aRunThatEndsDuringAStepHasNoDurationForIt() {
+        var result = run(JOIN, "limits.virtual=12s");
+
+        assertThat(result.metrics())
+                .containsKey("run_time_s")
+                .doesNotContainKeys("step.join.duration_s", "operations.duration_s", "bootstrap.duration_s");
+        assertThat(answer(result)).contains("Duration: at least 2s for bootstrap n5");
+    }
+
+    @Test
     void theDowntimeOfARestartIsTimeAtRisk() {
         var result = passed("timeline=[{ at: 1s, do: restart, node: n1, down: 2m }]");
 
