@@ -16,8 +16,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Attaches a registry to the {@link ReplicatorGuardian} of its layer, and subscribes it to Akka Cluster's membership and
- * reachability events.
+ * Attaches a registry to the {@link ReplicatorGuardian} of its layer, and subscribes it to Akka Cluster's membership events.
  */
 final class DistributedDataReplication implements Replication {
     private static final ExtensionId<Guardians> GUARDIANS = new ExtensionId<>() {
@@ -51,10 +50,8 @@ final class DistributedDataReplication implements Replication {
     DistributedDataReplication(ActorContext<HostRegistry.Command> registry, ClusterLayerSettings settings) {
         var cluster = Cluster.get(registry.getSystem());
         localHost = Incarnation.of(cluster.selfMember().uniqueAddress());
-        var members = registry.messageAdapter(ClusterEvent.MemberEvent.class, HostRegistry.HostEvent::new);
+        var members = registry.messageAdapter(ClusterEvent.MemberEvent.class, HostRegistry.MemberChanged::new);
         cluster.subscriptions().tell(Subscribe.create(members, ClusterEvent.MemberEvent.class));
-        var reachability = registry.messageAdapter(ClusterEvent.ReachabilityChanged.class, HostRegistry.HostEvent::new);
-        cluster.subscriptions().tell(Subscribe.create(reachability, ClusterEvent.ReachabilityChanged.class));
         sender = Adapter.toClassic(registry.getSelf());
         guardian = GUARDIANS.apply(registry.getSystem()).of(settings);
         guardian.tell(new ReplicatorGuardian.Attach(settings), sender);

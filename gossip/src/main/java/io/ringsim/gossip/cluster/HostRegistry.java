@@ -9,7 +9,7 @@ import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.Receive;
 import akka.actor.typed.javadsl.TimerScheduler;
-import akka.cluster.ClusterEvent.ClusterDomainEvent;
+import akka.cluster.ClusterEvent.MemberEvent;
 import io.ringsim.gossip.cluster.Entry.Present;
 import io.ringsim.gossip.cluster.Entry.Removed;
 import io.ringsim.ring.Endpoint;
@@ -46,7 +46,8 @@ final class HostRegistry extends AbstractBehavior<HostRegistry.Command> {
                     Stopped,
                     Replicated,
                     InitialRead,
-                    HostEvent,
+                    MemberChanged,
+                    Unreachable,
                     BootstrapTimedOut,
                     Expired,
                     Signal {}
@@ -97,8 +98,11 @@ final class HostRegistry extends AbstractBehavior<HostRegistry.Command> {
      */
     record InitialRead(EndpointStates states, boolean isLast) implements Command {}
 
-    /** The membership or reachability of a host has changed. */
-    record HostEvent(ClusterDomainEvent event) implements Command {}
+    /** The status of a host in the Akka cluster has changed. */
+    record MemberChanged(MemberEvent event) implements Command {}
+
+    /** All hosts that this host cannot reach now. */
+    record Unreachable(List<Incarnation> hosts) implements Command {}
 
     private record BootstrapTimedOut(NodeId node) implements Command {}
 
@@ -118,7 +122,7 @@ final class HostRegistry extends AbstractBehavior<HostRegistry.Command> {
     private final ClusterLayerSettings settings;
     private final Replication replication;
     private final SnapshotBuilder builder;
-    private final HostReachability hosts;
+    private final LiveHosts hosts;
     private final Outbox outbox;
     private final SortedMap<NodeId, Entry> entries = new TreeMap<>();
     private final SortedMap<NodeId, Local> locals = new TreeMap<>();
@@ -145,7 +149,7 @@ final class HostRegistry extends AbstractBehavior<HostRegistry.Command> {
         this.index = index;
         this.settings = settings;
         this.replication = Replication.of(context, settings);
-        this.hosts = new HostReachability(replication.localHost());
+        this.hosts = new LiveHosts(replication.localHost());
         this.builder = new SnapshotBuilder(index);
         this.outbox = new Outbox(settings);
     }
@@ -164,7 +168,8 @@ final class HostRegistry extends AbstractBehavior<HostRegistry.Command> {
                 .onMessage(Stopped.class, this::onStopped)
                 .onMessage(Replicated.class, replicated -> onReplicated(replicated.states()))
                 .onMessage(InitialRead.class, this::onInitialRead)
-                .onMessage(HostEvent.class, this::onHostEvent)
+                .onMessage(MemberChanged.class, this::onMemberChanged)
+                .onMessage(Unreachable.class, this::onUnreachable)
                 .onMessage(BootstrapTimedOut.class, this::onBootstrapTimedOut)
                 .onMessage(Expired.class, this::onExpired)
                 .onMessageEquals(Signal.SNAPSHOT_DUE, this::onSnapshotDue)
@@ -411,9 +416,14 @@ final class HostRegistry extends AbstractBehavior<HostRegistry.Command> {
         }
     }
 
-    private Behavior<Command> onHostEvent(HostEvent event) {
-        hosts.onEvent(event.event());
+    private Behavior<Command> onMemberChanged(MemberChanged change) {
+        hosts.update(change.event().member());
+        scheduleSnapshot();
+        return this;
+    }
 
+    private Behavior<Command> onUnreachable(Unreachable change) {
+        hosts.setUnreachable(change.hosts());
         scheduleSnapshot();
         return this;
     }

@@ -37,7 +37,7 @@ public final class NodeClaims {
      * @param isUp whether the node is running on a reachable host
      */
     public record Claim(TokenRing.Member member, Address host, boolean isLocal, boolean isRunning, boolean isUp) {
-        static Claim of(Present entry, Incarnation localHost, HostReachability hosts) {
+        static Claim of(Present entry, Incarnation localHost, LiveHosts hosts) {
             return new Claim(
                     new TokenRing.Member(
                             entry.node(),

@@ -8,6 +8,7 @@ import akka.actor.NoSerializationVerificationNeeded;
 import akka.actor.Props;
 import akka.actor.Status;
 import akka.actor.Terminated;
+import akka.actor.typed.javadsl.Receive;
 import akka.cluster.Cluster;
 import akka.cluster.ClusterEvent;
 import akka.cluster.ClusterEvent.MemberEvent;
@@ -48,6 +49,9 @@ final class ReplicatorGuardian extends AbstractActorWithTimers {
     /** A guardian that starts later introduces itself, so the repeated probes only make up for lost messages. */
     private static final Duration PROBE_INTERVAL = Duration.ofSeconds(2);
 
+    /** The interval of the probes to a host that only other hosts report as unreachable: Akka's default heartbeat interval. */
+    private static final Duration REPORTED_PROBE_INTERVAL = Duration.ofSeconds(1);
+
     /** Subscribes the sender, a registry, to all entries, and starts its initial read once this host has joined. */
     record Attach(ClusterLayerSettings settings) implements NoSerializationVerificationNeeded {}
 
@@ -62,6 +66,7 @@ final class ReplicatorGuardian extends AbstractActorWithTimers {
 
     private enum Signal implements NoSerializationVerificationNeeded {
         PROBE_DUE,
+        REPORTED_PROBE_DUE,
         PROBES_TIMED_OUT
     }
 
@@ -105,6 +110,7 @@ final class ReplicatorGuardian extends AbstractActorWithTimers {
 
     private final Cluster cluster = Cluster.get(getContext().getSystem());
     private final long uid = cluster.selfUniqueAddress().longUid();
+    private final HostReachability reachability = new HostReachability(Incarnation.of(cluster.selfUniqueAddress()));
     private final ReplicatorPeers peers;
     private final ActorRef replicator;
 
@@ -112,6 +118,7 @@ final class ReplicatorGuardian extends AbstractActorWithTimers {
     private final Map<ActorRef, Registry> registries = new LinkedHashMap<>();
 
     private final Map<ActorRef, Registry> awaitingRead = new LinkedHashMap<>();
+    private List<Incarnation> unreachable = List.of();
     private boolean hasJoined;
 
     static Props props(String role) {
@@ -127,7 +134,7 @@ final class ReplicatorGuardian extends AbstractActorWithTimers {
                 .actorOf(
                         Replicator.props(settings).withMailbox("ringsim.cluster-layer.replicator-mailbox"),
                         "replicator");
-        cluster.subscribe(getSelf(), MemberEvent.class, ReachabilityChanged.class);
+        cluster.subscribe(getSelf(), ClusterEvent.initialStateAsEvents(), MemberEvent.class, ReachabilityChanged.class);
         getTimers().startTimerWithFixedDelay(Signal.PROBE_DUE, Signal.PROBE_DUE, PROBE_INTERVAL);
     }
 
@@ -138,7 +145,6 @@ final class ReplicatorGuardian extends AbstractActorWithTimers {
                 .match(Publish.class, publish -> onPublish(publish.entries()))
                 .match(Exchange.class, this::onExchange)
                 .match(Terminated.class, terminated -> onRegistryStopped(terminated.actor()))
-                .match(ClusterEvent.CurrentClusterState.class, this::onClusterState)
                 .match(MemberEvent.class, this::onMemberEvent)
                 .match(ReachabilityChanged.class, this::onReachabilityChanged)
                 .match(ActorIdentity.class, this::onProbeReply)
@@ -148,6 +154,7 @@ final class ReplicatorGuardian extends AbstractActorWithTimers {
                 .match(Replicator.GetResponse.class, this::onReadReply)
                 .match(Replicator.UpdateResponse.class, this::onUpdateReply)
                 .matchEquals(Signal.PROBE_DUE, due -> peers.candidates().forEach(this::probe))
+                .matchEquals(Signal.REPORTED_PROBE_DUE, due -> probeReported())
                 .matchEquals(Signal.PROBES_TIMED_OUT, timeout -> startReads())
                 .build();
     }
@@ -157,6 +164,7 @@ final class ReplicatorGuardian extends AbstractActorWithTimers {
         registries.put(getContext().watch(getSender()), registry);
         awaitingRead.put(getSender(), registry);
         peers.setRole(settings.role());
+        getSender().tell(new HostRegistry.Unreachable(unreachable), getSelf());
         registry.keys.forEach(key -> replicator.tell(new Replicator.Subscribe<>(key, getSelf()), getSelf()));
         readWhenReady();
     }
@@ -231,26 +239,41 @@ final class ReplicatorGuardian extends AbstractActorWithTimers {
         });
     }
 
-    private void onClusterState(ClusterEvent.CurrentClusterState state) {
-        peers.setUnreachable(state.getUnreachable().stream()
-                .map(member -> Incarnation.of(member.uniqueAddress()))
-                .toList());
-        state.getMembers().forEach(this::update);
-        readWhenReady();
-    }
-
     private void onMemberEvent(MemberEvent event) {
         // The replicator would stop at the removal of its own member, while a registry may still write.
         if (event instanceof ClusterEvent.MemberRemoved && ReplicatorPeers.uid(event.member()) != uid) {
             replicator.tell(event, getSelf());
+            reachability.onRemoved(ReplicatorPeers.uid(event.member()));
         }
         update(event.member());
         readWhenReady();
     }
 
     private void onReachabilityChanged(ReachabilityChanged change) {
+        reachability.onReports(change);
+        if (!getTimers().isTimerActive(Signal.REPORTED_PROBE_DUE)) {
+            probeReported();
+        }
+        publishReachability();
+    }
+
+    private void probeReported() {
+        if (reachability.needsProbes()) {
+            reachability.nextProbes().forEach(this::probe);
+            getTimers().startSingleTimer(Signal.REPORTED_PROBE_DUE, Signal.REPORTED_PROBE_DUE, REPORTED_PROBE_INTERVAL);
+            publishReachability();
+        }
+    }
+
+    private void publishReachability() {
+        var hosts = List.copyOf(reachability.unreachable());
+        if (hosts.equals(unreachable)) {
+            return;
+        }
+        unreachable = hosts;
+        registries.keySet().forEach(registry -> registry.tell(new HostRegistry.Unreachable(hosts), getSelf()));
         var before = peers.candidates();
-        peers.setUnreachable(HostReachability.unreachableFrom(Incarnation.of(cluster.selfUniqueAddress()), change));
+        peers.setUnreachable(hosts);
         peers.candidates().stream().filter(member -> !before.contains(member)).forEach(this::probe);
         readWhenReady();
     }
@@ -271,9 +294,13 @@ final class ReplicatorGuardian extends AbstractActorWithTimers {
     }
 
     private void probe(Member member) {
+        probe(Incarnation.of(member.uniqueAddress()));
+    }
+
+    private void probe(Incarnation host) {
         getContext()
-                .actorSelection(getSelf().path().toStringWithAddress(member.address()))
-                .tell(new Identify(ReplicatorPeers.uid(member)), getSelf());
+                .actorSelection(getSelf().path().toStringWithAddress(host.toAddress()))
+                .tell(new Identify(host.uid()), getSelf());
     }
 
     private void onProbeReply(ActorIdentity reply) {
@@ -295,6 +322,8 @@ final class ReplicatorGuardian extends AbstractActorWithTimers {
 
     /** Counts a member as a peer. Until it has accepted this host, its replicator would ignore a read. */
     private void onAccepted(long peer) {
+        reachability.onReply(peer); // Unlike the reply to Identify, this one shows which incarnation is at the address.
+        publishReachability();
         peers.member(peer).ifPresent(member -> {
             addToReplicator(member);
             peers.markPeer(peer);

@@ -45,7 +45,7 @@ final class SnapshotBuilder {
     }
 
     /** Builds the next snapshot, and resets the change tracking. */
-    MembershipSnapshot next(Collection<Entry> entries, HostReachability hosts) {
+    MembershipSnapshot next(Collection<Entry> entries, LiveHosts hosts) {
         var members = new BitSet();
         var down = new BitSet();
         previousDownJoiners = downJoiners;

@@ -1,9 +1,9 @@
 package io.ringsim.gossip.simulated;
 
-import io.ringsim.gossip.FailureDetector;
 import io.ringsim.network.simulated.Route;
 import io.ringsim.network.simulated.SimulatedNetwork;
 import java.util.ArrayList;
+import java.util.function.Supplier;
 
 /**
  * Simulates the heartbeats of all nodes without events or actor messages. Once per interval, each node asks the network
@@ -16,6 +16,12 @@ import java.util.ArrayList;
 final class Heartbeats {
     private static final ClusterMessage BEAT = new ClusterMessage.Heartbeat();
     private static final ClusterMessage REPLY = new ClusterMessage.HeartbeatReply();
+
+    /** The number of consecutive probes without a reply after which a host marks a reported peer unreachable. */
+    private static final int PROBES = 3;
+
+    /** The outcome of a probe. It is certain if every later probe has the same outcome, until a route or a node changes. */
+    private record Reply(boolean arrives, boolean isCertain) {}
 
     private final SimulatedClusterLayer layer;
     private final SimulatedNetwork network;
@@ -57,6 +63,24 @@ final class Heartbeats {
         }
     }
 
+    /**
+     * Reselects the peers that a node probes because other nodes report them.
+     *
+     * @param isStarting whether to probe them at once, so that the node does not begin with dead peers marked up
+     */
+    void selectReported(MemberState row, boolean isStarting) {
+        var reported = row.reportedByOthers();
+        if (!reported.equals(row.reported)) {
+            layer.resumeTicks();
+            row.reported = reported;
+            row.unanswered.and(reported);
+            row.silentTicks.keySet().removeIf(peer -> !reported.get(peer));
+            if (isStarting) {
+                reported.stream().forEach(peer -> row.unanswered.set(peer, record(row, peer, probe(row, peer))));
+            }
+        }
+    }
+
     private HeartbeatWatch watch(MemberState row, int peer) {
         for (var watch : row.watches) {
             if (watch.peer == peer && isSameGeneration(row, watch)) {
@@ -71,9 +95,7 @@ final class Heartbeats {
                 layer.generation(row, peer),
                 network.route(row.node, node, ClusterMessage.CHANNEL),
                 network.route(node, row.node, ClusterMessage.CHANNEL),
-                settings.custom()
-                        .<FailureDetector>map(custom -> new OrderedHeartbeats(custom.get()))
-                        .orElseGet(() -> new PhiAccrual(settings)));
+                settings.custom().map(Supplier::get).orElseGet(() -> new PhiAccrual(settings)));
     }
 
     private boolean isSameGeneration(MemberState row, HeartbeatWatch watch) {
@@ -89,16 +111,59 @@ final class Heartbeats {
         boolean changed = false;
         boolean isSteady = true;
         for (var watch : row.watches) {
-            boolean missing = !watch.detector.isAvailable(now);
+            boolean missing = !watch.isAvailable(now);
             changed |= missing != watch.unreachable;
             watch.unreachable = missing;
             isSteady &= beat(watch, now);
+        }
+        for (int peer = row.reported.nextSetBit(0); peer >= 0; peer = row.reported.nextSetBit(peer + 1)) {
+            var reply = probe(row, peer);
+            boolean isUnanswered = record(row, peer, reply);
+            changed |= row.unanswered.get(peer) != isUnanswered;
+            row.unanswered.set(peer, isUnanswered);
+            isSteady &= reply.isCertain() && (reply.arrives() || isUnanswered);
         }
         if (changed) {
             row.watches.removeIf(watch -> watch.retired && !watch.unreachable);
             row.actor.tell(Member.Signal.REACHABILITY_CHANGED);
         }
         return isSteady;
+    }
+
+    /**
+     * Returns whether a reported peer is unreachable after a probe. One that has not replied since the report is so at once:
+     * a deployed host monitors every peer, and would have missed the heartbeats for as long as the reporter has.
+     */
+    private static boolean record(MemberState row, int peer, Reply reply) {
+        if (reply.arrives()) {
+            row.silentTicks.put(peer, 0);
+            return false;
+        }
+        var silent = row.silentTicks.computeIfPresent(peer, (any, ticks) -> ticks + 1);
+        return silent == null || silent > PROBES;
+    }
+
+    /** Probes a reported peer. On a lossy link, one reply to several probes is enough. */
+    private Reply probe(MemberState row, int peer) {
+        if (!layer.isRunning(peer, layer.generation(row, peer))) {
+            return new Reply(false, true);
+        }
+        var outbound = network.route(row.node, layer.node(peer), ClusterMessage.CHANNEL);
+        var inbound = network.route(layer.node(peer), row.node, ClusterMessage.CHANNEL);
+        long there = outbound.steadyLatency(maxLatency, maxJitter);
+        long back = inbound.steadyLatency(maxLatency, maxJitter);
+        boolean isBlocked = there == Route.LOST || back == Route.LOST;
+        if (isBlocked || (there != Route.VARIABLE && back != Route.VARIABLE)) {
+            return new Reply(!isBlocked, true);
+        }
+        for (int i = 0; i < PROBES; i++) {
+            there = outbound.probe(BEAT);
+            back = there == Route.LOST ? Route.LOST : inbound.probe(REPLY);
+            if (back != Route.LOST && there + back <= settings.acceptablePause().toNanos()) {
+                return new Reply(true, false);
+            }
+        }
+        return new Reply(false, false);
     }
 
     /** Applies ticks that were skipped while all peers of a node were steady. */
@@ -126,13 +191,15 @@ final class Heartbeats {
             outboundNanos = watch.outbound.probe(BEAT);
             inboundNanos = outboundNanos == Route.LOST ? Route.LOST : watch.inbound.probe(REPLY);
         }
-        if (inboundNanos == Route.LOST) {
-            expectFirst(watch, now);
-        } else {
-            watch.heartbeat(now + outboundNanos + inboundNanos);
+        if (inboundNanos != Route.LOST) {
+            watch.expect(
+                    now + outboundNanos + inboundNanos,
+                    now + settings.interval().toNanos());
         }
+        expectFirst(watch, now);
         watch.started = true;
         return isCertain
+                && !watch.hasLateReplies()
                 && watch.detector instanceof PhiAccrual detector
                 && (inboundNanos == Route.LOST
                         ? watch.unreachable

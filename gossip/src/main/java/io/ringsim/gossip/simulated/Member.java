@@ -469,7 +469,8 @@ final class Member extends AbstractBehavior<Member.Message>
      */
     private Behavior<Message> updateReachability() {
         layer.heartbeats().selectPeers(row);
-        var down = Reachability.down(row, layer.nodes());
+        layer.heartbeats().selectReported(row, !isDiscoveryComplete);
+        var down = row.unreachable();
         boolean wasCutOff = row.reachable().isEmpty();
         if (!down.equals(row.down)) {
             layer.resumeTicks();

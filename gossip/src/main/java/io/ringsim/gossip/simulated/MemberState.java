@@ -11,6 +11,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /**
  * The view and the monitored peers of one running node. Its {@link Member} actor writes this state. The heartbeat and
@@ -48,6 +50,14 @@ final class MemberState {
 
     BitSet down = new BitSet();
 
+    /** The peers that other nodes report as unreachable, and those of them that do not reply to this node either. */
+    BitSet reported = new BitSet();
+
+    final BitSet unanswered = new BitSet();
+
+    /** The reported peers that have replied since the report, each with the number of ticks since its last reply. */
+    final SortedMap<Integer, Integer> silentTicks = new TreeMap<>();
+
     /** The hibernating peers, which are members but are reported as down. */
     final BitSet hibernating = new BitSet();
 
@@ -76,6 +86,34 @@ final class MemberState {
 
         members.clear(peer);
         hibernating.clear(peer);
+    }
+
+    /** Returns the peers that other nodes report as unreachable in their current generation. */
+    BitSet reportedByOthers() {
+        var peers = new BitSet();
+        if (!table.hasReporters()) {
+            return peers;
+        }
+        for (var observer : table.reporters()) {
+            for (var report : observer.unreachable()) {
+                if (observer.number() != number && report.number() != number && table.isCurrent(report)) {
+                    peers.set(report.number());
+                }
+            }
+        }
+        peers.and(members);
+        return peers;
+    }
+
+    /** Returns the peers that this node cannot reach itself, according to its failure detector and its probes. */
+    BitSet unreachable() {
+        var peers = (BitSet) unanswered.clone();
+        for (var watch : watches) {
+            if (watch.unreachable) {
+                peers.set(watch.peer);
+            }
+        }
+        return peers;
     }
 
     /** Returns the peers to report as down: the unreachable and the hibernating ones. */

@@ -32,7 +32,8 @@ import org.jspecify.annotations.Nullable;
  * updates missed through message loss, partitions or a late start.
  *
  * <p>By default each node monitors the next nine nodes of a heartbeat ring with a phi accrual failure detector, and its
- * observations spread like any other state. The higher generation wins, then the higher version. A stale state never
+ * observations spread like any other state. A node that receives such a report probes the peer, and marks it down only if
+ * it gets no reply either. The higher generation wins, then the higher version. A stale state never
  * brings back an evicted node (a failed bootstrap, or a node whose LEFT state expired).
  *
  * <p>Heartbeats, and gossip between nodes with equal views, need no actor messages. While they cannot change anything,

@@ -58,6 +58,39 @@ class SimulatedClusterLayerTest {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {3, 12, 40})
+    void aBrokenLinkMakesNoThirdNodeMarkItsEndsDown(int nodes) {
+        try (var world = new ClusterWorld(1).ringAtRest(nodes)) {
+            var others = new ArrayList<>(world.running)
+                    .stream()
+                            .filter(name -> !name.equals("n1") && !name.equals("n2"))
+                            .map(ClusterWorld::id)
+                            .toList();
+            world.network.partition(LinkSet.between(ids("n1"), others));
+            world.run(60);
+
+            assertThat(world.received("n1").up()).containsExactly("n2");
+            assertThat(world.received("n3").up()).doesNotContain("n1");
+            assertThat(world.received("n2").events()).noneMatch(event -> event.contains("down"));
+        }
+    }
+
+    @Test
+    void aPeerIsDownUntilItsFirstDelayedReplyArrives() {
+        try (var world = new ClusterWorld(1).ringAtRest(3)) {
+            world.run(10);
+            double slowed = world.seconds();
+            var links = LinkSet.around(ids("n3"));
+            var late = Verdict.deliverAfter(Duration.ofSeconds(8));
+            world.network.install((from, to, channel, message) -> links.contains(from, to) ? late : Verdict.PASS);
+            world.run(30);
+
+            assertThat(world.heardAt("n1", "down n3", slowed) - slowed).isBetween(3.5, 5.6);
+            assertThat(world.heardAt("n1", "up n3", slowed) - slowed).isBetween(16.0, 18.0);
+        }
+    }
+
     @Test
     void announcementsDuringAPartitionSpreadAfterItHeals() {
         try (var world = new ClusterWorld(5).ring(6)) {

@@ -106,7 +106,7 @@ final class RunParts {
         this.stepClient = new StepClient(ring, agenda, listener, scenario.clientTimeout());
         this.history = new RunHistory(ring, log.faults());
         this.workloads = new Workloads(ring, history.rings(), ProtocolRules.of(ring)::withExcuses);
-        this.health = new RingHealth(history, scenario.model());
+        this.health = new RingHealth(history, scenario.model(), scenario.membership());
         this.streams = new StreamHistory(history, ring.deployment().usesDataChannels());
         this.faults = new FaultInjector(ring, agenda, log, scenario.model(), this::runPlugin);
         this.sampler = new RingSampler(

@@ -101,11 +101,14 @@ class AvailabilityTest {
         String clients = "workload: { clients: 2, rate: 2/s, keys: { count: 3 }, for: 30s }\n";
 
         var partial = run(clients + "timeline: [{ at: 1s, fault: partition, between: [n1, n2], for: 20s }]");
+        var lossy = run(clients.replace("30s", "2m") + "model: { network: { loss: 60% } }");
         var stuck = run(clients + "timeline: [{ at: 1s, fault: stuck-disk, node: n1, for: 20s }]\n"
                 + "model: { commitlog_sync: batch, speculative_retry: NONE }");
 
-        assertThat(result(partial, Check.REQUESTS_SUCCEED).tolerated())
-                .anyMatch(failure -> failure.anomaly().contains("healthy but marked down: n1, n2"));
+        assertThat(partial.outcome()).as(partial.reason()).isEqualTo(Verdict.PASSED);
+        assertThat(result(partial, Check.REQUESTS_SUCCEED).tolerated()).isEmpty();
+        assertThat(result(lossy, Check.REQUESTS_SUCCEED).tolerated())
+                .anyMatch(failure -> failure.anomaly().contains("healthy but marked down: n"));
         assertThat(result(stuck, Check.REQUESTS_SUCCEED).tolerated())
                 .isNotEmpty()
                 .allMatch(failure -> failure.anomaly().matches("a read .*faulty but not marked down: n1.*"));

@@ -179,6 +179,6 @@ class FailedStreamsTest {
             expect: [ { operation: bootstrap n4, outcome: failed } ]
             """);
 
-        assertExcused(new RingRunner().run(scenario, 42, RunListener.SILENT), Rule.TABLE_CHANGED_DURING_STREAM);
+        assertExcused(new RingRunner().run(scenario, 43, RunListener.SILENT), Rule.TABLE_CHANGED_DURING_STREAM);
     }
 }

@@ -110,7 +110,7 @@ class MembershipChecksTest {
                 .contains("until at least 3m1s");
     }
 
-    /** Gossip relays the heartbeats of n1 and n2, while Akka Cluster spreads their reports to all nodes. */
+    /** Gossip relays the heartbeats of n1 and n2, while in the cluster layer they mark each other down. */
     @ParameterizedTest
     @CsvSource({"gossip, false", "cluster, true"})
     void eachMembershipIsJudgedByItsOwnRulesInAPartialPartition(String membership, boolean marksDown) {

@@ -209,7 +209,7 @@ final class Assessor {
     /** Returns whether the coordinator has had the time and the evidence to find out whether the replica is up. */
     private boolean isDetected(NodeId coordinator, NodeId replica, Duration began) {
         var since = began.minus(health.detectionTime());
-        return haveKeptRoles(coordinator, replica, since) && health.isSteady(since);
+        return haveKeptRoles(coordinator, replica, since) && health.isSteady(coordinator, replica, since);
     }
 
     private boolean haveKeptRoles(NodeId one, NodeId other, Duration since) {

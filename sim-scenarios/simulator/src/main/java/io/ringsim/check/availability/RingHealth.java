@@ -14,6 +14,7 @@ import io.ringsim.ring.NodeId;
 import io.ringsim.scenario.Impact;
 import io.ringsim.scenario.Model;
 import io.ringsim.scenario.ModelPlugins;
+import io.ringsim.setup.MembershipKind;
 import io.ringsim.spi.Membership;
 import java.time.Duration;
 import java.util.EnumSet;
@@ -44,13 +45,15 @@ public final class RingHealth implements RingObserver {
     private final FaultHistory faults;
     private final RingHistory rings;
     private final boolean isLossless;
+    private final boolean usesGossip;
     private final Duration detectionTime;
 
     /** The last time at which a node changed its mode, its process or its marks. */
     private Duration lastChange = SETTLING.negated();
 
     /** Creates the view of a run, which the caller must register with the ring. */
-    public RingHealth(RunHistory history, Model model) {
+    public RingHealth(RunHistory history, Model model, MembershipKind membership) {
+        this.usesGossip = membership == MembershipKind.GOSSIP;
         this.ring = history.ring();
         this.rings = history.rings();
         this.faults = history.faults();
@@ -172,15 +175,20 @@ public final class RingHealth implements RingObserver {
     }
 
     /**
-     * Returns whether failure detectors have had consistent evidence from the given time until now: the network has
-     * been intact, or split into the same sides. During a partial partition or message loss, a node may mark down a
-     * peer that it can reach. Akka Cluster does so as soon as any other member cannot reach that peer.
+     * Returns whether one node's failure detector has had consistent evidence about another from the given time until now:
+     * their link has been intact, or the network split into the same sides. Gossip also depends on the other links, because
+     * a node sends its heartbeats to random peers.
      */
-    boolean isSteady(Duration since) {
+    boolean isSteady(NodeId one, NodeId other, Duration since) {
         return isLossless
                 && !faults.any(fault -> (isOnLinks(fault) || fault.impact() == Impact.PAUSED)
+                        && (usesGossip || fault.isOn(one, other) || isPaused(fault, one) || isPaused(fault, other))
                         && isAfter(fault, since)
                         && !isCompleteSince(fault, since));
+    }
+
+    private static boolean isPaused(Period fault, NodeId node) {
+        return fault.impact() == Impact.PAUSED && fault.isOn(node);
     }
 
     /** Lost membership messages mislead failure detectors as lost packets do. */

@@ -15,8 +15,8 @@ public final class RequestRules {
     private RequestRules() {}
 
     /**
-     * A coordinator sends nothing to a replica that it has marked down. Akka Cluster marks a node down as soon as any member
-     * cannot reach it, and gossip may do so when heartbeats are lost on other links.
+     * A coordinator sends nothing to a replica that it has marked down. Gossip may mark a reachable node down when
+     * heartbeats are lost on other links, and any failure detector may on a network that is lossy throughout.
      */
     public static Optional<Exemption> falseConviction(Assessment replicas) {
         return Rule.FALSE_CONVICTION.when(

@@ -188,11 +188,6 @@ final class Connectivity {
         return life(node).activeFrom();
     }
 
-    /** Returns the last time at which the node was active. */
-    Duration activeUntil(NodeId node, Duration now) {
-        return activity(node) == Activity.ACTIVE ? now : life(node).activeUntil();
-    }
-
     Duration downtime(NodeId node) {
         return life(node).downtime();
     }
@@ -206,16 +201,6 @@ final class Connectivity {
             }
         }
         return last;
-    }
-
-    /** Returns since when no message has passed in one direction, if none passes now. */
-    Optional<Duration> blockedSince(NodeId from, NodeId to) {
-        for (var disturbance : disturbances()) {
-            if (disturbance.blocksNow() && disturbance.links.contains(from, to)) {
-                return Optional.of(disturbance.began());
-            }
-        }
-        return Optional.empty();
     }
 
     /** Returns since when no request and response have passed between two nodes, if none pass now. */

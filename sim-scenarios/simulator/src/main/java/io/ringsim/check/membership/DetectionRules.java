@@ -1,6 +1,5 @@
 package io.ringsim.check.membership;
 
-import static io.ringsim.check.membership.Connectivity.LONG_AGO;
 import static io.ringsim.check.membership.Connectivity.max;
 import static io.ringsim.check.membership.Connectivity.min;
 
@@ -22,8 +21,8 @@ import java.util.TreeSet;
  * Decides when a node must mark a peer up, and when down, by the rules of one membership protocol. In between, such as
  * under message loss or just after a change, either is correct.
  *
- * <p>Gossip relays heartbeats, so a peer stays up while any path to it works. Akka Cluster does the opposite: a peer is
- * down everywhere as soon as one member cannot reach it.
+ * <p>Gossip relays heartbeats, so a peer stays up while any path to it works. In the cluster layer, only the link
+ * between the observer and the peer decides.
  */
 final class DetectionRules {
     /** The gossip rounds that an update may take in addition to twice the binary logarithm of the ring's size. */
@@ -97,7 +96,7 @@ final class DetectionRules {
         }
 
         if (kind != MembershipKind.GOSSIP) {
-            return links.nodes().stream().noneMatch(third -> mayReport(third, observer, peer, now));
+            return true;
         }
         // A node gossips with random peers, so a minority wastes too many rounds to be sure of its heartbeats.
         long connected = links.nodes().stream()
@@ -113,37 +112,6 @@ final class DetectionRules {
     }
 
     /**
-     * Returns whether the observer may have a third node's report that the peer is unreachable. It has none if the
-     * third node never had a cause or has had time to retract it, and ignores it once the third node is gone.
-     */
-    private boolean mayReport(NodeId third, NodeId observer, NodeId peer, Duration now) {
-        var cause = links.lastDisturbed(third, peer, now);
-        if (third.equals(observer) || cause.equals(LONG_AGO)) {
-            return false;
-        }
-        var ableToRetract = max(max(cause, links.activeFrom(third)), links.lastDisturbed(third, observer, now));
-        if (ableToRetract.plus(spreadingTime()).compareTo(links.activeUntil(third, now)) <= 0) {
-            return false;
-        }
-        return links.unreachableSince(observer, third)
-                .filter(gone -> gone.plus(deadline(observer, third, gone))
-                                .plus(spreadingTime())
-                                .compareTo(now)
-                        <= 0)
-                .filter(gone -> isUnheard(third, observer, now.minus(spreadingTime())))
-                .isEmpty();
-    }
-
-    /** Returns whether no message of the third node has reached the observer's side since the given time. */
-    private boolean isUnheard(NodeId third, NodeId observer, Duration since) {
-        return links.hasBeen(Activity.STOPPED, third, since)
-                || links.nodes().stream()
-                        .allMatch(relay -> isSince(links.blockedSince(third, relay), since)
-                                || isSince(links.blockedSince(relay, observer), since)
-                                || links.hasBeen(Activity.STOPPED, relay, since));
-    }
-
-    /**
      * Returns the detection time that has been exceeded, if the observer must have the peer marked down now.
      *
      * @param knownSince when the observer learned of the peer's current generation and status
@@ -153,11 +121,11 @@ final class DetectionRules {
         if (unreachable.isEmpty()) {
             return Optional.empty();
         }
-        // A host that starts while the peer is unreachable first waits for the peer's first heartbeat, unless a third
-        // host reports the peer. Akka withdraws the reports of a host that stops.
-        boolean hasNeverHeard = kind == MembershipKind.AKKA_CLUSTER
-                && (links.activity(peer) != Activity.STOPPED || hasAnyStoppedSince(links.activeFrom(observer), now))
-                && unreachable.get().compareTo(max(links.activeFrom(observer), links.activeFrom(peer))) < 0;
+        // Akka's detector starts with the peer's first heartbeat, or after it has waited for one in vain.
+        var firstHeartbeat = max(links.activeFrom(observer), links.activeFrom(peer))
+                .plus(akka.interval().multipliedBy(2));
+        boolean hasNeverHeard =
+                kind == MembershipKind.AKKA_CLUSTER && unreachable.get().compareTo(firstHeartbeat) < 0;
         var deadline =
                 deadline(observer, peer, unreachable.get()).plus(hasNeverHeard ? FIRST_RESPONSE_TIME : Duration.ZERO);
         var since = now.minus(deadline);
@@ -165,11 +133,6 @@ final class DetectionRules {
                 && links.hasBeen(Activity.ACTIVE, observer, since)
                 && (monitorsAllPeers() || isCutOff(observer, peer, since, now));
         return isDue ? Optional.of(deadline) : Optional.empty();
-    }
-
-    private boolean hasAnyStoppedSince(Duration since, Duration now) {
-        return links.stopped().stream()
-                .anyMatch(node -> links.activeUntil(node, now).compareTo(since) > 0);
     }
 
     /** Returns whether each node's own heartbeat requests decide that a peer is unreachable. */

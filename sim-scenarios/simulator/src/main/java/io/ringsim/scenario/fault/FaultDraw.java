@@ -149,6 +149,16 @@ public final class FaultDraw {
                 split.isOneWay());
     }
 
+    /** Picks the link between two processes. */
+    Links link() {
+        var ends = shuffled();
+        return new Links(
+                List.of(
+                        scenario.processes().sharedWith(ends.get(0)),
+                        scenario.processes().sharedWith(ends.get(1))),
+                false);
+    }
+
     /** Picks a type of message that the scenario sends. Returns empty if none is suitable. */
     Optional<Verb> verb(Predicate<Verb> isSuitable) {
 

@@ -101,6 +101,11 @@ public final class Faults {
                 .filter(fault -> fault.unmetNeed(faultDraw.membership()).isEmpty());
     }
 
+    /** Generates a partition of the link between two processes, which both still reach all others. */
+    public static Fault generateBrokenLink(FaultDraw faultDraw) {
+        return new LinkOutage(LinkOutage.Kind.PARTITION, faultDraw.link(), faultDraw.duration());
+    }
+
     /** What the key {@code node} of a fault selects. A host runs all its nodes in one process. */
     public enum Scope {
         /** One node. Several nodes give one step for each. */

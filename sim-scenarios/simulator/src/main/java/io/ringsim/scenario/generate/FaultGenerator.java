@@ -39,6 +39,7 @@ final class FaultGenerator {
     private static final int DELAYS = 4;
 
     private static final double FULL_DISK = 0.2;
+    private static final double BROKEN_LINK = 0.25;
     private static final int MAX_PROBES = 10;
     private static final double AT_WINDOWS = 0.75;
     private static final double AT_OPERATED_NODE = 0.7;
@@ -176,6 +177,16 @@ final class FaultGenerator {
                                 new FaultDraw(scenario, at, duration, duration, Optional.empty(), random))
                         .ifPresent(fault -> steps.add(new Step(new Step.At(at), fault)));
             }
+        }
+        var linkRandom = random.fork("link");
+        if (settings.kinds().contains("partition")
+                && third.compareTo(SHORTEST) > 0
+                && linkRandom.withProbability(BROKEN_LINK)) {
+            var at = RandomChoices.between(settings.from(), settings.from().plus(third), linkRandom);
+            steps.add(new Step(
+                    new Step.At(at),
+                    Faults.generateBrokenLink(
+                            new FaultDraw(scenario, at, third, third, Optional.empty(), linkRandom))));
         }
         // A replica with a full disk serves reads, and rejects writes and read repairs.
         if (settings.kinds().contains("disk-full")
