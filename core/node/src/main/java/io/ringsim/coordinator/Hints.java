@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The hinted handoff actor. Stores the writes that replicas missed because they were down or timed out, and delivers
- * the hints one at a time and throttled, once the replica is up. Hints are on disk in a {@link HintLog}, which is read one
+ * the hints in batches, throttled by their size, once the replica is up. Hints are on disk in a {@link HintLog}, which is read one
  * segment at a time, so the heap does not grow with them and delivery resumes after a restart.
  *
  * <p>No hint blocks another. After a failed delivery, the replica's next hint follows, and the next round of
@@ -54,6 +54,14 @@ import org.jspecify.annotations.Nullable;
 final class Hints extends AbstractBehavior<Hints.Command> {
     /** The longest pause after a rejected hint, so that large undeliverable hints do not hold up the others. */
     private static final Duration MAX_PAUSE_AFTER_REJECTION = Duration.ofMillis(100);
+
+    /** The limits of a batch. The first batch of a round has one hint, and each success doubles the number. */
+    private static final int MAX_BATCH_HINTS = 256;
+
+    private static final long MAX_BATCH_BYTES = 128 << 10;
+
+    /** A batch takes at most this part of a second's throttle, so that a low throttle causes no bursts. */
+    private static final int BATCHES_PER_SECOND = 10;
 
     interface Command {}
 
@@ -98,14 +106,14 @@ final class Hints extends AbstractBehavior<Hints.Command> {
     private enum Timer implements Command {
         /** The periodic check for live replicas that have pending hints. */
         TICK,
-        /** The throttle allows the next hint to be delivered. */
-        NEXT_HINT,
+        /** The throttle allows the next batch to be sent. */
+        NEXT_BATCH,
         /** The peer has not acknowledged all transferred hints in time. */
         TRANSFER_TIMEOUT
     }
 
-    /** The outcome of a delivery, with the size of the write on the wire. */
-    private record Delivered(PeerTable.Id hint, long bytes, WriteOutcome outcome) implements Command {}
+    /** The outcome of the delivery of one hint. */
+    private record Delivered(PeerTable.Id hint, Batch batch, WriteOutcome outcome) implements Command {}
 
     /**
      * A round of deliveries, which tries each of a replica's hints at most once.
@@ -114,6 +122,19 @@ final class Hints extends AbstractBehavior<Hints.Command> {
      * @param start the number at which it began. If that is not 0, the round then continues with the hints before it
      */
     private record Round(NodeId replica, long start, long end) {}
+
+    /** Hints of one segment that are sent together, like a page of Cassandra's {@code HintsDispatcher}. */
+    private static final class Batch {
+        final long startNanos;
+        long bytes;
+        int inFlight;
+        boolean hasRejection;
+        boolean hasTimeout;
+
+        Batch(long startNanos) {
+            this.startNanos = startNanos;
+        }
+    }
 
     private final TimerScheduler<Command> timers;
     private final Coordinator.Setup setup;
@@ -143,6 +164,8 @@ final class Hints extends AbstractBehavior<Hints.Command> {
 
     /** Whether the round waits for a replica or for the throttle. */
     private boolean isWaiting;
+
+    private int batchHints = 1;
 
     private boolean isLeaving;
 
@@ -206,7 +229,7 @@ final class Hints extends AbstractBehavior<Hints.Command> {
                 .onMessage(SchemaChanged.class, this::onSchemaChanged)
                 .onMessage(Delivered.class, this::onDelivered)
                 .onMessageEquals(Timer.TICK, this::onTick)
-                .onMessageEquals(Timer.NEXT_HINT, this::resumeRound)
+                .onMessageEquals(Timer.NEXT_BATCH, this::resumeRound)
                 .onMessage(Transferred.class, this::onTransferred)
                 .onMessageEquals(Timer.TRANSFER_TIMEOUT, this::onTransferTimeout)
                 .onMessageEquals(Transfer.INSTANCE, this::onTransfer)
@@ -318,6 +341,7 @@ final class Hints extends AbstractBehavior<Hints.Command> {
                     .findFirst()
                     .orElse(live.get(0));
             round = new Round(replica, cursors.getOrDefault(replica, 0L), next);
+            batchHints = 1;
         }
         return work();
     }
@@ -331,7 +355,7 @@ final class Hints extends AbstractBehavior<Hints.Command> {
     private Behavior<Command> work() {
         followTopology();
         boolean canContinue = true;
-        while (round != null && !isWaiting && canContinue) {
+        while (round != null && !isWaiting && !log.isBusy() && canContinue) {
             canContinue = advance(round);
         }
         var stale = log.nextStale();
@@ -511,11 +535,7 @@ final class Hints extends AbstractBehavior<Hints.Command> {
             round = running.start() == 0 ? null : new Round(replica, 0, running.start());
         } else if (log.isLoaded(current)) {
             reviewIfStale(current);
-            var hint = current.first(replica, from);
-            cursors.put(replica, hint.isPresent() ? hint.get().number() + 1 : log.endOf(current));
-            if (hint.isPresent()) {
-                deliver(current, hint.get());
-            }
+            sendBatch(current, running, from);
         } else {
             log.load(current);
             return false;
@@ -528,7 +548,23 @@ final class Hints extends AbstractBehavior<Hints.Command> {
         current = null;
     }
 
-    private void deliver(HintSegment segment, PeerTable.Id hint) {
+    private void sendBatch(HintSegment segment, Round running, long from) {
+        var batch = new Batch(clock.nanos());
+        double rate = bytesPerSecond();
+        double maxBytes = rate == 0 ? MAX_BATCH_BYTES : Math.min(MAX_BATCH_BYTES, rate / BATCHES_PER_SECOND);
+        long end = Math.min(running.end(), log.endOf(segment));
+        long cursor = from;
+        do {
+            var hint = segment.first(running.replica(), cursor);
+            cursor = hint.isPresent() ? hint.get().number() + 1 : log.endOf(segment);
+            hint.ifPresent(found -> deliver(segment, found, batch));
+        } while (cursor < end && batch.inFlight < batchHints && batch.bytes < maxBytes);
+        cursors.put(running.replica(), cursor);
+        isWaiting = batch.inFlight > 0;
+        Probe.HINT_BATCH_SENT.reachIf(batch.inFlight > 1);
+    }
+
+    private void deliver(HintSegment segment, PeerTable.Id hint, Batch batch) {
         long now = nowSeconds();
         deliverable(segment, hint).ifPresent(mutation -> {
             boolean isInTime = now <= lastSecond(hint, mutation);
@@ -539,9 +575,9 @@ final class Hints extends AbstractBehavior<Hints.Command> {
                 log.remove(segment, hint);
                 return;
             }
-            isWaiting = true;
-            long bytes = WireSizes.of(mutation);
-            ActorRef<WriteOutcome> replyTo = log.replyTo(outcome -> new Delivered(hint, bytes, outcome));
+            batch.inFlight++;
+            batch.bytes += WireSizes.of(mutation);
+            ActorRef<WriteOutcome> replyTo = log.replyTo(outcome -> new Delivered(hint, batch, outcome));
             coordinator.tell(new Coordinator.DeliverHint(hint.peer(), mutation, replyTo));
         });
     }
@@ -561,26 +597,44 @@ final class Hints extends AbstractBehavior<Hints.Command> {
         reviewIfStale(segment);
         boolean isCopied = Assertion.HINTS_FOLLOW_THEIR_RANGE.check(
                 segment.copiedFor.epoch() >= knownEpoch, "a delivered hint has no copies for epoch %s", knownEpoch);
-        if (!isCopied || !segment.hints.containsKey(delivered.hint())) {
-            return resumeRound(); // the hint was discarded or transferred while it was in flight
-        }
-        int others = Math.max(1, ring.view().ring().nodes().size() - 1);
-        var pause = timeFor(delivered.bytes() * others, (double) settings().bytesPerSecond());
-        if (delivered.outcome() instanceof WriteOutcome.Written) {
-            log.remove(segment, delivered.hint());
-        } else {
-            onFailed(segment, delivered.hint(), delivered.outcome());
-            if (!(delivered.outcome() instanceof WriteOutcome.WriteFailed)) {
-                endRound(); // the replica does not respond
-                return resumeRound();
+        var batch = delivered.batch();
+        // The hint may have been discarded or transferred while it was in flight.
+        if (isCopied && segment.hints.containsKey(delivered.hint())) {
+            if (delivered.outcome() instanceof WriteOutcome.Written) {
+                log.remove(segment, delivered.hint());
+            } else {
+                onFailed(segment, delivered.hint(), delivered.outcome());
+                boolean isRejected = delivered.outcome() instanceof WriteOutcome.WriteFailed;
+                batch.hasRejection |= isRejected;
+                batch.hasTimeout |= !isRejected;
             }
-            pause = Collections.min(List.of(pause, MAX_PAUSE_AFTER_REJECTION));
         }
-        if (pause.isZero()) {
+        batch.inFlight--;
+        return batch.inFlight > 0 ? this : onBatchEnded(batch);
+    }
+
+    /** Waits for the rest of the time that the throttle gives the batch's bytes. */
+    private Behavior<Command> onBatchEnded(Batch batch) {
+        if (batch.hasTimeout) {
+            endRound();
             return resumeRound();
         }
-        timers.startSingleTimer(Timer.NEXT_HINT, pause);
+        batchHints = batch.hasRejection ? 1 : Math.min(2 * batchHints, MAX_BATCH_HINTS);
+        var pause = timeFor(batch.bytes, bytesPerSecond()).minusNanos(clock.nanos() - batch.startNanos);
+        if (batch.hasRejection) {
+            pause = Collections.min(List.of(pause, MAX_PAUSE_AFTER_REJECTION));
+        }
+        if (pause.isZero() || pause.isNegative()) {
+            return resumeRound();
+        }
+        timers.startSingleTimer(Timer.NEXT_BATCH, pause);
         return work();
+    }
+
+    /** Returns this node's part of the throttle, or 0 for no limit. All other nodes may deliver to the same replica. */
+    private double bytesPerSecond() {
+        return (double) settings().bytesPerSecond()
+                / Math.max(1, ring.view().ring().nodes().size() - 1);
     }
 
     /** Leaves a hint for a later round, or discards it if it has failed too often. */

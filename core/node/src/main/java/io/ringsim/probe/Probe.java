@@ -87,6 +87,7 @@ public enum Probe {
     REPAIR_MISMATCH("a repair has found ranges that differ, and has not yet streamed them"),
     HINTS_RESTORED("a node restarts with hints"),
     HINT_SEGMENT_LOADED("one of several segments of hints is read from disk"),
+    HINT_BATCH_SENT("several hints are sent to a replica at once"),
     HINT_FAILED("the delivery of a hint fails"),
     HINTS_TRANSFERRED("a leaving node hands its hints to a peer"),
     HINT_TRANSFER_REPEATED("a leaving node repeats a transfer of hints that its peer has not acknowledged"),

@@ -22,6 +22,7 @@ import io.ringsim.spi.LocalStore;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.IntSupplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -228,6 +229,33 @@ class HintsTest {
             ring.runFor(Duration.ofSeconds(20));
 
             assertThat(heldBy(ring, "n3")).isBetween(1L, WRITES / 2L);
+        }
+    }
+
+    @Test
+    void aBacklogOfSmallHintsIsDeliveredAtTheThrottle() {
+        int hints = 2_000;
+        long throttle = 2 * 200 * WireSizes.of(mutation(1_000)); // 200 hints per second from each of two nodes
+        try (var ring = new SmallRing(1, 3)) {
+            ring.requests = ring.requests.withHints(HintSettings.defaults().withThrottle(throttle));
+            ring.members(3);
+            ring.crash("n3");
+            ring.runFor(MINUTE);
+            IntStream.range(1_000, 1_000 + hints).forEach(i -> ring.write("n1", mutation(i), ConsistencyLevel.ONE));
+            ring.start("n3");
+            IntSupplier delivered = () -> IntStream.range(1_000, 1_000 + hints)
+                    .map(i -> ring.disk("n3")
+                            .read(PartitionQuery.all(SmallRing.TABLE.id(), key(i)))
+                            .rowCount())
+                    .sum();
+            for (int second = 0; second < 30 && delivered.getAsInt() == 0; second++) {
+                ring.runFor(Duration.ofSeconds(1));
+            }
+            int before = delivered.getAsInt();
+
+            ring.runFor(Duration.ofSeconds(5));
+
+            assertThat(delivered.getAsInt() - before).isBetween(970, 1_030);
         }
     }
 

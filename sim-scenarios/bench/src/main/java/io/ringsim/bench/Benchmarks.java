@@ -2,6 +2,7 @@ package io.ringsim.bench;
 
 import io.ringsim.bench.cql.CqlBench;
 import io.ringsim.bench.cql.EmbeddingBench;
+import io.ringsim.bench.cql.HintsBench;
 import io.ringsim.bench.harness.Bench;
 import io.ringsim.bench.harness.TimeBudget;
 import io.ringsim.bench.membership.GossipBench;
@@ -38,6 +39,7 @@ public final class Benchmarks implements BenchCommand.Provider {
                 new SweepBench(budget),
                 new RecordBench(budget),
                 new CqlBench(budget),
+                new HintsBench(),
                 new EmbeddingBench(budget));
     }
 

@@ -66,7 +66,8 @@ public final class BenchCommand implements Callable<Integer> {
 
     @Parameters(
             paramLabel = "NAME",
-            description = "The benchmark: runtime, plan, storage, streaming, gossip, sweep, record, cql or embedding.")
+            description =
+                    "The benchmark: runtime, plan, storage, streaming, gossip, sweep, record, cql, hints or embedding.")
     private String name = "";
 
     BenchCommand(Shell shell) {

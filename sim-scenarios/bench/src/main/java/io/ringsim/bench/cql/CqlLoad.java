@@ -70,7 +70,11 @@ final class CqlLoad implements AutoCloseable {
     }
 
     Measured insert(int rows, int inFlight, DefaultConsistencyLevel level) {
-        var value = ByteBuffer.allocate(BYTES).asReadOnlyBuffer();
+        return insert(rows, inFlight, level, BYTES);
+    }
+
+    Measured insert(int rows, int inFlight, DefaultConsistencyLevel level, int bytes) {
+        var value = ByteBuffer.allocate(bytes).asReadOnlyBuffer();
         return run(
                 rows,
                 inFlight,

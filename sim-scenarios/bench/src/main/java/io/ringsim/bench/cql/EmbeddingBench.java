@@ -74,7 +74,7 @@ public record EmbeddingBench(TimeBudget budget) implements Bench {
         }
     }
 
-    private static List<InetSocketAddress> contactPoints(ActorSystem<?> system, RingHost host) {
+    static List<InetSocketAddress> contactPoints(ActorSystem<?> system, RingHost host) {
         var timeout = Duration.ofMinutes(1);
         return IntStream.rangeClosed(1, NODES)
                 .mapToObj(number -> new NodeId("n-" + number))
