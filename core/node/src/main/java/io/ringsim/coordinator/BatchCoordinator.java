@@ -34,12 +34,14 @@ final class BatchCoordinator {
      * The parameters of one batch.
      *
      * @param batchlogNodes the nodes that store the batchlog entry; empty for an unlogged batch
+     * @param batchlogResponses the number of those nodes to wait for
      * @param coordinator the actor that executes the writes and is notified when the batch ends
      */
     record Setup(
             long id,
             List<Mutation> writes,
             List<NodeId> batchlogNodes,
+            int batchlogResponses,
             ConsistencyLevel level,
             Coordinator.RingSnapshot ring,
             Replicas replicas,
@@ -57,6 +59,7 @@ final class BatchCoordinator {
     private final Setup setup;
     private final TreeSet<NodeId> replicas = new TreeSet<>();
     private final SortedMap<NodeId, Rejection> rejections = new TreeMap<>();
+    private final TreeSet<NodeId> stored = new TreeSet<>();
     private int written;
 
     private BatchCoordinator(ActorContext<Replicas.Event> context, Setup setup) {
@@ -88,26 +91,41 @@ final class BatchCoordinator {
         }
     }
 
-    /** Waits for one node to acknowledge the batchlog entry, then starts the writes. Fails if all nodes reject it. */
+    /**
+     * Waits for the batchlog nodes, then starts the writes. [StorageProxy#syncWriteToBatchlog] A node that rejects the entry,
+     * as with a full disk, counts as down: Cassandra would have stopped it.
+     */
     private Behavior<Replicas.Event> storingBatchlog() {
         sendToBatchlogNodes(new StoreBatch(setup.id(), setup.writes()));
         return Behaviors.receive(Replicas.Event.class)
                 .onMessage(Answered.class, this::onBatchlogResponse)
                 .onMessageEquals(
                         TimedOut.INSTANCE,
-                        () -> end(new WriteTimedOut(ConsistencyLevel.ONE, 0, 1, WriteType.BATCH_LOG)))
+                        () -> end(new WriteTimedOut(
+                                batchlogLevel(), stored.size(), setup.batchlogResponses(), WriteType.BATCH_LOG)))
                 .build();
     }
 
     private Behavior<Replicas.Event> onBatchlogResponse(Answered answered) {
-        if (!(answered.answer() instanceof StorageMessage.Refused refused)) {
-            Probe.BATCH_LOGGED.reach();
-            return writing();
+        if (answered.answer() instanceof StorageMessage.Refused refused) {
+            rejections.put(answered.replica(), refused.reason());
+        } else {
+            stored.add(answered.replica());
         }
-        rejections.put(answered.replica(), refused.reason());
-        return rejections.size() < setup.batchlogNodes().size()
-                ? Behaviors.same()
-                : end(new WriteOutcome.WriteFailed(ConsistencyLevel.ONE, 0, 1, WriteType.BATCH_LOG, rejections));
+        int able = setup.batchlogNodes().size() - rejections.size();
+        if (able == 0) {
+            return end(new WriteOutcome.WriteFailed(
+                    batchlogLevel(), 0, setup.batchlogResponses(), WriteType.BATCH_LOG, rejections));
+        }
+        if (stored.size() < Math.min(able, setup.batchlogResponses())) {
+            return Behaviors.same();
+        }
+        Probe.BATCH_LOGGED.reach();
+        return writing();
+    }
+
+    private ConsistencyLevel batchlogLevel() {
+        return setup.batchlogResponses() == 1 ? ConsistencyLevel.ONE : ConsistencyLevel.TWO;
     }
 
     /** Starts all writes of the batch and waits for their outcomes. */

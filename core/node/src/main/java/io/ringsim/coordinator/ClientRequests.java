@@ -10,6 +10,7 @@ import io.ringsim.ring.NodeId;
 import io.ringsim.runtime.Clock;
 import io.ringsim.runtime.Randomness;
 import io.ringsim.schema.Schema;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -75,6 +76,10 @@ final class ClientRequests {
         long id = next;
         next += IDS_PER_REQUEST;
         return id;
+    }
+
+    List<NodeId> batchlogNodes(Coordinator.WriteBatch batch) {
+        return plans.batchlogNodes(batch.level(), batch.ring(), random);
     }
 
     /** Decides at random, according to the read repair chance, whether a read triggers a background read repair. */

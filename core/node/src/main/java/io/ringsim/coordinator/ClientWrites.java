@@ -184,7 +184,7 @@ final class ClientWrites {
             return;
         }
         boolean isLogged = batch.logged() && batch.writes().size() > 1;
-        var batchlogNodes = isLogged ? requests.plans().batchlogNodes(batch.level(), batch.ring()) : List.<NodeId>of();
+        var batchlogNodes = isLogged ? requests.batchlogNodes(batch) : List.<NodeId>of();
         if (isLogged && batchlogNodes.isEmpty()) {
             client.tell(new Unavailable(ConsistencyLevel.TWO, 2, 0));
             return;
@@ -197,6 +197,7 @@ final class ClientWrites {
                         id,
                         batch.writes(),
                         batchlogNodes,
+                        Math.min(batchlogNodes.size(), setup.settings().batchlogAcknowledgements()),
                         batch.level(),
                         batch.ring(),
                         replicas,

@@ -19,6 +19,7 @@ import org.immutables.value.Value;
  * @param acknowledgements how pending replicas count towards the consistency level (default: one more acknowledgement
  *     for each)
  * @param routing speculative retry and the dynamic snitch (default: both, as in profile {@code ringsim})
+ * @param batchlogAcknowledgements how many of its two batchlog nodes a logged batch waits for (default 2, as since Cassandra 3.0)
  */
 @Value.Builder
 @CopyStyle
@@ -29,17 +30,22 @@ public record CoordinatorSettings(
         HintSettings hints,
         ReadRepair readRepair,
         AcknowledgementRule acknowledgements,
-        ReadRouting routing)
+        ReadRouting routing,
+        int batchlogAcknowledgements)
         implements WithCoordinatorSettings {
     /**
      * Validates the timeouts.
      *
-     * @throws IllegalArgumentException if a timeout is zero or negative
+     * @throws IllegalArgumentException if a timeout is zero or negative, or batchlogAcknowledgements is not 1 or 2
      */
     public CoordinatorSettings {
         if (Stream.of(writeRequestTimeout, readRequestTimeout, rangeRequestTimeout)
                 .anyMatch(timeout -> timeout.compareTo(Duration.ZERO) <= 0)) {
             throw new IllegalArgumentException("request timeouts must be positive");
+        }
+        if (batchlogAcknowledgements < 1 || batchlogAcknowledgements > 2) {
+            throw new IllegalArgumentException(
+                    "batchlogAcknowledgements must be 1 or 2, not " + batchlogAcknowledgements);
         }
     }
 
@@ -52,7 +58,8 @@ public record CoordinatorSettings(
                 HintSettings.defaults(),
                 ReadRepair.NONE,
                 AcknowledgementRule.ONE_MORE_FOR_EACH_PENDING,
-                ReadRouting.defaults(ReadRouting.Speculation.BOUNDED));
+                ReadRouting.defaults(ReadRouting.Speculation.BOUNDED),
+                2);
     }
 
     /**
@@ -61,6 +68,7 @@ public record CoordinatorSettings(
      * @throws IllegalArgumentException if the timeout is zero or negative
      */
     public CoordinatorSettings withTimeout(Duration timeout) {
-        return new CoordinatorSettings(timeout, timeout, timeout, hints, readRepair, acknowledgements, routing);
+        return new CoordinatorSettings(
+                timeout, timeout, timeout, hints, readRepair, acknowledgements, routing, batchlogAcknowledgements);
     }
 }

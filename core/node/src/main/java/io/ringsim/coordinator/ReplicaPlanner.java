@@ -15,15 +15,15 @@ import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Proximity;
 import io.ringsim.ring.Token;
 import io.ringsim.ring.TokenRange;
+import io.ringsim.runtime.Randomness;
 import io.ringsim.schema.KeyspaceDefinition;
 import io.ringsim.schema.Schema;
 import io.ringsim.schema.TableDefinition;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 
 /** Validates requests before they start, and selects the replicas that take part in them. */
 record ReplicaPlanner(NodeId self, Schema schema, AcknowledgementRule acknowledgements, Proximity snitch) {
@@ -189,25 +189,39 @@ record ReplicaPlanner(NodeId self, Schema schema, AcknowledgementRule acknowledg
     }
 
     /**
-     * Returns up to two live peers in the local datacenter to store a batchlog entry, if possible in two other racks
-     * ({@code ReplicaPlans.filterBatchlogEndpoints}). Returns only this node if it has
-     * no peers there, or if all are down and the level is ANY. Otherwise the list is empty when all peers are down.
+     * Returns up to two random live peers in the local datacenter to store a batchlog entry, if possible in two other racks
+     * ({@code ReplicaPlans.filterBatchlogEndpoints}). Returns only this node if it has no peers there, or if all are down and
+     * the level is ANY. Otherwise the list is empty when all peers are down.
      */
-    List<NodeId> batchlogNodes(ConsistencyLevel level, Coordinator.RingSnapshot ring) {
+    List<NodeId> batchlogNodes(ConsistencyLevel level, Coordinator.RingSnapshot ring, Randomness random) {
         var view = ring.view();
-        var localDatacenter = view.location(self).datacenter();
+        var local = view.location(self);
         var peers = view.ring().nodes().stream()
                 .filter(node ->
-                        !node.equals(self) && view.location(node).datacenter().equals(localDatacenter))
+                        !node.equals(self) && view.location(node).datacenter().equals(local.datacenter()))
                 .toList();
-        var candidates = peers.stream().filter(peer -> ring.up().contains(peer)).toList();
-        var racks = new HashSet<>(List.of(view.location(self)));
-        var alive = Stream.concat(
-                        candidates.stream().filter(peer -> racks.add(view.location(peer))), candidates.stream())
-                .distinct()
-                .limit(BATCHLOG_REPLICAS)
+        var alive = peers.stream().filter(peer -> ring.up().contains(peer)).toList();
+        if (peers.isEmpty() || (alive.isEmpty() && level == ConsistencyLevel.ANY)) {
+            return List.of(self);
+        }
+        if (alive.size() <= BATCHLOG_REPLICAS) {
+            return alive;
+        }
+
+        var elsewhere = alive.stream()
+                .filter(peer -> !view.location(peer).equals(local))
                 .toList();
-        boolean isAlone = peers.isEmpty() || (alive.isEmpty() && level == ConsistencyLevel.ANY);
-        return isAlone ? List.of(self) : alive;
+        var byRack = new TreeMap<String, List<NodeId>>();
+        for (var peer : elsewhere.size() >= BATCHLOG_REPLICAS ? elsewhere : alive) {
+            byRack.computeIfAbsent(view.location(peer).rack(), rack -> new ArrayList<>())
+                    .add(peer);
+        }
+        var racks = new ArrayList<>(byRack.values());
+        if (racks.size() == 1) {
+            random.shuffle(racks.get(0));
+            return List.copyOf(racks.get(0).subList(0, BATCHLOG_REPLICAS));
+        }
+        random.shuffle(racks);
+        return List.of(random.pick(racks.get(0)), random.pick(racks.get(1)));
     }
 }

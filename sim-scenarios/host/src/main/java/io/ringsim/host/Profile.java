@@ -143,6 +143,7 @@ public enum Profile {
         var modern = CoordinatorSettings.defaults()
                 .withRouting(routing)
                 .withHints(HintSettings.defaults().withoutRejections());
+        var before40 = modern.withReadRepair(ReadRepair.SOME).withRouting(routing.withBadnessThreshold(0.1));
         return switch (this) {
             case V0_6 ->
                 modern.withAcknowledgements(AcknowledgementRule.LEVEL_OF_ALL_TARGETS)
@@ -150,7 +151,8 @@ public enum Profile {
                         .withReadRepair(ReadRepair.ALWAYS)
                         .withRouting(ReadRouting.defaults(ReadRouting.Speculation.NONE)
                                 .withDynamicSnitch(false));
-            case V2_1, V3_11 -> modern.withReadRepair(ReadRepair.SOME).withRouting(routing.withBadnessThreshold(0.1));
+            case V2_1 -> before40.withBatchlogAcknowledgements(1);
+            case V3_11 -> before40;
             case V4_0, V4_1, V5_0 -> modern;
             case RINGSIM -> CoordinatorSettings.defaults();
         };

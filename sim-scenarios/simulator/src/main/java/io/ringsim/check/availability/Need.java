@@ -92,8 +92,9 @@ record Need(int count, List<NodeId> members, List<NodeId> pending, int spare) {
             var peers = placement.view().ring().nodes().stream()
                     .filter(placement.in(datacenter).and(node -> !node.equals(coordinator)))
                     .toList();
-            // The entry goes to two peers and needs one acknowledgement. A coordinator without peers stores it itself.
-            needs.add(new Need(Math.min(1, peers.size()), peers, List.of(), 1));
+            // The coordinator waits for up to two random peers that it has marked up. Without peers, it stores the
+            // entry itself.
+            needs.add(new Need(Math.min(1, peers.size()), peers, List.of(), 0));
         }
         return needs.stream().distinct().toList();
     }
