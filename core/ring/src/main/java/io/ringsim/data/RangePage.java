@@ -4,9 +4,6 @@ import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
-import java.util.Spliterator;
-import java.util.Spliterators;
-import java.util.stream.StreamSupport;
 
 /**
  * One page of the result of a range query. Immutable.
@@ -76,10 +73,8 @@ public record RangePage(List<Partition> partitions, int rows, int rowsOfLast, Op
         if (slices.equals(WHOLE)) {
             return all;
         }
-        var content = StreamSupport.stream(Spliterators.spliteratorUnknownSize(all, Spliterator.ORDERED), false)
-                .filter(item -> !(item instanceof Row row)
-                        || slices.stream().anyMatch(slice -> slice.contains(row, table.comparator())));
-        return new UnfilteredRows(all.key(), all.deletion(), all.staticRow(), false, content.iterator());
+        return all.only(clustering ->
+                slices.stream().anyMatch(slice -> slice.contains(Row.empty(clustering), table.comparator())));
     }
 
     /** Restricts the range tombstones to the slices. */

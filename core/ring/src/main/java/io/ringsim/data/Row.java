@@ -9,7 +9,7 @@ import java.util.Optional;
 /**
  * A row of a partition: its clustering, primary key liveness, row deletion and sorted cells. Immutable.
  */
-public final class Row implements Unfiltered {
+public final class Row implements RowData {
     private static final Cell[] NO_CELLS = {};
 
     private final Bytes clustering;
@@ -74,6 +74,7 @@ public final class Row implements Unfiltered {
     }
 
     /** {@return the serialized clustering, which identifies the row within its partition} */
+    @Override
     public Bytes clustering() {
         return clustering;
     }
@@ -84,16 +85,19 @@ public final class Row implements Unfiltered {
     }
 
     /** {@return the primary key liveness, or {@link Liveness#NONE} if the row was not inserted} */
+    @Override
     public Liveness liveness() {
         return liveness;
     }
 
     /** {@return the row deletion, or {@link Deletion#LIVE} if there is none} */
+    @Override
     public Deletion deletion() {
         return deletion;
     }
 
     /** {@return an unmodifiable list of the sorted cells, including tombstones} */
+    @Override
     public List<Cell> cells() {
         return Collections.unmodifiableList(Arrays.asList(cells));
     }
@@ -139,6 +143,7 @@ public final class Row implements Unfiltered {
     }
 
     /** {@return whether the row has no cells, liveness or deletion} */
+    @Override
     public boolean isEmpty() {
         return cells.length == 0 && liveness.isEmpty() && deletion.isLive();
     }
@@ -213,6 +218,7 @@ public final class Row implements Unfiltered {
      *
      * @param outer the partition or range deletion that covers the row
      */
+    @Override
     public Row without(Deletion outer) {
         if (outer.isLive()) {
             return this;
@@ -250,6 +256,7 @@ public final class Row implements Unfiltered {
      * {@return this row with expired cells converted to tombstones and purgeable tombstones dropped} The result may be
      * an empty row.
      */
+    @Override
     public Row purge(Purge purge) {
         if (allLive(purge)) {
             return this;

@@ -5,6 +5,7 @@ import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
 import java.util.NoSuchElementException;
+import java.util.function.Predicate;
 import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
@@ -17,12 +18,12 @@ import org.jspecify.annotations.Nullable;
 public final class UnfilteredRows implements Iterator<Unfiltered> {
     private final Key key;
     private final Deletion deletion;
-    private final Row staticRow;
+    private RowData staticRow;
     private final boolean reversed;
     private final Iterator<? extends Unfiltered> content;
 
     public UnfilteredRows(
-            Key key, Deletion deletion, Row staticRow, boolean reversed, Iterator<? extends Unfiltered> content) {
+            Key key, Deletion deletion, RowData staticRow, boolean reversed, Iterator<? extends Unfiltered> content) {
         this.key = key;
         this.deletion = deletion;
         this.staticRow = staticRow;
@@ -43,8 +44,20 @@ public final class UnfilteredRows implements Iterator<Unfiltered> {
         return deletion;
     }
 
-    /** Returns the static row, which is empty if the partition has no static data. */
+    /**
+     * Returns the static row, which is empty if the partition has no static data.
+     *
+     * @throws LazyRow.TooLarge if it does not fit on the heap
+     */
     public Row staticRow() {
+        var loaded = staticRow instanceof Row row ? row : LazyRow.load(staticRow, key);
+        staticRow = loaded;
+        return loaded;
+    }
+
+    /** Returns the static row, whatever its size. */
+    public RowData staticRowData() {
+        staticRow = LazyRow.loadIfSmall(staticRow);
         return staticRow;
     }
 
@@ -58,9 +71,21 @@ public final class UnfilteredRows implements Iterator<Unfiltered> {
         return content.hasNext();
     }
 
+    /**
+     * Returns the next {@link Row} or marker.
+     *
+     * @throws LazyRow.TooLarge if a row does not fit on the heap
+     */
     @Override
     public Unfiltered next() {
-        return content.next();
+        var next = content.next();
+        return next instanceof LazyRow row ? LazyRow.load(row, key) : next;
+    }
+
+    /** Returns the next row or marker, whatever its size. A row that may not fit on the heap is a {@link LazyRow}. */
+    public Unfiltered nextData() {
+        var next = content.next();
+        return next instanceof LazyRow row ? LazyRow.loadIfSmall(row) : next;
     }
 
     /** Returns whether there is no partition deletion, no static row and no remaining element. */
@@ -80,10 +105,10 @@ public final class UnfilteredRows implements Iterator<Unfiltered> {
             return first;
         }
         var deletion = Deletion.LIVE;
-        var staticRow = Row.empty(Bytes.EMPTY);
+        RowData staticRow = Row.empty(Bytes.EMPTY);
         for (var source : sources) {
             deletion = deletion.max(source.deletion);
-            staticRow = staticRow.merge(source.staticRow);
+            staticRow = LazyRow.merge(staticRow, source.staticRow);
         }
         return new UnfilteredRows(
                 first.key,
@@ -97,6 +122,23 @@ public final class UnfilteredRows implements Iterator<Unfiltered> {
     public UnfilteredRows purge(Purge purge) {
         var retained = purge.shouldPurge(deletion) ? Deletion.LIVE : deletion;
         return new UnfilteredRows(key, retained, staticRow.purge(purge), reversed, new Purged(this, purge));
+    }
+
+    /** Returns an iterator without the rows whose clustering fails a test. Those rows are not loaded. */
+    UnfilteredRows only(Predicate<Bytes> isWanted) {
+        return new UnfilteredRows(key, deletion, staticRow, reversed, new LookAhead() {
+            @Override
+            boolean advance() {
+                while (content.hasNext()) {
+                    var next = content.next();
+                    if (!(next instanceof RowData row) || isWanted.test(row.clustering())) {
+                        offer(next);
+                        return true;
+                    }
+                }
+                return false;
+            }
+        });
     }
 
     /** Concatenates several slices of one partition, given in reading order. */
@@ -117,7 +159,7 @@ public final class UnfilteredRows implements Iterator<Unfiltered> {
                     }
                     current = iterator.next();
                 }
-                offer(current.next());
+                offer(current.content.next());
                 return true;
             }
         });
@@ -171,7 +213,7 @@ public final class UnfilteredRows implements Iterator<Unfiltered> {
             for (var source : sources) {
                 if (source.hasNext()) {
                     this.sources.add(source);
-                    heads.add(source.next());
+                    heads.add(source.content.next());
                     open.add(Deletion.LIVE);
                 }
             }
@@ -206,16 +248,16 @@ public final class UnfilteredRows implements Iterator<Unfiltered> {
         }
 
         private @Nullable Unfiltered mergeRows(Position position) {
-            Row merged = null;
+            RowData merged = null;
             for (int i = 0; i < heads.size(); ) {
-                if (heads.get(i) instanceof Row row && compare(row.position(), position) == 0) {
-                    merged = merged == null ? row : merged.merge(row);
+                if (heads.get(i) instanceof RowData row && compare(row.position(), position) == 0) {
+                    merged = merged == null ? row : LazyRow.merge(merged, row);
                     i += pull(i);
                 } else {
                     i++;
                 }
             }
-            var left = merged == null ? Row.empty(Bytes.EMPTY) : merged.without(outer.max(active));
+            RowData left = merged == null ? Row.empty(Bytes.EMPTY) : merged.without(outer.max(active));
             return left.isEmpty() ? null : left;
         }
 
@@ -249,7 +291,7 @@ public final class UnfilteredRows implements Iterator<Unfiltered> {
          */
         private int pull(int i) {
             if (sources.get(i).hasNext()) {
-                heads.set(i, sources.get(i).next());
+                heads.set(i, sources.get(i).content.next());
                 return 1;
             }
             sources.remove(i);
@@ -271,8 +313,8 @@ public final class UnfilteredRows implements Iterator<Unfiltered> {
         @Override
         boolean advance() {
             while (source.hasNext()) {
-                var next = source.next();
-                if (next instanceof Row row) {
+                var next = source.nextData();
+                if (next instanceof RowData row) {
                     var left = row.purge(purge);
                     if (!left.isEmpty()) {
                         offer(left);

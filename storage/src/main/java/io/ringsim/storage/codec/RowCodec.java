@@ -3,13 +3,16 @@ package io.ringsim.storage.codec;
 import io.ringsim.data.Bytes;
 import io.ringsim.data.Cell;
 import io.ringsim.data.Deletion;
+import io.ringsim.data.LazyRow;
 import io.ringsim.data.Liveness;
 import io.ringsim.data.Position;
 import io.ringsim.data.RangeTombstoneMarker;
 import io.ringsim.data.Row;
+import io.ringsim.data.RowData;
 import io.ringsim.data.Unfiltered;
 import io.ringsim.network.wire.Malformed;
 import io.ringsim.network.wire.Varint;
+import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -42,6 +45,22 @@ public final class RowCodec {
     private static final int CELL_VALUE = 4;
     private static final int CELL_ELEMENT = 8;
 
+    /** The size above which a row is written cell by cell. */
+    private static final int PIECE_BYTES = 64 << 10;
+
+    /** The receiver of serialized rows. */
+    public interface Output {
+        /** Returns the buffer to write to, with at least the given number of bytes remaining. */
+        ByteBuffer ensureRemaining(int bytes) throws IOException;
+    }
+
+    /** A row without its cells, and their number. */
+    public record Head(Bytes clustering, Liveness liveness, Deletion deletion, int cells) {
+        public Row with(List<Cell> sorted) {
+            return Row.of(clustering, liveness, deletion, sorted);
+        }
+    }
+
     private RowCodec() {}
 
     public static int size(Unfiltered unfiltered) {
@@ -49,7 +68,15 @@ public final class RowCodec {
     }
 
     private static int size(Row row) {
-        int size = 1 + Varint.size(row.clustering()) + Varint.size(row.size());
+        int size = headSize(row, row.size());
+        for (int i = 0; i < row.size(); i++) {
+            size += size(row.cell(i));
+        }
+        return size;
+    }
+
+    private static int headSize(RowData row, int cells) {
+        int size = 1 + Varint.size(row.clustering()) + Varint.size(cells);
         var liveness = row.liveness();
         if (!liveness.isEmpty()) {
             size += Long.BYTES;
@@ -59,9 +86,6 @@ public final class RowCodec {
         }
         if (!row.deletion().isLive()) {
             size += size(row.deletion());
-        }
-        for (int i = 0; i < row.size(); i++) {
-            size += size(row.cell(i));
         }
         return size;
     }
@@ -93,7 +117,47 @@ public final class RowCodec {
         }
     }
 
+    /**
+     * Writes the length of a row or marker, and then its content. Needs no more buffer than for its largest cell. The
+     * calls to the output depend only on the content, and not on whether a row is on the heap.
+     */
+    public static void writeItem(Unfiltered item, Output to) throws IOException {
+        int size = item instanceof LazyRow ? Integer.MAX_VALUE : size(item);
+        if (size > PIECE_BYTES && item instanceof RowData row) {
+            writeLarge(row, to);
+            return;
+        }
+        var buffer = to.ensureRemaining(Varint.size(size) + size);
+        Varint.put(buffer, size);
+        write(item, buffer);
+    }
+
+    private static void writeLarge(RowData row, Output to) throws IOException {
+        int cells = 0;
+        long size = 0;
+        for (var cell : row.cells()) {
+            cells++;
+            size += size(cell);
+        }
+        int headSize = headSize(row, cells);
+        size += headSize;
+        boolean isOnePiece = size <= PIECE_BYTES; // what is left of a lazy row after deletions
+        var buffer = to.ensureRemaining(Varint.size(size) + (isOnePiece ? (int) size : headSize));
+        Varint.put(buffer, size);
+        writeHead(row, cells, buffer);
+        for (var cell : row.cells()) {
+            write(cell, isOnePiece ? buffer : to.ensureRemaining(size(cell)));
+        }
+    }
+
     private static void write(Row row, ByteBuffer to) {
+        writeHead(row, row.size(), to);
+        for (int i = 0; i < row.size(); i++) {
+            write(row.cell(i), to);
+        }
+    }
+
+    private static void writeHead(RowData row, int cells, ByteBuffer to) {
         var liveness = row.liveness();
         to.put((byte) ((liveness.isEmpty() ? 0 : INSERTED)
                 | (liveness.isExpiring() ? EXPIRES : 0)
@@ -109,10 +173,7 @@ public final class RowCodec {
         if (!row.deletion().isLive()) {
             write(row.deletion(), to);
         }
-        Varint.put(to, row.size());
-        for (int i = 0; i < row.size(); i++) {
-            write(row.cell(i), to);
-        }
+        Varint.put(to, cells);
     }
 
     private static void write(Cell cell, ByteBuffer to) {
@@ -188,22 +249,36 @@ public final class RowCodec {
         if (!from.hasRemaining()) {
             throw new Malformed("unexpected end of data");
         }
-        return (from.get(from.position()) & MARKER) == 0;
+        return isRow(from.get(from.position()));
+    }
+
+    /** Returns true if an item with this first byte is a row. */
+    public static boolean isRow(int flags) {
+        return (flags & MARKER) == 0;
+    }
+
+    /** Reads a row up to its first cell. */
+    public static Head readHead(ByteBuffer from) throws Malformed {
+        return readHead(Varint.getByte(from), from);
     }
 
     private static Row readRow(int flags, ByteBuffer from) throws Malformed {
+        var head = readHead(flags, from);
+        var cells = new ArrayList<Cell>(Math.min(head.cells(), from.remaining()));
+        for (int i = 0; i < head.cells(); i++) {
+            cells.add(readCell(from));
+        }
+        return head.with(cells);
+    }
+
+    private static Head readHead(int flags, ByteBuffer from) throws Malformed {
         if (flags > (INSERTED | EXPIRES | DELETED) || (flags & (INSERTED | EXPIRES)) == EXPIRES) {
             throw new Malformed("a row has unknown flags " + flags);
         }
         var clustering = Varint.getBytes(from);
         var liveness = (flags & INSERTED) == 0 ? Liveness.NONE : readLiveness((flags & EXPIRES) != 0, from);
         var deletion = (flags & DELETED) == 0 ? Deletion.LIVE : readDeletion(from);
-        int count = Varint.getInt(from, from.remaining());
-        var cells = new ArrayList<Cell>(count);
-        for (int i = 0; i < count; i++) {
-            cells.add(readCell(from));
-        }
-        return Row.of(clustering, liveness, deletion, cells);
+        return new Head(clustering, liveness, deletion, Varint.getInt(from, Integer.MAX_VALUE));
     }
 
     private static Liveness readLiveness(boolean expires, ByteBuffer from) throws Malformed {
@@ -216,7 +291,7 @@ public final class RowCodec {
                 : Liveness.of(timestamp);
     }
 
-    private static Cell readCell(ByteBuffer from) throws Malformed {
+    public static Cell readCell(ByteBuffer from) throws Malformed {
         int flags = Varint.getByte(from);
         boolean expires = (flags & CELL_EXPIRES) != 0;
         boolean tombstone = (flags & CELL_TOMBSTONE) != 0;

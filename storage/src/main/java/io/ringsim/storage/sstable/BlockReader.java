@@ -73,14 +73,10 @@ final class BlockReader {
                 endBlock(into);
                 return;
             }
-            var item = cursor.take(length);
-            try {
-                offer(item, into);
-                if (item.hasRemaining()) {
-                    throw new Malformed("a row or marker has " + item.remaining() + " unexpected trailing bytes");
-                }
-            } catch (Malformed cause) {
-                throw cursor.corrupt(String.valueOf(cause.getMessage()));
+            if (LargeRowReader.isLargeRow(cursor, length)) {
+                readLargeRow(cursor, length, into);
+            } else {
+                readItem(cursor, length, into);
             }
             if (!finished) {
                 position = cursor.position();
@@ -88,15 +84,32 @@ final class BlockReader {
         }
     }
 
-    private void offer(ByteBuffer item, Collection<Unfiltered> into) throws Malformed {
-        boolean isRow = RowCodec.isRow(item);
-        if (!inside && !reaches(item, isRow)) {
-            return;
+    private void readLargeRow(DataCursor cursor, long length, Collection<Unfiltered> into) throws IOException {
+        var row = LargeRowReader.read(cursor, length);
+        if (inside || row.position().compareTo(parts.get(current).slice().from(), order) > 0) {
+            offer(row, true, into);
         }
+    }
+
+    private void readItem(DataCursor cursor, long length, Collection<Unfiltered> into) throws IOException {
+        var item = cursor.take(length);
+        try {
+            boolean isRow = RowCodec.isRow(item);
+            if (inside || reaches(item, isRow)) {
+                offer(RowCodec.read(item), isRow, into);
+            }
+            if (item.hasRemaining()) {
+                throw new Malformed("a row or marker has " + item.remaining() + " unexpected trailing bytes");
+            }
+        } catch (Malformed cause) {
+            throw cursor.corrupt(String.valueOf(cause.getMessage()));
+        }
+    }
+
+    private void offer(Unfiltered found, boolean isRow, Collection<Unfiltered> into) {
         if (!inside) {
             enter(into);
         }
-        var found = RowCodec.read(item);
         var edge = parts.get(current).slice().to();
         while (!(isRow && edge.isEdge()) && found.position().compareTo(edge, order) >= 0) {
             leave(into);

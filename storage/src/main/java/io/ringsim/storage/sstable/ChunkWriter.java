@@ -1,6 +1,7 @@
 package io.ringsim.storage.sstable;
 
 import io.ringsim.data.TableOptions.Compression;
+import io.ringsim.storage.codec.RowCodec;
 import io.ringsim.storage.disk.BufferPipeline;
 import io.ringsim.storage.disk.TrickleFsyncFile;
 import java.io.IOException;
@@ -10,7 +11,7 @@ import java.nio.ByteBuffer;
  * Buffers the uncompressed bytes of a {@link Component#DATA} file, and passes whole chunks to a {@link ChunkFile},
  * which compresses them in the background.
  */
-final class ChunkWriter {
+final class ChunkWriter implements RowCodec.Output {
     private static final int PLAIN_BYTES = 128 << 10;
     private static final int FIRST_BYTES = 2 << 10;
 
@@ -41,7 +42,8 @@ final class ChunkWriter {
     }
 
     /** Returns the write buffer, with at least the given number of bytes remaining. */
-    ByteBuffer ensureRemaining(int bytes) throws IOException {
+    @Override
+    public ByteBuffer ensureRemaining(int bytes) throws IOException {
         if (plain.remaining() < bytes) {
             if (bytes > fullSize - plain.position()) {
                 submitWholeChunks();

@@ -5,7 +5,7 @@ import io.ringsim.data.Cell;
 import io.ringsim.data.Deletion;
 import io.ringsim.data.Position;
 import io.ringsim.data.RangeTombstoneMarker;
-import io.ringsim.data.Row;
+import io.ringsim.data.RowData;
 import io.ringsim.data.Unfiltered;
 import java.util.Comparator;
 
@@ -58,12 +58,12 @@ final class ContentStatistics {
         estimated = true;
     }
 
-    void addStatic(Row row) {
+    void addStatic(RowData row) {
         addContent(row);
     }
 
     void add(Unfiltered unfiltered) {
-        if (unfiltered instanceof Row row) {
+        if (unfiltered instanceof RowData row) {
             rows++;
             addContent(row);
         } else if (unfiltered instanceof RangeTombstoneMarker marker) {
@@ -86,7 +86,7 @@ final class ContentStatistics {
         }
     }
 
-    private void addContent(Row row) {
+    private void addContent(RowData row) {
         var liveness = row.liveness();
         if (!liveness.isEmpty()) {
             addTimestamp(liveness.timestamp());
@@ -98,10 +98,8 @@ final class ContentStatistics {
         if (!row.deletion().isLive()) {
             add(row.deletion());
         }
-        int size = row.size();
-        cells += size;
-        for (int i = 0; i < size; i++) {
-            var cell = row.cell(i);
+        for (var cell : row.cells()) {
+            cells++;
             addTimestamp(cell.timestamp());
             addDeletionTime(cell.localDeletionTime());
             if (cell.localDeletionTime() != Cell.NEVER) {

@@ -29,6 +29,13 @@ final class DataCursor {
         this.end = table.dataLength();
     }
 
+    /** Returns a cursor at the given position that has its own buffers. */
+    DataCursor fork(long at) {
+        var other = new DataCursor(file, new ReadBuffers());
+        other.seek(at);
+        return other;
+    }
+
     long position() {
         return position;
     }

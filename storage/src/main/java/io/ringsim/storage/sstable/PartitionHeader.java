@@ -3,6 +3,7 @@ package io.ringsim.storage.sstable;
 import io.ringsim.data.Bytes;
 import io.ringsim.data.Deletion;
 import io.ringsim.data.Row;
+import io.ringsim.data.RowData;
 import io.ringsim.data.Unfiltered;
 import io.ringsim.network.wire.Malformed;
 import io.ringsim.network.wire.Varint;
@@ -21,11 +22,11 @@ import java.nio.ByteBuffer;
  *
  * @param staticRow the static row, or an empty row if the partition has none
  */
-public record PartitionHeader(Bytes key, Deletion deletion, Row staticRow) {
+public record PartitionHeader(Bytes key, Deletion deletion, RowData staticRow) {
     private static final int DELETED = 1;
     private static final int STATIC = 2;
 
-    static void write(Bytes key, Deletion deletion, Row staticRow, ChunkWriter to) throws IOException {
+    static void write(Bytes key, Deletion deletion, RowData staticRow, ChunkWriter to) throws IOException {
         var buffer = to.ensureRemaining(lengthBeforeStatic(key, deletion));
         Varint.put(buffer, key);
         buffer.put((byte) ((deletion.isLive() ? 0 : DELETED) | (staticRow.isEmpty() ? 0 : STATIC)));
@@ -33,15 +34,8 @@ public record PartitionHeader(Bytes key, Deletion deletion, Row staticRow) {
             RowCodec.write(deletion, buffer);
         }
         if (!staticRow.isEmpty()) {
-            writeItem(staticRow, to);
+            RowCodec.writeItem(staticRow, to);
         }
-    }
-
-    static void writeItem(Unfiltered item, ChunkWriter to) throws IOException {
-        int size = RowCodec.size(item);
-        var buffer = to.ensureRemaining(Varint.size(size) + size);
-        Varint.put(buffer, size);
-        RowCodec.write(item, buffer);
     }
 
     /** Returns the serialized size of a partition header, excluding the static row. */
@@ -67,7 +61,11 @@ public record PartitionHeader(Bytes key, Deletion deletion, Row staticRow) {
             if ((flags & STATIC) == 0) {
                 return new PartitionHeader(key, deletion, Row.empty(Bytes.EMPTY));
             }
-            if (RowCodec.read(from.take(from.readVarint())) instanceof Row row) {
+            long length = from.readVarint();
+            if (LargeRowReader.isLargeRow(from, length)) {
+                return new PartitionHeader(key, deletion, LargeRowReader.read(from, length));
+            }
+            if (RowCodec.read(from.take(length)) instanceof Row row) {
                 return new PartitionHeader(key, deletion, row);
             }
             throw new Malformed("expected a static row, but found a range tombstone marker");

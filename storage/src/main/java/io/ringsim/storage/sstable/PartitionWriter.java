@@ -3,11 +3,12 @@ package io.ringsim.storage.sstable;
 import io.ringsim.data.Deletion;
 import io.ringsim.data.Position;
 import io.ringsim.data.RangeTombstoneMarker;
-import io.ringsim.data.Row;
+import io.ringsim.data.RowData;
 import io.ringsim.data.TableMetadata;
 import io.ringsim.data.Unfiltered;
 import io.ringsim.data.UnfilteredRows;
 import io.ringsim.network.wire.Varint;
+import io.ringsim.storage.codec.RowCodec;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -40,22 +41,22 @@ final class PartitionWriter {
         this.statistics = statistics;
         this.partition = partition;
         this.start = data.position();
-        if (!partition.deletion().isLive() || !partition.staticRow().isEmpty()) {
+        if (!partition.deletion().isLive() || !partition.staticRowData().isEmpty()) {
             begin();
         }
     }
 
     private void begin() throws IOException {
         begun = true;
-        PartitionHeader.write(partition.key().bytes(), partition.deletion(), partition.staticRow(), data);
+        PartitionHeader.write(partition.key().bytes(), partition.deletion(), partition.staticRowData(), data);
         headerLength = (int) (data.position() - start);
         blockStart = data.position();
         statistics.addPartition(partition.deletion());
-        statistics.addStatic(partition.staticRow());
+        statistics.addStatic(partition.staticRowData());
     }
 
     void add(Unfiltered item) throws IOException {
-        if (item instanceof Row row && row.isEmpty()) {
+        if (item instanceof RowData row && row.isEmpty()) {
             return;
         }
         var position = item.position();
@@ -75,7 +76,7 @@ final class PartitionWriter {
             first = position;
         }
         last = position;
-        PartitionHeader.writeItem(item, data);
+        RowCodec.writeItem(item, data);
         statistics.add(item);
         if (item instanceof RangeTombstoneMarker marker) {
             open = marker.after();
@@ -114,7 +115,7 @@ final class PartitionWriter {
                 ? Optional.of(new ColumnIndex(
                         headerLength,
                         partition.deletion(),
-                        !partition.staticRow().isEmpty(),
+                        !partition.staticRowData().isEmpty(),
                         blocks))
                 : Optional.empty();
     }

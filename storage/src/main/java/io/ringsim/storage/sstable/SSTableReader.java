@@ -3,6 +3,7 @@ package io.ringsim.storage.sstable;
 import io.ringsim.data.Bytes;
 import io.ringsim.data.Key;
 import io.ringsim.data.Row;
+import io.ringsim.data.RowData;
 import io.ringsim.data.Slice;
 import io.ringsim.data.TableMetadata;
 import io.ringsim.data.UnfilteredRows;
@@ -158,7 +159,7 @@ public final class SSTableReader {
     private UnfilteredRows readWide(
             IndexEntry entry, ColumnIndex columns, Key key, List<Slice> wanted, boolean reversed, int bufferSize)
             throws IOException {
-        var staticRow = columns.hasStatic()
+        RowData staticRow = columns.hasStatic()
                 ? header(new DataCursor(files.data(), ReadBuffers.ofThread()), entry, key)
                         .staticRow()
                 : Row.empty(Bytes.EMPTY);

@@ -167,10 +167,10 @@ public final class SSTableVerifier {
                         path(Component.FILTER), Header.BYTES, "the Bloom filter does not contain key " + key);
             }
             content.addPartition(partition.deletion());
-            content.addStatic(partition.staticRow());
+            content.addStatic(partition.staticRowData());
             var blocks = new BlockCheck(table.comparator(), entry.columns());
             while (partition.hasNext()) {
-                var item = partition.next();
+                var item = partition.nextData();
                 content.add(item);
                 blocks.add(item);
             }

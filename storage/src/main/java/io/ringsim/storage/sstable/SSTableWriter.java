@@ -134,7 +134,7 @@ public final class SSTableWriter implements Closeable {
         long start = data.position();
         var content = new PartitionWriter(data, table, statistics, partition);
         while (partition.hasNext()) {
-            content.add(partition.next());
+            content.add(partition.nextData());
         }
         if (!content.finish()) {
             return false;

@@ -3,6 +3,7 @@ package io.ringsim.storage.table;
 import io.ringsim.data.Key;
 import io.ringsim.data.Partition;
 import io.ringsim.data.Row;
+import io.ringsim.data.RowData;
 import io.ringsim.data.TableIndex;
 import io.ringsim.data.TableMetadata;
 import io.ringsim.data.UnfilteredRows;
@@ -76,13 +77,23 @@ final class IndexBuild {
                 bytes += ENTRY_OVERHEAD + entry.clustering().size();
             }
         };
-        index.termsOf(partition.key(), partition.staticRow(), add);
-        spillIfFull();
+        addTerms(index, partition.key(), partition.staticRowData(), add);
         while (partition.hasNext()) {
-            if (partition.next() instanceof Row row) {
-                index.termsOf(partition.key(), row, add);
-                spillIfFull();
+            if (partition.nextData() instanceof RowData row) {
+                addTerms(index, partition.key(), row, add);
             }
+        }
+    }
+
+    private void addTerms(TableIndex index, Key key, RowData data, LongConsumer add) throws IOException {
+        if (data instanceof Row row) {
+            index.termsOf(key, row, add);
+            spillIfFull();
+            return;
+        }
+        addTerms(index, key, Row.of(data.clustering(), data.liveness(), data.deletion(), List.of()), add);
+        for (var cell : data.cells()) {
+            addTerms(index, key, Row.of(data.clustering(), cell), add);
         }
     }
 

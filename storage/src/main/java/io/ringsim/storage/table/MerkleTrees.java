@@ -63,19 +63,18 @@ final class MerkleTrees {
         return tree;
     }
 
-    private byte[] hash(UnfilteredRows rows) {
+    private byte[] hash(UnfilteredRows rows) throws IOException {
         high = HIGH_SEED;
         low = LOW_SEED;
         rows.key().bytes().writeTo(ensureRemaining(rows.key().bytes().size()));
         if (!rows.deletion().isLive()) {
             RowCodec.write(rows.deletion(), ensureRemaining(RowCodec.size(rows.deletion())));
         }
-        if (!rows.staticRow().isEmpty()) {
-            RowCodec.write(rows.staticRow(), ensureRemaining(RowCodec.size(rows.staticRow())));
+        if (!rows.staticRowData().isEmpty()) {
+            RowCodec.writeItem(rows.staticRowData(), this::ensureRemaining);
         }
         while (rows.hasNext()) {
-            var next = rows.next();
-            RowCodec.write(next, ensureRemaining(RowCodec.size(next)));
+            RowCodec.writeItem(rows.nextData(), this::ensureRemaining);
         }
         hashBuffer();
         return ByteBuffer.allocate(2 * Long.BYTES).putLong(high).putLong(low).array();

@@ -3,6 +3,7 @@ package io.ringsim.storage.table;
 import io.ringsim.data.CompositeType;
 import io.ringsim.data.Deletion;
 import io.ringsim.data.Key;
+import io.ringsim.data.LazyRow;
 import io.ringsim.data.LimitedPartition;
 import io.ringsim.data.Partition;
 import io.ringsim.data.PartitionQuery;
@@ -34,6 +35,9 @@ final class PartitionReads {
 
     /** The size after which a read fails if it finds more rows, like Cassandra's {@code local_read_size_fail_threshold}. */
     private static final long MAX_READ_BYTES = 8 << 20;
+
+    /** The stored size of a partition above which named rows are merged as they are read, instead of being collected. */
+    private static final long MAX_COLLECTED_BYTES = 1 << 20;
 
     /** The estimated heap of a cache entry, or of a block of its column index, in addition to the key. */
     private static final int ENTRY_BYTES = 200;
@@ -95,8 +99,9 @@ final class PartitionReads {
         if (trace.isEnabled()) {
             trace.step("Executing single-partition query on " + table.id().table());
         }
-        if (rowCache.isEnabled()) {
-            return applyLimits(slices(cached(query.key(), trace), query.slices(), query.reversed()), query, trace);
+        var cached = rowCache.isEnabled() ? cached(query.key(), trace) : Optional.<Partition>empty();
+        if (cached.isPresent()) {
+            return applyLimits(slices(cached.get(), query.slices(), query.reversed()), query, trace);
         }
         try (var snapshot = Snapshot.of(store)) {
             trace.step("Acquiring sstable references");
@@ -126,19 +131,27 @@ final class PartitionReads {
         return limited.partition();
     }
 
-    private Partition cached(Key key, Tracing trace) throws IOException {
+    /** Returns the whole partition, or empty if it is too large for the row cache. */
+    private Optional<Partition> cached(Key key, Tracing trace) throws IOException {
         var hit = rowCache.get(key);
         if (hit.isPresent()) {
             trace.step("Row cache hit");
-            return hit.get();
+            return hit;
         }
         trace.step("Row cache miss");
         var promise = rowCache.promise(key, (long) ENTRY_BYTES + key.bytes().size());
         try (var snapshot = Snapshot.of(store)) {
             trace.step("Acquiring sstable references");
-            var partition = Partition.of(all(snapshot, key, List.of(Slice.ALL), false, trace));
+            var rows = all(snapshot, key, List.of(Slice.ALL), false, trace);
+            var whole = LimitedPartition.of(rows, List.of(), Integer.MAX_VALUE, MAX_READ_BYTES, store.nowSeconds());
+            if (whole.isCut()) {
+                return Optional.empty();
+            }
+            var partition = whole.partition();
             rowCache.complete(promise, partition, partition.dataSize() + ENTRY_BYTES * (1L + partition.rowCount()));
-            return partition;
+            return Optional.of(partition);
+        } catch (LazyRow.TooLarge large) {
+            return Optional.empty(); // The query may ask for other rows.
         }
     }
 
@@ -203,6 +216,7 @@ final class PartitionReads {
             }
         }
         int read = 0;
+        long storedBytes = 0;
         for (var sstable : snapshot.sstables()) {
             var wanted = undecided(found, query, sstable.stats().maxTimestamp());
             if (wanted.isEmpty()) {
@@ -210,6 +224,10 @@ final class PartitionReads {
             }
             var entry = locate(sstable, query.key(), trace);
             if (entry.isPresent()) {
+                storedBytes += entry.get().size();
+                if (storedBytes > MAX_COLLECTED_BYTES) {
+                    return all(snapshot, query.key(), query.slices(), query.reversed(), trace);
+                }
                 found = found.merge(Partition.of(sstable.read(entry.get(), query.key(), wanted, false)), table);
                 read++;
             }

@@ -3,6 +3,7 @@ package io.ringsim.storage.table;
 import static java.util.Objects.requireNonNull;
 
 import io.ringsim.data.Key;
+import io.ringsim.data.LazyRow;
 import io.ringsim.data.MerkleTree;
 import io.ringsim.data.Partition;
 import io.ringsim.data.PartitionQuery;
@@ -20,6 +21,7 @@ import io.ringsim.ring.TokenRange;
 import io.ringsim.spi.Tracing;
 import io.ringsim.storage.commitlog.CommitLogPosition;
 import io.ringsim.storage.disk.CorruptFile;
+import io.ringsim.storage.disk.Disk;
 import io.ringsim.storage.disk.NoSpaceLeft;
 import io.ringsim.storage.memtable.Memtable;
 import io.ringsim.storage.sstable.ContentReceiver;
@@ -29,6 +31,7 @@ import java.io.IOException;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -197,7 +200,7 @@ public final class TableStore {
     /** Reads the requested rows of a partition, including tombstones. */
     public Partition read(PartitionQuery query, Tracing trace) throws IOException {
         availability.check();
-        return availability.guarded(() -> reads.read(query, trace));
+        return availability.guarded(() -> requireReadable(reads.read(query, trace)));
     }
 
     /** Reads a whole partition past the row cache, including the tombstones that a query would omit. For inspections. */
@@ -210,9 +213,22 @@ public final class TableStore {
     public RangePage read(RangeQuery query, Tracing trace) throws IOException {
         availability.check();
         var candidates = query.candidates();
-        return availability.guarded(() -> candidates.isPresent()
-                ? IndexedReads.read(this, query, candidates.get(), trace)
-                : RangeReads.read(this, query));
+        return availability.guarded(() -> {
+            var page = candidates.isPresent()
+                    ? IndexedReads.read(this, query, candidates.get(), trace)
+                    : RangeReads.read(this, query);
+            page.partitions().forEach(TableStore::requireReadable);
+            return page;
+        });
+    }
+
+    /** Applies the limit of a row to those that were on the heap anyway, so that a flush does not change what can be read. */
+    private static Partition requireReadable(Partition partition) {
+        if (partition.dataSize() > LazyRow.MAX_BYTES) {
+            LazyRow.load(partition.staticRow(), partition.key());
+            partition.rows().forEach(row -> LazyRow.load(row, partition.key()));
+        }
+        return partition;
     }
 
     /** Reads one page of a token range, limited by the number of partitions. */
@@ -304,6 +320,24 @@ public final class TableStore {
     /** Returns the commit log position up to which all writes are in SSTables. */
     public CommitLogPosition flushed() {
         return sstables.current().flushed();
+    }
+
+    /** Returns a number that grows whenever an SSTable is added, or empty if the table has no SSTables to lose. */
+    public OptionalLong version() {
+        var manifest = sstables.current();
+        boolean hasData = !manifest.sstables().isEmpty() && quarantined().isEmpty() && !availability.isDropped();
+        return hasData ? OptionalLong.of(manifest.nextGeneration()) : OptionalLong.empty();
+    }
+
+    /** Returns whether a table's directory is below a {@link #version}. A missing or corrupt manifest causes a quarantine instead. */
+    public static boolean isOlder(Disk disk, String directory, long version) throws IOException {
+        try {
+            return Manifest.read(disk, directory)
+                    .filter(found -> found.nextGeneration() < version)
+                    .isPresent();
+        } catch (CorruptFile corrupt) {
+            return false;
+        }
     }
 
     /**

@@ -42,6 +42,7 @@ final class Suites {
             "stress/batches",
             "stress/disks",
             "stress/gossip",
+            "stress/large-rows",
             "stress/large-streams",
             "stress/repairs",
             "stress/settings",
