@@ -137,7 +137,7 @@ final class StoreStreamingHandlers implements Closeable {
         var tables = List.copyOf(engine.tables().all());
         var applied = engine.log().appended();
         Consumer<Long> choose = flushed -> io.run(Io.TaskQueue.READ, () -> choose(select, tables, applied), done);
-        Consumer<Long> flushPaxos = flushed -> paxosTable()
+        Consumer<Long> flushPaxos = flushed -> paxosTable(select)
                 .ifPresentOrElse(
                         table -> table.flush(FlushReason.STREAMING, Io.Outcome.of(choose, done::failed)),
                         () -> choose.accept(flushed));
@@ -146,8 +146,10 @@ final class StoreStreamingHandlers implements Closeable {
     }
 
     /** Returns the table of Paxos state, if it exists and is streamed with the ranges. */
-    private Optional<TableStore> paxosTable() {
-        return engine.tables().find(LocalStore.PAXOS.id()).filter(any -> engine.protectsPaxosState());
+    private Optional<TableStore> paxosTable(StreamStore.Select select) {
+        return engine.tables()
+                .find(LocalStore.PAXOS.id())
+                .filter(any -> engine.protectsPaxosState() && select.hasPaxosState());
     }
 
     private static List<String> keyspaces(StreamStore.Select select) {
@@ -171,7 +173,7 @@ final class StoreStreamingHandlers implements Closeable {
         var all = select.requests().stream()
                 .flatMap(request -> request.ranges().stream())
                 .toList();
-        paxosTable()
+        paxosTable(select)
                 .ifPresent(table -> wanted.add(Map.entry(table, Coverage.of(all).ranges())));
         try {
             for (var each : wanted) {

@@ -36,11 +36,13 @@ public interface StreamStore {
      *
      * @param selection a unique name, chosen by the sender, that identifies the selection in reads and releases
      * @param snapshot the snapshot to select from, instead of the live tables
+     * @param hasPaxosState whether to select the Paxos state of the ranges too, which all keyspaces share
      */
     record Select(
             String selection,
             List<KeyspaceRanges> requests,
             Optional<Snapshots.Stored> snapshot,
+            boolean hasPaxosState,
             ActorRef<? super SelectOutcome> replyTo)
             implements Command {
         public Select {
@@ -48,7 +50,7 @@ public interface StreamStore {
         }
 
         public Select(String selection, List<KeyspaceRanges> requests, ActorRef<? super SelectOutcome> replyTo) {
-            this(selection, requests, Optional.empty(), replyTo);
+            this(selection, requests, Optional.empty(), true, replyTo);
         }
 
         /** Returns the failure to reply with if the node is not a replica yet, and so has no data to stream. */

@@ -6,11 +6,14 @@ import static io.ringsim.storage.StoreWorld.write;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.ringsim.data.Bytes;
+import io.ringsim.data.Cell;
 import io.ringsim.data.Mutation;
 import io.ringsim.data.Partition;
 import io.ringsim.data.PartitionQuery;
 import io.ringsim.data.RangeQuery;
 import io.ringsim.data.Rejection;
+import io.ringsim.data.Row;
 import io.ringsim.data.TableId;
 import io.ringsim.data.TableMetadata;
 import io.ringsim.metadata.Founding;
@@ -38,6 +41,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -170,6 +174,22 @@ class StorageTest {
 
         assertThat(world.ask(again, LocalStore.LoadRecord::new)).isEqualTo(record);
         assertThat(world.count(again, 0, ROWS)).isEqualTo(ROWS);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aSelectionHasThePaxosStateOnlyIfItAsksForIt(boolean hasPaxosState) {
+        var store = world.rows(disk, PERIODIC);
+        var state =
+                Partition.of(key(1), Row.of(Bytes.utf8("other.locks"), Cell.live(Bytes.utf8("n1"), 1, Bytes.EMPTY)));
+        world.ask(store, to -> new LocalStore.DefineTables(List.of(), List.of(LocalStore.PAXOS), to));
+        world.ask(store, to -> new LocalStore.Apply(Mutation.of(LocalStore.PAXOS.id(), state), to));
+        var minimum = Partitioner.MURMUR3.minimum();
+        var ranges = List.of(new KeyspaceRanges("shop", List.of(new TokenRange(minimum, minimum))));
+
+        var selected = world.ask(store, to -> new StreamStore.Select("s", ranges, Optional.empty(), hasPaxosState, to));
+
+        assertThat(((StreamStore.Selected) selected).files()).hasSize(hasPaxosState ? 1 : 0);
     }
 
     @Test

@@ -24,9 +24,6 @@ import org.apiguardian.api.API;
  */
 @API(status = API.Status.EXPERIMENTAL)
 public record Repair(NodeId node, RepairOptions options) implements Request {
-    /** The operation that the stream plans of a repair name. */
-    @API(status = API.Status.INTERNAL)
-    public static final String STREAM_OPERATION = "Repair";
 
     static final RequestForm FORM = RequestForm.of(
             OperationKind.REPAIR,

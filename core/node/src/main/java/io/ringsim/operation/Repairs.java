@@ -201,7 +201,7 @@ public final class Repairs extends AbstractBehavior<Repairs.Command> {
     private void exchange(NodeId requester, RepairMessage.Sync sync) {
         var plan = setup.node() + "-" + setup.generation() + "-repair-" + plans++;
         exchanges.put(plan, new Exchange(requester, sync.id(), new Repair(requester, sync.options())));
-        setup.streamer().tell(new RangeStreamer.Stream(plan, Repair.STREAM_OPERATION, sync.transfers(), streamed));
+        setup.streamer().tell(new RangeStreamer.Stream(plan, RangeStreamer.REPAIR, sync.transfers(), streamed));
     }
 
     private Behavior<Command> onStreamEvent(RangeStreamer.Event event) {

@@ -9,6 +9,10 @@ import org.apiguardian.api.API;
 
 /** The protocol for streaming token ranges between this node and other nodes. */
 public interface RangeStreamer {
+    /** The stream operation of a repair. */
+    @API(status = API.Status.INTERNAL)
+    String REPAIR = "Repair";
+
     /** A message that a streamer accepts. */
     sealed interface Command permits Stream, Cancel, Extension {}
 

@@ -2,7 +2,6 @@ package io.ringsim.explain;
 
 import io.ringsim.check.client.StoredValues;
 import io.ringsim.explain.KeyHistory.Kind;
-import io.ringsim.operation.Repair;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.movement.Transfer;
 import io.ringsim.spi.RangeStreamer;
@@ -42,7 +41,7 @@ final class RangeStreams {
     /** Records that a session has delivered the data, and returns the kind of that event. */
     Kind delivered(String plan, NodeId from, NodeId to) {
         undelivered.remove(new Planned(plan, from, to));
-        return Repair.STREAM_OPERATION.equals(operations.get(plan)) ? Kind.REPAIRED : Kind.STREAMED;
+        return RangeStreamer.REPAIR.equals(operations.get(plan)) ? Kind.REPAIRED : Kind.STREAMED;
     }
 
     /** Returns the operation and the source of a session: {@code Bootstrap stream from n2}. */

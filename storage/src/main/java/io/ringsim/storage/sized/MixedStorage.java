@@ -11,6 +11,7 @@ import io.ringsim.spi.LocalStore;
 import io.ringsim.spi.LocalStore.Command;
 import io.ringsim.spi.Maintenance;
 import io.ringsim.storage.StreamStore;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BinaryOperator;
 import java.util.function.Function;
@@ -73,7 +74,8 @@ public final class MixedStorage extends BehaviorInterceptor<Command, Command> {
             return askBoth(
                     StreamStore.Selected.class,
                     select.replyTo(),
-                    to -> new StreamStore.Select(select.selection(), select.requests(), to),
+                    to -> new StreamStore.Select(
+                            select.selection(), select.requests(), Optional.empty(), select.hasPaxosState(), to),
                     (one, other) -> new StreamStore.Selected(Stream.concat(one.files().stream(), other.files().stream())
                             .toList()));
         } else if (command instanceof LocalStore.GetLoad get) {
