@@ -101,6 +101,20 @@ groups:
           summary: "{{ $labels.node }} does not serve {{ $value }} tables, because an SSTable is corrupt."
           description: ringsim info names the file. Restore it from a snapshot, or move the table's directory out of each data directory and repair the node.
 
+      - alert: RingSimLongAbsence
+        expr: ringsim_tables_past_gc_grace > 0
+        labels: { severity: critical }
+        annotations:
+          summary: "{{ $labels.instance }} was away for longer than the gc_grace_seconds of {{ $value }} tables."
+          description: Deleted rows may return. Stop the host, empty its directories and replace its nodes. Its log names the tables.
+
+      - alert: RingSimCertificateExpiring
+        expr: ringsim_certificate_expiry_timestamp_seconds - time() < 30 * 86400
+        labels: { severity: warning }
+        annotations:
+          summary: "The certificate of {{ $labels.section }} on {{ $labels.instance }} expires in {{ $value | humanizeDuration }}."
+          description: Replace the certificate and its key. The host reloads them without a restart.
+
       - alert: RingSimAssertionFailed
         expr: ringsim_assertion_failures_total > 0
         labels: { severity: critical }

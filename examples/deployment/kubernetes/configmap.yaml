@@ -23,11 +23,16 @@ data:
         "ringsim-1.ringsim."${POD_NAMESPACE}".svc.cluster.local:25520"
         "ringsim-2.ringsim."${POD_NAMESPACE}".svc.cluster.local:25520"
       ]
+      # Also with fewer seeds, so that one seed on an empty volume founds no second ring. Once the ring exists, manual
+      # extends that to all seeds.
+      initial-hosts = 3
       # A subdirectory, because the root of a volume can contain other files, such as lost+found.
       data-directory = "/var/lib/ringsim/data"
       # One rack per host, so that no pod holds two replicas of the same data.
       rack = ${POD_NAME}
       commitlog-sync = group
+      # Delivers the writes and deletions that hints have missed, well within gc_grace_seconds.
+      repair-interval = 1d
       keyspaces.shop { replication { class = NetworkTopologyStrategy, dc1 = 3 }, tables = [orders] }
 
       # Kubernetes updates these files when the Secret changes, and the host reloads the secret and the certificate.

@@ -12,8 +12,10 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Arrays;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLEngine;
 
@@ -36,6 +38,7 @@ final class AdminServer implements Closeable {
     /**
      * The host that the server shows and operates.
      *
+     * @param certificates returns the expiry of each TLS section that has a certificate
      * @param testRing the ring that owns the host, if tests may inject faults
      */
     record Subject(
@@ -44,6 +47,7 @@ final class AdminServer implements Closeable {
             String cluster,
             String name,
             RequestMetrics requests,
+            Supplier<SortedMap<String, Instant>> certificates,
             Optional<EmbeddedRing> testRing) {}
 
     /** Starts a server. */
@@ -81,7 +85,13 @@ final class AdminServer implements Closeable {
         var guard = new AdminGuard(
                 config.admin().address(), config.akka().getString("akka.remote.artery.canonical.hostname"));
         var subject = new Subject(
-                host, system, config.settings().ring().cluster(), config.name(), requests, Optional.empty());
+                host,
+                system,
+                config.settings().ring().cluster(),
+                config.name(),
+                requests,
+                config::certificateExpiries,
+                Optional.empty());
         return new AdminServer(address, config.admin().tls().map(tls -> tls::engine), guard, token, subject);
     }
 
@@ -138,7 +148,8 @@ final class AdminServer implements Closeable {
     }
 
     private String metrics() {
-        return PrometheusExporter.of(ring(), subject.requests());
+        return PrometheusExporter.of(
+                ring(), subject.requests(), subject.certificates().get());
     }
 
     /** Returns the page {@code /ready}: the verdict with its reason, and then the other problems of the host's nodes. */

@@ -11,6 +11,7 @@ import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** The admin server of {@code ringsim up}, on 127.0.0.1. Create it before the ring, whose requests it counts. Not thread-safe. */
@@ -46,7 +47,13 @@ public final class LoopbackAdmin implements Closeable {
     @SuppressWarnings("AddressSelection") // --live does not accept the IPv6 loopback address
     public void serve(EmbeddedRing ring, int port) throws IOException {
         var subject = new AdminServer.Subject(
-                ring.host(), ring.system(), EmbeddedRing.CLUSTER, "ringsim up", requests, Optional.of(ring));
+                ring.host(),
+                ring.system(),
+                EmbeddedRing.CLUSTER,
+                "ringsim up",
+                requests,
+                TreeMap::new,
+                Optional.of(ring));
         server = new AdminServer(
                 new InetSocketAddress("127.0.0.1", port),
                 Optional.empty(),

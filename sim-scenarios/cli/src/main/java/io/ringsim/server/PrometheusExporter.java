@@ -26,6 +26,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.ToDoubleFunction;
@@ -48,13 +49,14 @@ final class PrometheusExporter {
         this.hostMetrics = hostMetrics;
     }
 
-    static String of(LiveRing ring, RequestMetrics requests) {
+    static String of(LiveRing ring, RequestMetrics requests, SortedMap<String, Instant> certificates) {
         var exporter = new PrometheusExporter(ring.host().metrics());
         exporter.addRing(ring);
         exporter.addStores();
         exporter.addStreams();
         exporter.addConnections();
         exporter.addAssertions();
+        exporter.addCertificates(certificates);
         MetadataSummary.of(ring).ifPresent(exporter::addMetadata);
         JVM.scrape().forEach(exporter.all::metricSnapshot);
         requests.collect().forEach(exporter.all::metricSnapshot);
@@ -89,6 +91,16 @@ final class PrometheusExporter {
             counter.dataPoint(count(Labels.of("assertion", rule.toString()), (double) rule.failures()));
         }
         all.metricSnapshot(counter.build());
+    }
+
+    private void addCertificates(SortedMap<String, Instant> expiries) {
+        var seconds = new TreeMap<String, Long>();
+        expiries.forEach((section, time) -> seconds.put(section, time.getEpochSecond()));
+        gauges(
+                "certificate_expiry_timestamp_seconds",
+                "When the certificate of each TLS section expires",
+                "section",
+                seconds);
     }
 
     private void addConnections() {
@@ -178,6 +190,10 @@ final class PrometheusExporter {
                 "tables_quarantined",
                 "Tables that are unavailable because a file is corrupt",
                 store -> store.quarantined().size());
+        gauge(
+                "tables_past_gc_grace",
+                "Tables whose gc_grace_seconds this host has exceeded while other hosts ran",
+                hostMetrics.pastGcGrace().size());
     }
 
     private void addStreams() {

@@ -268,6 +268,7 @@ class DeployedRingTest {
                             .map(file -> file.replaceFirst("-\\p{XDigit}+", "-*")))
                     .containsExactlyInAnyOrder(
                             "lock",
+                            "inventory",
                             "node-record",
                             "data/identity-*",
                             "data/shop/orders/manifest",

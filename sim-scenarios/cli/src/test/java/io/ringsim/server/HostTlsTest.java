@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.cert.Certificate;
+import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
@@ -144,6 +145,10 @@ class HostTlsTest {
             }
             assertServe(ports, next.client(next), next);
             assertThat(certificateBeforeRejection(oldClient)).isEqualTo(next.certificate);
+            var expiry = ((X509Certificate) next.certificate).getNotAfter().toInstant();
+            assertThat(HostConfig.read(folder.resolve("h1.conf")).certificateExpiries())
+                    .containsOnlyKeys("internode-tls", "cql-tls", "admin.tls")
+                    .allSatisfy((name, time) -> assertThat(time).isEqualTo(expiry));
             for (int port : ports.subList(1, ports.size())) {
                 // The old client trusts the new certificate, and has sessions that it could resume.
                 assertThatThrownBy(() -> certificateAt(port, oldClient))

@@ -20,6 +20,7 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the Prometheus metrics of a host. */
 @Tag("agent")
@@ -110,6 +111,19 @@ class PrometheusExporterTest {
             assertThat(later.value("ringsim_peer_connections")).isEqualTo(1);
             assertThat(later.values()).containsKey(skewOf(3)).doesNotContainKey(skewOf(2));
         }
+    }
+
+    @Test
+    void promtoolAcceptsThePage(@TempDir Path folder) throws Exception {
+        var promtool = InstalledProgram.named("promtool");
+        var page = folder.resolve("metrics.txt");
+        try (var hosts = SimulatedHostsTest.three(11)) {
+            List.of(1, 2, 3).forEach(hosts::start);
+            assertThat(hosts.awaitOneCluster(Duration.ofMinutes(5))).isTrue();
+            Files.writeString(page, Scraped.page(hosts, 1, new RequestMetrics()));
+        }
+
+        InstalledProgram.run(promtool.command(folder, "check", "metrics").redirectInput(page.toFile()));
     }
 
     private static String skewOf(int host) {

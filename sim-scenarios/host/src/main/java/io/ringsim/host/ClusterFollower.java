@@ -12,11 +12,9 @@ import io.ringsim.operation.Decommission;
 import io.ringsim.operation.Operation;
 import io.ringsim.operation.RemoveNode;
 import io.ringsim.operation.Repair;
-import io.ringsim.operation.RepairOptions;
 import io.ringsim.operation.Request;
 import io.ringsim.ring.NodeId;
 import io.ringsim.runtime.Clock;
-import io.ringsim.runtime.Randomness;
 import io.ringsim.schema.SchemaOutcome;
 import java.time.Duration;
 import java.time.Instant;
@@ -82,18 +80,6 @@ final class ClusterFollower {
     /** How long a node that the ring cannot spare waits for a new member to begin its join. A replacement first sleeps for a minute. */
     private static final Duration NEW_MEMBER_TIMEOUT = Duration.ofSeconds(90);
 
-    private static final Duration REPAIR_RETRY = Duration.ofMinutes(1);
-    private static final RepairOptions PRIMARY_RANGES = new RepairOptions(
-            List.of(),
-            List.of(),
-            true,
-            RepairOptions.Parallelism.PARALLEL,
-            false,
-            List.of(),
-            List.of(),
-            List.of(),
-            false);
-
     private final ActorContext<Command> context;
     private final ActorRef<RingHost.Command> host;
     private final Following following;
@@ -121,11 +107,8 @@ final class ClusterFollower {
         this.clock = Clock.of(context.getSystem());
     }
 
-    /** Each host has its own time of day, so that restarts do not postpone the repair, and hosts seldom repair at once. */
     private Instant firstRepair(String name) {
-        long interval = following.repairInterval().toMillis();
-        long own = Randomness.of(name.hashCode()).nextLong() % interval;
-        return clock.instant().plusMillis(Math.floorMod(own - clock.instant().toEpochMilli(), interval));
+        return clock.instant().plus(following.repairs().firstDelay(name, clock.instant()));
     }
 
     /** Waits for the first state of the node. */
@@ -198,7 +181,7 @@ final class ClusterFollower {
             return decommission(agenda, agenda.shutdown().get(), down);
         }
         boolean isRepairDue = state.mode() == Mode.NORMAL && !clock.instant().isBefore(agenda.nextRepair());
-        return isRepairDue ? start(agenda, new Repair(state.node(), PRIMARY_RANGES), down) : idle(agenda);
+        return isRepairDue ? start(agenda, RepairSchedule.request(state.node()), down) : idle(agenda);
     }
 
     /** A repair would delay the hand-over. A removal would wait for ever for a new replica that has died. */
@@ -292,7 +275,7 @@ final class ClusterFollower {
             warn("the " + request.kind() + " of " + request.node()
                     + " did not complete, and is repeated while it is due: " + outcome.reason());
         }
-        var delay = outcome instanceof Operation.Completed ? following.repairInterval() : REPAIR_RETRY;
+        var delay = following.repairs().delayAfter(outcome);
         return request instanceof Repair
                 ? new Agenda(agenda.node(), agenda.shutdown(), clock.instant().plus(delay))
                 : agenda;

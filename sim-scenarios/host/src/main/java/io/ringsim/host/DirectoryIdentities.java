@@ -9,6 +9,7 @@ import io.ringsim.runtime.Randomness;
 import io.ringsim.storage.NodeRecordFile;
 import io.ringsim.storage.commitlog.CommitLog;
 import io.ringsim.storage.disk.Disk;
+import io.ringsim.storage.MissingData;
 import io.ringsim.storage.engine.StorageEngine;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
@@ -140,8 +141,8 @@ public final class DirectoryIdentities {
     /**
      * Checks that a host may start on its directories. Changes nothing, and needs no lock.
      *
-     * @throws DataFormat.Unsupported if a directory is missing, empty, foreign or older than the others, or a
-     *     commit log was deleted; the message names each such directory, and the remedy
+     * @throws DataFormat.Unsupported if a directory is missing, empty, foreign or older than the others, or
+     *     commit log segments or tables were deleted; the message names each such directory, and the remedy
      */
     public static void check(HostSettings settings, HostDisks disks) throws IOException {
         var read = read(settings, disks, true);
@@ -151,6 +152,28 @@ public final class DirectoryIdentities {
                 throw read.refusal(place.path() + " has no commit log segment, although its node has run");
             }
         }
+        if (!read.isAccepted) {
+            read.checkInventories(disks);
+        }
+    }
+
+    private void checkInventories(HostDisks disks) throws IOException {
+        var lost = new ArrayList<String>();
+        for (var node : nodes(settings, disks)) {
+            if (protects(node)) {
+                MissingData.of(disks.of(node).disk(), settings.ring().partitioner())
+                        .forEach((path, problem) ->
+                                lost.add(node + " has lost acknowledged data: " + path + " " + problem));
+            }
+        }
+        if (!lost.isEmpty()) {
+            throw refusal(String.join(".\n", lost));
+        }
+    }
+
+    /** Returns whether the operator has created the file that accepts the directories at the next start. */
+    static boolean isAccepted(HostDisks disks) throws IOException {
+        return disks.ofHost().exists(ACCEPT);
     }
 
     /**
@@ -203,7 +226,7 @@ public final class DirectoryIdentities {
 
     private DataFormat.Unsupported refusal(String problem) {
         return new DataFormat.Unsupported(problem
-                + ".\nMount or configure the right directories, or restore all of them from one backup. If data is lost for good,"
+                + ".\nMount or configure the right directories, or put the files back. If data is lost for good,"
                 + " empty all directories of the host and replace its nodes. To start without the lost writes instead, create the"
                 + " file " + settings.directory().resolve(ACCEPT) + ", and then " + REPAIR);
     }

@@ -3,11 +3,13 @@ package io.ringsim.host;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.Behaviors;
+import io.ringsim.host.cluster.RunTimes;
 import io.ringsim.ring.NodeId;
 import io.ringsim.runtime.Clock;
 import io.ringsim.runtime.Randomness;
 import io.ringsim.storage.commitlog.CommitLog;
 import io.ringsim.storage.disk.Disk;
+import io.ringsim.storage.disk.Inventory;
 import io.ringsim.storage.disk.Reserve;
 import io.ringsim.storage.engine.StorageEngine;
 import java.io.IOException;
@@ -83,6 +85,16 @@ final class DirectoryKeeper {
                 try (var segment = disk.open(StorageEngine.LOG_DIRECTORY + "/" + name)) {
                     segment.force(true);
                 }
+            }
+        }
+    }
+
+    /** Forgets what the directories should contain, if the operator has accepted them as they are. Must precede the start of the nodes. */
+    void forgetIfAccepted() throws IOException {
+        if (DirectoryIdentities.isAccepted(disks)) {
+            RunTimes.reset(disks.ofHost());
+            for (var node : DirectoryIdentities.nodes(settings, disks)) {
+                Inventory.delete(disks.of(node).disk());
             }
         }
     }

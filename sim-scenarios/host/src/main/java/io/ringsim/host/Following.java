@@ -9,9 +9,9 @@ import java.util.Optional;
  * The settings of a ring that follows its application's cluster.
  *
  * @param removeAfter how long a node may be down before it is replaced or removed
- * @param repairInterval how often each node repairs its primary ranges
+ * @param repairs when each node repairs its primary ranges
  */
-record Following(Volumes volumes, Duration removeAfter, Duration repairInterval) {
+record Following(Volumes volumes, Duration removeAfter, RepairSchedule repairs) {
     /** Whether a member gets its data directory back after a restart. */
     enum Volumes {
         PERSISTENT,
@@ -34,7 +34,9 @@ record Following(Volumes volumes, Duration removeAfter, Duration repairInterval)
         var keys = system.settings().config().getConfig(HostKeys.ROOT);
         return Volumes.of(keys)
                 .filter(any -> HostLinks.hasArtery(system))
-                .map(volumes ->
-                        new Following(volumes, keys.getDuration("remove-after"), keys.getDuration("repair-interval")));
+                .map(volumes -> new Following(
+                        volumes,
+                        keys.getDuration("remove-after"),
+                        RepairSchedule.of(keys).orElse(RepairSchedule.DAILY)));
     }
 }

@@ -1,5 +1,6 @@
 package io.ringsim.host;
 
+import io.ringsim.data.TableMetadata;
 import io.ringsim.host.cluster.FormationSettings;
 import io.ringsim.host.cluster.FoundingNode;
 import io.ringsim.host.cluster.FoundingProposal;
@@ -12,10 +13,12 @@ import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Status;
 import io.ringsim.ring.Token;
 import io.ringsim.runtime.Randomness;
+import io.ringsim.schema.Schema;
 import io.ringsim.spi.NodeRecord;
 import io.ringsim.storage.NodeRecordFile;
 import io.ringsim.storage.SnapshotFiles;
 import io.ringsim.storage.disk.Disk;
+import io.ringsim.storage.disk.Inventory;
 import io.ringsim.storage.disk.Reserve;
 import java.io.IOException;
 import java.util.List;
@@ -59,6 +62,7 @@ final class FoundingNodes {
             hasMembers |= isMember(node);
         }
         return new FormationSettings(
+                settings.name(),
                 ring.partitioner(),
                 List.of(ring.cluster(), ring.partitioner().name()).toString(),
                 Integer.toHexString((keyspaces.toList() + " " + tables.toList()).hashCode()),
@@ -123,6 +127,17 @@ final class FoundingNodes {
         return found.prepared(disk);
     }
 
+    /** Returns the tables of which a node has data from before its start. */
+    List<TableMetadata> savedTables(NodeId node) throws IOException {
+        var record = records(node).read();
+        return record.isMember()
+                ? record.metadata()
+                        .schema()
+                        .map(Schema::metadata)
+                        .orElse(settings.ring().schema())
+                : List.of();
+    }
+
     boolean isMember(NodeId node) throws IOException {
         return records(node).read().isMember();
     }
@@ -140,6 +155,7 @@ final class FoundingNodes {
             return false;
         }
         var disk = disks.of(node).disk();
+        Inventory.delete(disk);
         deleteData(disk, "");
         disk.delete(NodeRecordFile.NAME);
         disk.syncDirectory("");

@@ -50,6 +50,7 @@ import io.ringsim.spi.Maintenance;
 import io.ringsim.spi.NodeRecord;
 import io.ringsim.spi.Snapshots;
 import io.ringsim.spi.StartupLog;
+import io.ringsim.storage.disk.Inventory;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -129,6 +130,7 @@ final class HostActor extends AbstractBehavior<Command> {
     private final FoundingNodes founders;
     private final HostDisks disks;
     private final DirectoryKeeper directories;
+    private final LongAbsence absence;
     private final NodeHooks hooks;
     private final Optional<ActorRef<HostSupervisor.Control>> supervisor;
     private final HostedNodes nodes;
@@ -182,6 +184,8 @@ final class HostActor extends AbstractBehavior<Command> {
         this.disks = parts.disks();
         this.directories = new DirectoryKeeper(settings, disks, system);
         directories.syncCommitLogs();
+        directories.forgetIfAccepted();
+        this.absence = new LongAbsence(system);
         this.hooks = parts.nodes();
         this.starts = new NodeStartup(settings, disks, system);
         this.layer = ClusterLayer.create(
@@ -297,10 +301,14 @@ final class HostActor extends AbstractBehavior<Command> {
     }
 
     private Behavior<Command> onFormation(ClusterFormation.Progress progress) {
-        if (progress instanceof ClusterFormation.OtherRing other) {
-            supervisor.orElseThrow().tell(new HostSupervisor.OtherRing(other.message()));
+        if (progress instanceof ClusterFormation.Refused other) {
+            supervisor.orElseThrow().tell(new HostSupervisor.Refused(other.message()));
         } else if (progress instanceof ClusterFormation.Rejoin) {
             supervisor.orElseThrow().tell(HostSupervisor.Signal.REJOIN);
+        } else if (progress instanceof ClusterFormation.Absent absent) {
+            absence.onAbsence(absent.time());
+            nodes.states().forEach(this::warnOfAbsence);
+            return this;
         } else if (phase != Phase.WAITING) {
             return this;
         } else if (progress instanceof ClusterFormation.Waiting waiting) {
@@ -314,9 +322,20 @@ final class HostActor extends AbstractBehavior<Command> {
                             directories.periodically(refusal -> self.tell(new DirectoriesChecked(refusal))),
                             "directories",
                             BlockingIo.DISPATCHER);
+            starts.nodes().forEach(this::scheduleRepairs);
         }
         publishNodeChanges();
         return this;
+    }
+
+    private void scheduleRepairs(NodeId node) {
+        var config = getContext().getSystem().settings().config();
+        if (follower.isPresent() || !config.hasPath(HostKeys.ROOT)) {
+            return;
+        }
+        RepairSchedule.of(config.getConfig(HostKeys.ROOT))
+                .ifPresent(schedule -> getContext()
+                        .spawnAnonymous(schedule.repairing(getContext().getSelf(), node)));
     }
 
     /**
@@ -353,6 +372,8 @@ final class HostActor extends AbstractBehavior<Command> {
                                 "{} is no longer a member of the ring, so it has deleted its data and joins as a new node",
                                 node);
             }
+            absence.checkStart(founders.savedTables(node));
+            Inventory.create(disks.of(node).disk());
             var founding = founders.beforeStartOf(node);
             if (supervisor.isPresent() && formation.isPresent() && !founders.isMember(node)) {
                 var system = getContext().getSystem();
@@ -386,6 +407,7 @@ final class HostActor extends AbstractBehavior<Command> {
     private Behavior<Command> onNodeState(Node.State state) {
 
         nodes.observe(state);
+        warnOfAbsence(state);
         wiring.onLiveness(nodes.up());
         nodes.actor(state.node())
                 .ifPresent(actor -> follower.ifPresent(each -> each.tell(new ClusterFollower.Observed(actor, state))));
@@ -405,6 +427,15 @@ final class HostActor extends AbstractBehavior<Command> {
         }
         publishNodeChanges();
         return this;
+    }
+
+    private void warnOfAbsence(Node.State state) {
+        if (absence.wasAbsent() && state.record().isMember()) {
+            absence.warning(state.schema().metadata()).ifPresent(getContext().getLog()::warn);
+        }
+        if (state.mode() == Mode.NORMAL) {
+            absence.end();
+        }
     }
 
     private void joinOnceAllLoaded() {
@@ -493,7 +524,7 @@ final class HostActor extends AbstractBehavior<Command> {
 
     private Behavior<Command> onGetState(GetState command) {
         var metrics = wiring.metrics(
-                streams.metrics(), listeners.map(CqlListeners::clients).orElseGet(TreeMap::new));
+                streams.metrics(), listeners.map(CqlListeners::clients).orElseGet(TreeMap::new), absence.tables());
         var all = nodes.all(StoreProblems.of(metrics.stores(), settings, disks));
         command.replyTo().tell(new State(phase, all, layer.endpoints(), streams.netstats(), metrics));
         return this;
@@ -557,6 +588,7 @@ final class HostActor extends AbstractBehavior<Command> {
             return refuse(command.replyTo(), "cannot write to the data directory: " + failed.getMessage());
         }
         nodes.add(node);
+        scheduleRepairs(node);
         start(node);
         return onOperate(new Operate(starts.joining(node), command.replyTo()));
     }

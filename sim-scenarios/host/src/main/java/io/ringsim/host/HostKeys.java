@@ -41,10 +41,12 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apiguardian.api.API;
@@ -91,7 +93,7 @@ public final class HostKeys {
                 .withFallback(system.settings().config().getConfig(ROOT))
                 .resolve();
         var keys = new HostKeys(ROOT, config, problems, Optional.of(system));
-        Stream.of("request-timeout", "follow-cluster", "remove-after", "repair-interval")
+        Stream.of("request-timeout", "follow-cluster", "remove-after", RepairSchedule.KEY, LongAbsence.KEY)
                 .filter(overrides.root()::containsKey)
                 .forEach(key -> keys.invalid(
                         key, "cannot be overridden for one host", "set it in the configuration of the actor system"));
@@ -149,7 +151,7 @@ public final class HostKeys {
         if (application.isEmpty()) {
             reject("role", "remove it");
             reject("request-timeout", "set the timeout in the client");
-            Stream.of("follow-cluster", "remove-after", "repair-interval").forEach(key -> reject(key, "remove it"));
+            Stream.of("follow-cluster", "remove-after").forEach(key -> reject(key, "remove it"));
             return;
         }
         reject("listen-address", "set akka.remote.artery.canonical.hostname");
@@ -177,12 +179,11 @@ public final class HostKeys {
                 Optional.of(true),
                 config -> Following.Volumes.of(config).map(any -> true),
                 "use off, persistent-volumes or ephemeral-volumes");
-        for (var key : List.of("remove-after", "repair-interval")) {
-            if (following.isEmpty() && isChanged(key)) {
-                invalid(key, "has no effect while follow-cluster is off", "set follow-cluster, or remove it");
-            } else if (read(key, 1L, config -> config.getDuration(key).toSeconds(), "use a duration such as 5m") < 1) {
-                invalid(key, "is too short", "use 1s or more");
-            }
+        var key = "remove-after";
+        if (following.isEmpty() && isChanged(key)) {
+            invalid(key, "has no effect while follow-cluster is off", "set follow-cluster, or remove it");
+        } else if (read(key, 1L, config -> config.getDuration(key).toSeconds(), "use a duration such as 5m") < 1) {
+            invalid(key, "is too short", "use 1s or more");
         }
     }
 
@@ -326,6 +327,8 @@ public final class HostKeys {
     public HostSettings settings() {
         checkKeys(ROOT, keys.root(), KNOWN.root());
         checkMode();
+        read(RepairSchedule.KEY, Optional.empty(), RepairSchedule::of, "use a duration of 1s or more, such as 1d");
+        read(LongAbsence.KEY, false, LongAbsence::isRefused, "use warn or refuse");
         var configured = text("name");
         var name = configured.isEmpty() ? application.map(HostKeys::defaultName).orElse("") : configured;
         boolean isName = isName(name);
@@ -338,11 +341,19 @@ public final class HostKeys {
         var host = isName ? name : "host";
         var settings = HostSettings.of(ring, host, location, nodes, Path.of(text("data-directory")));
         for (var node : replaced().keySet()) {
-            if (!settings.nodes().containsKey(node)) {
-                invalid(
-                        "replace",
-                        "this host has no node " + node,
-                        "use one of " + settings.nodes().keySet());
+            if (settings.nodes().containsKey(node)) {
+                continue;
+            }
+            var remedy = "use one of " + settings.nodes().keySet();
+            if (node.value().matches(".+-\\d+") && !node.value().matches(Pattern.quote(host) + "-\\d+")) {
+                // All pods of a StatefulSet share one file.
+                report(
+                        keys.getValue("replace").origin(),
+                        true,
+                        "replace: ignoring " + node + ", a node of another host",
+                        "remove the entry once that node has joined, or " + remedy);
+            } else {
+                invalid("replace", "this host has no node " + node, remedy);
             }
         }
         int clients = port("cql-port");
@@ -351,7 +362,7 @@ public final class HostKeys {
                         ? settings
                         : settings.with(new HostSettings.ClientPorts(bindAddress(), clients, admission)))
                 .withTokens(tokens(ring.partitioner()))
-                .with(joining())
+                .with(joining(settings.nodes().keySet()))
                 .with(tuning())
                 .with(warnings())
                 .withRole(text("role"));
@@ -484,7 +495,9 @@ public final class HostKeys {
                 "use the form initial-tokens { NODE = [\"TOKEN\", ...] }");
     }
 
-    private Joining joining() {
+    private Joining joining(Set<NodeId> nodes) {
+        var replaced = replaced();
+        replaced.keySet().retainAll(nodes);
         var own = text("listen-address") + ":" + port("port");
         var seeds = application.isEmpty() ? seeds() : List.<String>of();
         return new Joining(
@@ -497,7 +510,7 @@ public final class HostKeys {
                         Joining.defaults().retry(),
                         config -> config.getDuration("bootstrap-retry"),
                         "use a duration such as 30s"),
-                replaced(),
+                replaced,
                 initialHosts(seeds));
     }
 

@@ -20,6 +20,7 @@ import org.apiguardian.api.API;
  * @param down the nodes of the ring that the host sees as down, even if none of its own nodes takes part in the ring
  * @param clients the number of open CQL connections of each node that listens
  * @param peers the hosts to which this host has an open connection
+ * @param pastGcGrace the tables whose {@code gc_grace_seconds} is shorter than a time that other hosts have run without this one
  */
 @API(status = API.Status.INTERNAL)
 public record HostMetrics(
@@ -27,7 +28,8 @@ public record HostMetrics(
         Streams streams,
         List<NodeId> down,
         SortedMap<NodeId, Integer> clients,
-        List<HostNetwork.Peer> peers) {
+        List<HostNetwork.Peer> peers,
+        List<TableId> pastGcGrace) {
     /**
      * The metrics of one node's store. Counts and times are totals since the node started.
      *
@@ -102,11 +104,12 @@ public record HostMetrics(
         down = List.copyOf(down);
         clients = Collections.unmodifiableSortedMap(new TreeMap<>(clients));
         peers = List.copyOf(peers);
+        pastGcGrace = List.copyOf(pastGcGrace);
     }
 
     /** Returns metrics that cover only streaming. */
     static HostMetrics of(Streams streams) {
         return new HostMetrics(
-                Collections.emptySortedMap(), streams, List.of(), Collections.emptySortedMap(), List.of());
+                Collections.emptySortedMap(), streams, List.of(), Collections.emptySortedMap(), List.of(), List.of());
     }
 }

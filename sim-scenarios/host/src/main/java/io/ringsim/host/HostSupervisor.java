@@ -52,7 +52,7 @@ final class HostSupervisor {
     record ViewChanged(HostView view) implements Control {}
 
     /** The host's directory belongs to another ring than its cluster. */
-    record OtherRing(String message) implements Control {}
+    record Refused(String message) implements Control {}
 
     private record Drained(List<String> problems) implements Control {}
 
@@ -225,7 +225,7 @@ final class HostSupervisor {
                         ViewChanged.class,
                         changed -> changed.view().failure().isPresent(),
                         changed -> fail(settings, changed.view().failure().orElseThrow()))
-                .onMessage(OtherRing.class, other -> fail(settings, other.message()))
+                .onMessage(Refused.class, other -> fail(settings, other.message()))
                 .onSignal(ChildFailed.class, failed -> fail(settings, String.valueOf(failed.cause())))
                 .onSignal(PreRestart.class, restart -> release())
                 .onSignal(PostStop.class, stop -> release());

@@ -7,6 +7,7 @@ import akka.actor.typed.ActorSystem;
 import akka.actor.typed.javadsl.ActorContext;
 import io.ringsim.client.RequestListener;
 import io.ringsim.cql.system.DescribeExecution;
+import io.ringsim.data.TableId;
 import io.ringsim.gossip.cluster.ClusterLayer;
 import io.ringsim.metadata.MetadataStep;
 import io.ringsim.metadata.SavedMetadata;
@@ -199,7 +200,7 @@ final class HostWiring implements Subsystems {
         return Optional.ofNullable(stores.get(node));
     }
 
-    HostMetrics metrics(HostMetrics.Streams streams, SortedMap<NodeId, Integer> clients) {
+    HostMetrics metrics(HostMetrics.Streams streams, SortedMap<NodeId, Integer> clients, List<TableId> pastGcGrace) {
         var metrics = new TreeMap<NodeId, HostMetrics.Store>();
         engines.forEach((node, engine) -> metrics.put(node, HostMetrics.Store.of(engine.metrics())));
         return new HostMetrics(
@@ -207,7 +208,8 @@ final class HostWiring implements Subsystems {
                 streams,
                 layer.down(),
                 clients,
-                links.remote().map(HostNetwork::peers).orElseGet(List::of));
+                links.remote().map(HostNetwork::peers).orElseGet(List::of),
+                pastGcGrace);
     }
 
     /** Disconnects a node, then cuts the power of its disk. In this order, peers see silence instead of disk errors. */

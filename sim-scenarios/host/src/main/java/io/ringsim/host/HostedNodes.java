@@ -62,6 +62,11 @@ final class HostedNodes {
                 .toList();
     }
 
+    /** Returns the latest state of each running node. */
+    List<Node.State> states() {
+        return List.copyOf(states.values());
+    }
+
     List<NodeId> running() {
         return List.copyOf(actors.keySet());
     }

@@ -8,8 +8,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.KeyManagementException;
 import java.security.SecureRandom;
+import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLContextSpi;
@@ -18,6 +20,7 @@ import javax.net.ssl.SSLServerSocketFactory;
 import javax.net.ssl.SSLSessionContext;
 import javax.net.ssl.SSLSocketFactory;
 import javax.net.ssl.TrustManager;
+import org.apiguardian.api.API;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -26,12 +29,25 @@ import org.slf4j.LoggerFactory;
  * context is replaced, with its session cache, so a peer that is no longer trusted cannot resume a session. Thread-safe.
  */
 @RealWorld("reads keys from real files")
-final class RenewingTls extends SSLContextSpi {
+@API(status = API.Status.INTERNAL)
+public final class RenewingTls extends SSLContextSpi {
     private static final Logger LOG = LoggerFactory.getLogger(RenewingTls.class);
 
     /** Creates a context from the present content of the files. */
     interface Loader {
-        SSLContext load() throws IOException;
+        Loaded load() throws IOException;
+    }
+
+    /** A context, and the time at which the first certificate of its own chain expires; empty for a shared secret. */
+    record Loaded(SSLContext context, Optional<Instant> expiry) {}
+
+    private static final class Context extends SSLContext {
+        private final RenewingTls renewing;
+
+        Context(RenewingTls renewing, SSLContext first) {
+            super(renewing, first.getProvider(), first.getProtocol());
+            this.renewing = renewing;
+        }
     }
 
     private final String section;
@@ -41,7 +57,7 @@ final class RenewingTls extends SSLContextSpi {
     /** The versions of the files at the last attempt, so that a broken file is parsed and logged once. */
     private List<String> attempted;
 
-    private SSLContext loaded;
+    private Loaded loaded;
 
     private RenewingTls(String section, List<Path> files, Loader loader) throws IOException {
         this.section = section;
@@ -59,10 +75,19 @@ final class RenewingTls extends SSLContextSpi {
      */
     static SSLContext of(String section, List<Path> files, Loader loader) throws IOException {
         var renewing = new RenewingTls(section, files, loader);
-        return new SSLContext(renewing, renewing.loaded.getProvider(), renewing.loaded.getProtocol()) {};
+        return new Context(renewing, renewing.loaded.context());
     }
 
-    private synchronized SSLContext current() {
+    /** Returns when the certificate expires that a context of a TLS section presents to new connections, if it has one. */
+    public static Optional<Instant> expiry(SSLContext context) {
+        return context instanceof Context own ? own.renewing.reloaded().expiry() : Optional.empty();
+    }
+
+    private SSLContext current() {
+        return reloaded().context();
+    }
+
+    private synchronized Loaded reloaded() {
         var versions = versions();
         if (!versions.equals(attempted)) {
             attempted = versions;
@@ -79,7 +104,7 @@ final class RenewingTls extends SSLContextSpi {
         return loaded;
     }
 
-    private SSLContext load() throws IOException {
+    private Loaded load() throws IOException {
         for (var file : files) {
             if (!Files.isRegularFile(file) || !Files.isReadable(file)) {
                 throw new IOException(file + " is not a readable file");

@@ -32,7 +32,7 @@ final class TlsKeys {
         } else if (!files().isEmpty()) {
             return invalid("has both a secret-file and certificates", "specify one of them");
         }
-        return load(List.of(secret.get()), () -> Tls.ofSecret(secret.get()));
+        return load(List.of(secret.get()), () -> new RenewingTls.Loaded(Tls.ofSecret(secret.get()), Optional.empty()));
     }
 
     /** Returns true if the section for connections between hosts names any file, valid or not. */
@@ -70,9 +70,11 @@ final class TlsKeys {
         var trusted = file("trusted");
         return load(
                 files(),
-                () -> trusted.isPresent()
-                        ? Tls.ofPem(certificates.get(), key.get(), trusted.get())
-                        : Tls.ofPem(certificates.get(), key.get()));
+                () -> new RenewingTls.Loaded(
+                        trusted.isPresent()
+                                ? Tls.ofPem(certificates.get(), key.get(), trusted.get())
+                                : Tls.ofPem(certificates.get(), key.get()),
+                        Tls.expiryOfPem(certificates.get())));
     }
 
     private Optional<SSLContext> store() {
@@ -85,9 +87,11 @@ final class TlsKeys {
         var trustPassword = keys.text(section + ".trust-store-password").toCharArray();
         return load(
                 files(),
-                () -> trusted.isPresent()
-                        ? Tls.ofKeyStores(store.get(), password, trusted.get(), trustPassword)
-                        : Tls.ofKeyStore(store.get(), password));
+                () -> new RenewingTls.Loaded(
+                        trusted.isPresent()
+                                ? Tls.ofKeyStores(store.get(), password, trusted.get(), trustPassword)
+                                : Tls.ofKeyStore(store.get(), password),
+                        Tls.expiryOfKeyStore(store.get(), password)));
     }
 
     private Optional<SSLContext> load(List<Path> files, RenewingTls.Loader loader) {

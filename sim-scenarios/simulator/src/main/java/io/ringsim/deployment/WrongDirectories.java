@@ -1,12 +1,15 @@
 package io.ringsim.deployment;
 
+import io.ringsim.hardware.UnreadableDisk;
 import io.ringsim.host.DirectoryIdentities;
 import io.ringsim.host.HostDisks;
 import io.ringsim.host.HostSettings;
 import io.ringsim.ring.NodeId;
 import io.ringsim.runtime.Randomness;
 import io.ringsim.storage.disk.Disk;
+import io.ringsim.storage.disk.Inventory;
 import io.ringsim.storage.disk.SimulatedDisk;
+import io.ringsim.storage.engine.StorageEngine;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -14,7 +17,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** Presents a host with a directory that is empty, old or foreign, and records whether the host would start on it. */
+/** Presents a host with a directory that is empty, old, incomplete or foreign, and records whether the host would start on it. */
 public final class WrongDirectories {
     /**
      * A start of a host on a wrong directory.
@@ -107,11 +110,30 @@ public final class WrongDirectories {
                     > 0) {
                 wrong.put("an old copy", node.isPresent() ? copy.ofNode() : copy.ofHost());
             }
+            node.flatMap(this::withoutASegment)
+                    .ifPresent(disk -> wrong.put("a copy that lacks a commit log segment", disk));
             var choice = random.pick(List.copyOf(wrong.entrySet()));
             boolean isRefused = refusal(settings, new Substituted(host, node, choice.getValue()))
                     .isPresent();
             outcomes.add(new Start(copy.node(), choice.getKey(), node.isPresent(), isRefused));
         });
+    }
+
+    /** Returns a copy of a node's disk without one of the segments that its inventory lists. */
+    private Optional<SimulatedDisk> withoutASegment(NodeId node) {
+        var disk = host.diskOf(node).files().copy(random);
+        try {
+            var segments = Inventory.read(disk).keySet().stream()
+                    .filter(path -> path.startsWith(StorageEngine.LOG_DIRECTORY))
+                    .toList();
+            if (segments.isEmpty()) {
+                return Optional.empty();
+            }
+            disk.delete(random.pick(segments));
+            return Optional.of(disk);
+        } catch (IOException failed) {
+            throw new UnreadableDisk(node, failed);
+        }
     }
 
     List<Start> outcomes() {

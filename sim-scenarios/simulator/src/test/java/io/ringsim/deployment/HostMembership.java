@@ -37,9 +37,6 @@ final class HostMembership {
     private record Progressed(ClusterFormation.Progress progress) implements Command {}
 
     private static final int STASH_CAPACITY = 1_000;
-    /** The settings of a host of a ring that exists already. */
-    private static final FormationSettings MEMBER = new FormationSettings(
-            Partitioner.MURMUR3, "", "", true, List.of(), false, OptionalInt.empty(), false, Optional.empty());
 
     private final ActorContext<Command> context;
     private final StashBuffer<Command> waiting;
@@ -49,6 +46,11 @@ final class HostMembership {
         this.context = context;
         this.waiting = waiting;
         this.node = node;
+    }
+
+    /** Returns the settings of a host of a ring that exists already. */
+    private static FormationSettings settingsOf(NodeId node) {
+        return new FormationSettings(node.value(), Partitioner.MURMUR3, "", "", true, List.of(), false, OptionalInt.empty(), false, Optional.empty());
     }
 
     /**
@@ -64,7 +66,7 @@ final class HostMembership {
             ClusterFormation.start(
                     context.getSystem(),
                     disk,
-                    MEMBER,
+                    settingsOf(node),
                     layer.hosts(),
                     context.messageAdapter(ClusterFormation.Progress.class, Progressed::new),
                     watcher -> context.getSelf().tell(new Watch(watcher)));

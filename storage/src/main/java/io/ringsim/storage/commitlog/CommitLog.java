@@ -5,6 +5,8 @@ import io.ringsim.data.TableId;
 import io.ringsim.probe.Assertion;
 import io.ringsim.storage.codec.MutationCodec;
 import io.ringsim.storage.disk.Disk;
+import io.ringsim.storage.disk.Inventory;
+import io.ringsim.storage.disk.NoSpaceLeft;
 import io.ringsim.storage.disk.WriteBehind;
 import java.io.Closeable;
 import java.io.IOException;
@@ -25,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * section in the meantime, and return at once if their entry is already written. One write or fsync therefore covers
  * many appends (group commit).
  *
- * <p>When the disk is full, appends throw {@link io.ringsim.storage.disk.NoSpaceLeft} as soon as the buffers are full
+ * <p>When the disk is full, appends throw {@link NoSpaceLeft} as soon as the buffers are full
  * too, and succeed again when space is available. After a failed fsync the log rejects all writes, because the state of
  * the data on disk is unknown and a second fsync would not report the loss.
  */
@@ -182,6 +184,16 @@ public final class CommitLog implements Closeable {
     }
 
     private void force() throws IOException {
+        try {
+            writeAndPreallocate();
+        } catch (NoSpaceLeft full) {
+            forceWritten(); // The entries before the one that does not fit may have been acknowledged.
+            throw full;
+        }
+        forceWritten();
+    }
+
+    private void writeAndPreallocate() throws IOException {
         writeLock.lock();
         try {
             writeAll();
@@ -189,7 +201,6 @@ public final class CommitLog implements Closeable {
         } finally {
             writeLock.unlock();
         }
-        forceWritten();
     }
 
     /** Fsyncs the written entries in the background, while other threads append. */
@@ -264,6 +275,11 @@ public final class CommitLog implements Closeable {
     /** Sets the test whether a memtable has a write from a segment, which is asserted before the segment is freed. */
     public void protect(LongPredicate isNeeded) {
         segments.protect(isNeeded);
+    }
+
+    /** Returns the inventory in which this log lists its segments. */
+    public Inventory inventory() {
+        return segments.inventory();
     }
 
     public CommitLogObserver observer() {

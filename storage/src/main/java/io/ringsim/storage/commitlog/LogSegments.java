@@ -4,12 +4,15 @@ import io.ringsim.data.TableId;
 import io.ringsim.probe.Assertion;
 import io.ringsim.probe.Probe;
 import io.ringsim.storage.disk.Disk;
+import io.ringsim.storage.disk.Inventory;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.LongPredicate;
 import java.util.stream.LongStream;
@@ -24,6 +27,7 @@ final class LogSegments {
     private final Disk disk;
     private final String directory;
     private final CommitLogSettings settings;
+    private final Inventory inventory;
     private final List<File> replayed = new ArrayList<>();
     private final Deque<File> spares = new ArrayDeque<>();
     private final List<Segment> live = new ArrayList<>();
@@ -35,8 +39,9 @@ final class LogSegments {
     private volatile CommitLogObserver observer = CommitLogObserver.NONE;
     private volatile LongPredicate isNeeded = segment -> false;
 
-    private LogSegments(Disk disk, String directory, CommitLogSettings settings) {
+    private LogSegments(Disk disk, String directory, CommitLogSettings settings) throws IOException {
         this.disk = disk;
+        this.inventory = Inventory.open(disk);
         this.directory = directory;
         this.settings = settings;
     }
@@ -114,6 +119,9 @@ final class LogSegments {
         var file = spare.isPresent() ? disk.open(path) : disk.create(path);
         try {
             disk.syncDirectory(directory);
+            var needed = needed();
+            needed.put(path, number);
+            inventory.replace(directory, needed);
         } catch (IOException failed) {
             file.close();
             throw failed;
@@ -183,6 +191,9 @@ final class LogSegments {
         if (!Assertion.NEEDED_SEGMENTS_ARE_KEPT.check(!isNeeded.test(number), "segment %s is not flushed", number)) {
             return; // The file stays, so that the next start replays it.
         }
+        var needed = needed();
+        needed.remove(path(directory, file.name()));
+        inventory.replace(directory, needed);
         if (spares.size() < settings.spareSegments()
                 && bytesOnDisk() <= settings.totalSpace()
                 && file.length() > settings.segmentSize() / 2
@@ -195,6 +206,19 @@ final class LogSegments {
             disk.delete(path(directory, file.name()));
             observer.segmentDiscarded(number, file.name(), false);
         }
+    }
+
+    /** Returns the numbers of the segments that a restart must find, by path. */
+    private SortedMap<String, Long> needed() {
+        var needed = new TreeMap<String, Long>();
+        replayed.forEach(file -> needed.put(
+                path(directory, file.name()), SegmentFormat.segment(file.name()).orElseThrow()));
+        live.forEach(segment -> needed.put(path(directory, SegmentFormat.name(segment.number())), segment.number()));
+        return needed;
+    }
+
+    Inventory inventory() {
+        return inventory;
     }
 
     LogUsage usage() {

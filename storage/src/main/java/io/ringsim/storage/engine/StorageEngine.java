@@ -359,6 +359,7 @@ public final class StorageEngine implements Closeable {
         }
         memory.resume();
         recovered.discardIfFlushed(disk, tables);
+        tables.listIn(log.inventory());
         return true;
     }
 
@@ -458,6 +459,7 @@ public final class StorageEngine implements Closeable {
         memory.resumeAll();
         try {
             log.close();
+            tables.listIn(log.inventory());
         } finally {
             tables.close();
             lock.close();

@@ -43,6 +43,12 @@ public final class TableDirectories {
         }
     }
 
+    /** Returns the table and incarnation of a directory, given its path from the root of the disk. */
+    public static TableId parse(String path) {
+        var names = path.split("/", 3);
+        return parse(names[1], names[names.length - 1]);
+    }
+
     /** Returns the table and incarnation that the name of a table's directory identifies. */
     public static TableId parse(String keyspace, String name) {
         var parts = UNIQUE_NAME.matcher(name);

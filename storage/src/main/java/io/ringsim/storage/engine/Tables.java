@@ -4,6 +4,7 @@ import io.ringsim.data.TableId;
 import io.ringsim.data.TableMetadata;
 import io.ringsim.ring.KeyspaceRanges;
 import io.ringsim.ring.TokenRange;
+import io.ringsim.storage.disk.Inventory;
 import io.ringsim.storage.table.FlushReason;
 import io.ringsim.storage.table.Io;
 import io.ringsim.storage.table.TableContext;
@@ -115,6 +116,13 @@ public final class Tables {
         return stores.values().stream()
                 .filter(table -> keyspaces.contains(table.table().id().keyspace()))
                 .toList();
+    }
+
+    /** Lists the directories that have SSTables. A quarantined table is left out, because its remedy is to move the directory aside. */
+    void listIn(Inventory inventory) throws IOException {
+        var versions = new TreeMap<String, Long>();
+        stores.forEach((id, store) -> store.version().ifPresent(version -> versions.put(directoryOf(id), version)));
+        inventory.replace(TableDirectories.ROOT, versions);
     }
 
     /** Returns the size of all tables on disk, in bytes. */

@@ -18,9 +18,11 @@ import java.security.cert.X509Certificate;
 import java.security.spec.InvalidKeySpecException;
 import java.security.spec.PKCS8EncodedKeySpec;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Base64;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -85,6 +87,41 @@ public final class Tls {
         } catch (GeneralSecurityException e) {
             throw new IOException(trusted + " cannot be used: " + e.getMessage(), e);
         }
+    }
+
+    /**
+     * Returns when the first certificate of a chain in a PEM file expires.
+     *
+     * @throws IOException if the file is unreadable or invalid
+     */
+    public static Optional<Instant> expiryOfPem(Path certificates) throws IOException {
+        return firstExpiry(certificates(certificates));
+    }
+
+    /**
+     * Returns when the last of the keys in a key store becomes unusable, because a certificate of its chain expires.
+     *
+     * @throws IOException if the file is unreadable or the password is wrong
+     */
+    public static Optional<Instant> expiryOfKeyStore(Path keys, char[] password) throws IOException {
+        var store = load(keys, password);
+        var expiries = new ArrayList<Instant>();
+        try {
+            for (var alias : Collections.list(store.aliases())) {
+                var chain = store.getCertificateChain(alias);
+                firstExpiry(chain == null ? List.of() : List.of(chain)).ifPresent(expiries::add);
+            }
+        } catch (GeneralSecurityException e) {
+            throw new IOException(keys + " cannot be used: " + e.getMessage(), e);
+        }
+        return expiries.stream().max(Comparator.naturalOrder());
+    }
+
+    private static Optional<Instant> firstExpiry(Collection<? extends Certificate> chain) {
+        return chain.stream()
+                .map(certificate ->
+                        ((X509Certificate) certificate).getNotAfter().toInstant())
+                .min(Comparator.naturalOrder());
     }
 
     private static KeyStore trust(Path trusted) throws IOException, GeneralSecurityException {

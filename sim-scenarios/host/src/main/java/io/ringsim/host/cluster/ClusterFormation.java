@@ -109,6 +109,9 @@ public final class ClusterFormation {
         INSTANCE
     }
 
+    /** Another host has run for this long without this one. */
+    public record Absent(Duration time) implements Progress {}
+
     /** The reason why a host cannot continue. */
     public sealed interface Exit extends Progress, CoordinatedShutdown.Reason {}
 
@@ -117,15 +120,15 @@ public final class ClusterFormation {
         INSTANCE
     }
 
-    /** The shutdown reason of a host whose directory belongs to the wrong ring, and that must not restart. */
-    public record OtherRing(String message) implements Exit {}
+    /** The shutdown reason of a host whose directory belongs to the wrong ring or is an old copy, and that must not restart. */
+    public record Refused(String message) implements Exit {}
 
-    /** Returns the error message if the system terminated because its host belongs to another ring. */
+    /** Returns the error message if the system terminated because its host must not use its directory. */
     public static Optional<String> refusal(ActorSystem<?> system) {
         return CoordinatedShutdown.get(system)
                 .getShutdownReason()
-                .filter(OtherRing.class::isInstance)
-                .map(reason -> ((OtherRing) reason).message());
+                .filter(Refused.class::isInstance)
+                .map(reason -> ((Refused) reason).message());
     }
 
     /**
@@ -281,7 +284,38 @@ public final class ClusterFormation {
         peers.expire(clock.now());
         savePeers(nodes, founder.offer());
         checkAndGreet(nodes, true);
+        if (nodes.ring().view().isPresent() && countTick()) {
+            announceRunTime(nodes);
+        }
         return Behaviors.same();
+    }
+
+    private boolean countTick() {
+        var detector = akka.cluster.Cluster.get(context.getSystem()).failureDetector();
+        var reachable = new ArrayList<String>();
+        for (var member : peers.cluster().state().getMembers()) {
+            if (detector.isAvailable(member.address())) {
+                reachable.add(HostGreeting.nameOf(member.uniqueAddress()));
+            }
+        }
+        return peers.runTimes().tick(reachable);
+    }
+
+    /** A host that is refused must not advance its counter, or its next start could pass. */
+    private void announceRunTime(Nodes nodes) {
+        if (conflicts.isExiting()) {
+            return;
+        }
+        try {
+            peers.runTimes().save();
+        } catch (IOException failed) {
+            report(ClusterEntry.cannotWrite(failed));
+        }
+        var recipients = peers.otherMembers();
+        if (peers.settings().isGuest()) {
+            recipients.retainAll(peers.known().addresses()); // The other members may run no host.
+        }
+        recipients.forEach(other -> greet(other, true, "", nodes));
     }
 
     private Behavior<Command> onGreetingEntering(HostGreeting theirs, Nodes nodes) {
@@ -355,6 +389,11 @@ public final class ClusterFormation {
         if (!peers.settings().isGuest() && peers.isMember()) {
             unreachable.check(nodes.ring().view(), clock.now());
             peers.cluster().state().getMembers().forEach(conflicts::rejoinIfPredecessor);
+            for (var theirs : peers.ofThisRing().toList()) {
+                if (unreachable.introduceIfUnknown(theirs)) {
+                    greet(theirs.from(), false, "", nodes);
+                }
+            }
         }
         peers.toGreet(hasJoined).forEach(other -> greet(other, false, "", nodes));
     }
@@ -384,10 +423,21 @@ public final class ClusterFormation {
         if (refusal.isEmpty()) {
             peers.heard().add(theirs, clock.now());
             conflicts.compareWith(theirs, own);
+            compareRunTimes(theirs);
         } else if (peers.heard().refuse(theirs.from(), refusal.get(), clock.now())) {
             context.getLog().error("refusing a host: {}", refusal.get());
         }
         return refusal.isEmpty();
+    }
+
+    private void compareRunTimes(HostGreeting theirs) {
+        if (theirs.standing() == Standing.SERVING && !theirs.excludes(founder.ring())) {
+            theirs.process().ifPresent(process -> peers.runTimes().onServing(process, theirs.runTimes()));
+        }
+        var absence = peers.runTimes().absence(theirs.runTimes());
+        if (!absence.isZero()) {
+            host.tell(new Absent(absence));
+        }
     }
 
     private Behavior<Command> onInit(Init init, Nodes nodes) {
@@ -441,6 +491,7 @@ public final class ClusterFormation {
     private Behavior<Command> onNodeEvent(Node.Event event, Nodes nodes, Function<Nodes, Behavior<Command>> state) {
         if (!nodes.isServing() && event instanceof Node.ModeChanged changed && changed.mode() == Mode.NORMAL) {
             var serving = new Nodes(nodes.ring(), true);
+            announceRunTime(serving);
             greetHeard(serving);
             return state.apply(serving);
         }
@@ -483,6 +534,7 @@ public final class ClusterFormation {
                 peers.known().addresses().contains(recipient),
                 founder.offer(),
                 RingFormat.supported(),
-                nodes.ring().format());
+                nodes.ring().format(),
+                peers.runTimes().reportFor(peers.heard().directoryIdOf(recipient)));
     }
 }

@@ -5,8 +5,8 @@ import akka.actor.typed.ActorRef;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.cluster.Member;
 import io.ringsim.host.cluster.ClusterFormation.Exit;
-import io.ringsim.host.cluster.ClusterFormation.OtherRing;
 import io.ringsim.host.cluster.ClusterFormation.Progress;
+import io.ringsim.host.cluster.ClusterFormation.Refused;
 import io.ringsim.host.cluster.ClusterFormation.Rejoin;
 import io.ringsim.host.cluster.HandshakeSerializer.QuarantinedBy;
 import io.ringsim.host.cluster.HostGreeting.Standing;
@@ -17,7 +17,7 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * Ends a host that belongs to another ring than its peers, and restarts one that is cut off from the cluster of its ring. Runs in
+ * Ends a host that belongs to another ring than its peers or runs on an old copy of its directory, and restarts one that is cut off from the cluster of its ring. Runs in
  * the {@link ClusterFormation}.
  */
 final class FormationConflicts {
@@ -122,6 +122,12 @@ final class FormationConflicts {
         if (theirs.excludes(ring())) {
             onOtherRing(theirs);
             return;
+        } else if (peers.runTimes().isOldCopy(theirs.runTimes())) {
+            refuse("the data directory of this host is an old copy, and lacks acknowledged writes: " + theirs.from()
+                    + " has seen the host run on a later state. Start it on its latest directory, or empty its directories and"
+                    + " replace its nodes. To start without the lost writes instead, create the file accept-directories in the"
+                    + " data directory, and then repair the nodes");
+            return;
         } else if (peers.settings().isGuest()) {
             return; // only the application can change its cluster
         }
@@ -197,7 +203,7 @@ final class FormationConflicts {
         if (!isExiting && !peers.settings().isGuest()) {
             context.getLog().error("{}", message);
         }
-        exit(new OtherRing(message));
+        exit(new Refused(message));
     }
 
     private void exit(Exit reason) {

@@ -35,6 +35,7 @@ record FormationPeers(
         SeedList seeds,
         KnownHosts known,
         HeardHosts heard,
+        RunTimes runTimes,
         boolean isApplication) {
     static FormationPeers of(ActorSystem<?> system, FormationSettings settings, Disk disk) throws IOException {
         // Hosts may share a fixed random seed, and an embedded host may restart with another directory.
@@ -51,8 +52,19 @@ record FormationPeers(
         var self = SeedList.addressOf(process.address());
         var seeds = new SeedList(isApplication ? akkaSeeds : ownSeeds, self);
         var known = new KnownHosts(disk);
+        var runTimes = new RunTimes(
+                disk, settings.name(), Long.toHexString(random.fork("run times").nextLong()));
         return new FormationPeers(
-                settings, Cluster.get(system), process, self, founder, seeds, known, new HeardHosts(), isApplication);
+                settings,
+                Cluster.get(system),
+                process,
+                self,
+                founder,
+                seeds,
+                known,
+                new HeardHosts(),
+                runTimes,
+                isApplication);
     }
 
     /** Forgets the hosts that have been silent for too long. */

@@ -8,6 +8,7 @@ import java.util.OptionalInt;
 /**
  * What {@link ClusterFormation} needs to know about its host.
  *
+ * @param name the name of the host
  * @param cluster the name and the partitioner of the ring, on which all hosts must agree
  * @param schema a digest of the configured keyspaces and tables, on which the founders must agree
  * @param hasMembers whether a node of the host was a member of the ring when it last ran
@@ -19,6 +20,7 @@ import java.util.OptionalInt;
  * @param role the role of the cluster members that may run hosts; empty if all may
  */
 public record FormationSettings(
+        String name,
         Partitioner partitioner,
         String cluster,
         String schema,

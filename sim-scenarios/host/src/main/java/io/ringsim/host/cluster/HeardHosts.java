@@ -54,6 +54,12 @@ final class HeardHosts {
         return greetings.values().stream();
     }
 
+    /** Returns the id in the {@link RunTimes} of a host, or an empty string if it has not greeted lately. */
+    String directoryIdOf(String host) {
+        var greeting = greetings.get(host);
+        return greeting == null ? "" : greeting.runTimes().id();
+    }
+
     Optional<String> refusal() {
         return refusals.entrySet().stream().map(Map.Entry::getValue).findFirst();
     }

@@ -12,7 +12,7 @@ import java.util.Optional;
  * <p>Hosts of any two releases must be able to read it, so its types may gain fields, but no subtypes or constants.
  *
  * @param from the address of the sender
- * @param isAnswer whether this message replies to another greeting
+ * @param isAnswer whether this message needs no reply, usually because it replies to another greeting
  * @param alias another address by which the recipient has tried to reach the sender, or an empty string
  * @param members the members of the sender's cluster as {@code address#uid}, sorted; empty if it is in no cluster
  * @param reachable the number of members that the sender can reach, including itself
@@ -35,7 +35,8 @@ record HostGreeting(
         boolean remembersRecipient,
         Optional<FoundingOffer> offer,
         int supportedFormat,
-        int agreedFormat)
+        int agreedFormat,
+        RunTimes.Report runTimes)
         implements ClusterFormation.Command {
     /** Separates a member's address from its UID. */
     private static final String UID_MARK = "#";
@@ -52,6 +53,44 @@ record HostGreeting(
 
     HostGreeting {
         members = List.copyOf(members);
+    }
+
+    /** Creates the greeting of a host that keeps no {@link RunTimes}. */
+    HostGreeting(
+            String from,
+            boolean isAnswer,
+            String alias,
+            List<String> members,
+            int reachable,
+            String cluster,
+            String ring,
+            Standing standing,
+            boolean remembersRecipient,
+            Optional<FoundingOffer> offer,
+            int supportedFormat,
+            int agreedFormat) {
+        this(
+                from,
+                isAnswer,
+                alias,
+                members,
+                reachable,
+                cluster,
+                ring,
+                standing,
+                remembersRecipient,
+                offer,
+                supportedFormat,
+                agreedFormat,
+                RunTimes.Report.NONE);
+    }
+
+    /** Returns the name of the sender's process, or empty if it is in no cluster, or shares that with a previous incarnation. */
+    Optional<String> process() {
+        var own = members.stream()
+                .filter(member -> member.startsWith(from + UID_MARK))
+                .toList();
+        return own.size() == 1 ? Optional.of(own.get(0)) : Optional.empty();
     }
 
     boolean hasMembers() {

@@ -1,5 +1,6 @@
 package io.ringsim.host.cluster;
 
+import akka.cluster.InternalClusterAction;
 import akka.actor.ActorCell;
 import akka.actor.ActorRef;
 import akka.actor.ActorRefWithCell;
@@ -80,6 +81,29 @@ final class UnreachableHosts {
                 && !cluster.selfMember().status().equals(MemberStatus.exiting())) {
             leadWithoutConvergence();
         }
+    }
+
+    /**
+     * Asks a member to admit this host, if gossip cannot tell it of this host. Akka gossips to no member that any other one
+     * reports as unreachable, so an end of a broken link does not learn of a host that has joined at the other end.
+     *
+     * @return whether the request was sent
+     */
+    boolean introduceIfUnknown(HostGreeting theirs) {
+        if (theirs.members().isEmpty() || theirs.counts(cluster.selfUniqueAddress())) {
+            return false;
+        }
+        for (var member : cluster.state().getUnreachable()) {
+            if (theirs.process().equals(Optional.of(HostGreeting.nameOf(member.uniqueAddress())))) {
+                var self = cluster.selfMember();
+                var join = new InternalClusterAction.Join(self.uniqueAddress(), self.roles(), self.appVersion());
+                cluster.system()
+                        .actorSelection(cluster.clusterCore().path().toStringWithAddress(member.address()))
+                        .tell(join, cluster.system().provider().ignoreRef());
+                return true;
+            }
+        }
+        return false;
     }
 
     private boolean isSilentFor(Duration time, UniqueAddress host, Duration now) {

@@ -11,6 +11,7 @@ import io.ringsim.gossip.cluster.ClusterLayer;
 import io.ringsim.host.DataDirectories;
 import io.ringsim.host.HostKeys;
 import io.ringsim.host.HostSettings;
+import io.ringsim.host.RenewingTls;
 import io.ringsim.host.cluster.HandshakeSerializer;
 import io.ringsim.input.BadInput;
 import io.ringsim.input.Problem;
@@ -21,11 +22,14 @@ import io.ringsim.streaming.channel.DataChannelSettings;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
@@ -130,6 +134,20 @@ public record HostConfig(String name, HostSettings settings, Admin admin, Config
     /** Returns the context for mutual TLS between hosts, which Artery shares with the stream port. */
     public Optional<SSLContext> internodeTls() {
         return tls(settings);
+    }
+
+    /** Returns when the certificate of each TLS section expires, by the name of the section. Reads the files if they have changed. */
+    public SortedMap<String, Instant> certificateExpiries() {
+        var expiries = new TreeMap<String, Instant>();
+        internodeTls().flatMap(RenewingTls::expiry).ifPresent(time -> expiries.put("internode-tls", time));
+        settings.clients()
+                .flatMap(ports -> ports.admission().tls())
+                .flatMap(tls -> RenewingTls.expiry(tls.context()))
+                .ifPresent(time -> expiries.put("cql-tls", time));
+        admin.tls()
+                .flatMap(tls -> RenewingTls.expiry(tls.context()))
+                .ifPresent(time -> expiries.put("admin.tls", time));
+        return expiries;
     }
 
     static Optional<SSLContext> tls(HostSettings settings) {

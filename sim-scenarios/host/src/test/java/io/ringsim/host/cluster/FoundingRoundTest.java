@@ -57,6 +57,7 @@ class FoundingRoundTest {
             return new RingFounder(
                     disk,
                     new FormationSettings(
+                            "host",
                             Partitioner.MURMUR3,
                             "",
                             "",

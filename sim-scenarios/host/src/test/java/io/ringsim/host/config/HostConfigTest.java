@@ -156,9 +156,14 @@ class HostConfigTest {
         assertThat(settings.joining().replaced(new NodeId("h4-1"))).contains(new NodeId("h3-1"));
         assertThat(settings.tuning().operations().replaceDelay()).isEqualTo(Duration.ofSeconds(5));
         assertThatExceptionOfType(BadInput.class)
-                .isThrownBy(() -> read(text.formatted("h3-1")))
-                .withMessageContaining("replace: this host has no node h3-1")
+                .isThrownBy(() -> read(text.formatted("h4-2")))
+                .withMessageContaining("replace: this host has no node h4-2")
                 .withMessageContaining("use one of [h4-1]");
+
+        var other = read(text.formatted("h3-1"));
+
+        assertThat(other.settings().joining().replaced()).isEmpty();
+        assertThat(other.warnings()).singleElement().asString().contains("ignoring h3-1, a node of another host");
     }
 
     @Test

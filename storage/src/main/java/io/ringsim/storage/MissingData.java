@@ -1,0 +1,45 @@
+package io.ringsim.storage;
+
+import io.ringsim.ring.Partitioner;
+import io.ringsim.storage.disk.Disk;
+import io.ringsim.storage.disk.Inventory;
+import io.ringsim.storage.engine.TableDirectories;
+import io.ringsim.storage.table.TableStore;
+import java.io.IOException;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** Compares a node's disk with its {@link Inventory}. */
+public final class MissingData {
+    private MissingData() {}
+
+    /**
+     * Returns the paths that have lost data, each with a predicate such as {@code is missing}. Changes nothing, and needs
+     * no lock: the node may be running.
+     */
+    public static SortedMap<String, String> of(Disk disk, Partitioner partitioner) throws IOException {
+        var problems = new TreeMap<String, String>();
+        for (var entry : Inventory.read(disk).entrySet()) {
+            var path = entry.getKey();
+            if (isTable(path) ? disk.list(path).isEmpty() : !disk.exists(path)) {
+                problems.put(path, "is missing");
+            } else if (isTable(path) && TableStore.isOlder(disk, path, entry.getValue())) {
+                problems.put(path, "is an older copy");
+            }
+        }
+        if (problems.isEmpty()) {
+            return problems;
+        }
+
+        // Read last, because a running node may have freed a segment or dropped a table meanwhile.
+        problems.keySet().retainAll(Inventory.read(disk).keySet());
+        var schema = new NodeRecordFile(disk, partitioner).read().metadata().schema();
+        schema.ifPresent(known ->
+                problems.keySet().removeIf(path -> isTable(path) && known.isObsolete(TableDirectories.parse(path))));
+        return problems;
+    }
+
+    private static boolean isTable(String path) {
+        return path.startsWith(TableDirectories.ROOT + "/");
+    }
+}
