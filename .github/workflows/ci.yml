@@ -30,7 +30,8 @@ jobs:
           distribution: temurin
           java-version: ${{ matrix.java }}
           cache: maven
-      # The script installs a package, and the tests of deployed rings create network namespaces. Both need root.
+      - uses: mamba-org/setup-micromamba@v2
+      # The script installs packages, and the tests of deployed rings create network namespaces. Both need root.
       - name: Run .ci/run
         run: sudo env "PATH=$PATH" "JAVA_HOME=$JAVA_HOME" "MAVEN_OPTS=-Dmaven.repo.local=$HOME/.m2/repository" .ci/run
       - name: Return the files to the runner's user

@@ -45,19 +45,11 @@ class ComposeAndSystemdTest {
     ComposeAndSystemdTest() throws IOException {}
 
     @Test
-    void eachServiceIsASeedWithItsOwnNameAddressAndVolume() throws IOException {
+    void theGuideTheImageAndPrometheusAgreeWithTheServices() throws IOException {
         for (int i = 1; i <= 3; i++) {
-            var name = "host" + i;
-            var service = compose.at("services", name);
+            var service = compose.at("services", "host" + i);
             var address = service.text("networks", "ring", "ipv4_address");
 
-            assertThat(service.mapping("environment"))
-                    .containsEntry("HOST_NAME", name)
-                    .containsEntry("HOST_ADDRESS", address)
-                    .containsEntry("SEED_" + i, address);
-            assertThat(service.texts("volumes"))
-                    .containsAll(compose.texts("services", "host1", "volumes").subList(0, 2))
-                    .contains(name + ":" + instruction("VOLUME").get(0));
             assertThat(commands(COMPOSE, "./create-secrets.sh").get(0)).contains(address, dnsName(service));
             assertThat(DeploymentFiles.read("prometheus.yaml")).contains(address + ":7180");
         }

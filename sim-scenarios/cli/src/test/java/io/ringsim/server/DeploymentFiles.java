@@ -72,7 +72,7 @@ final class DeploymentFiles {
         return parse(read(file));
     }
 
-    private static Part parse(String yaml) {
+    static Part parse(String yaml) {
         return new Part(
                 new Load(LoadSettings.builder().setSchema(new CoreSchema()).build()).loadFromString(yaml));
     }
