@@ -1,6 +1,7 @@
 package io.ringsim.streaming;
 
 import io.ringsim.network.wire.Malformed;
+import io.ringsim.spi.RangeStreamer.Direction;
 import io.ringsim.spi.RangeStreamer.FailureCause;
 import io.ringsim.streaming.StreamMessage.File;
 import io.ringsim.streaming.StreamSession.ContentFailed;
@@ -82,6 +83,7 @@ final class DataChannelReader {
             throw new EOFException("the connection closed in the middle of a file header");
         }
         var file = FileFrame.read(streams.id, frame);
+        streams.wire.report(Direction.RECEIVED, file);
         current = file;
         position = file.offset();
         return Optional.of(new Begin(file));

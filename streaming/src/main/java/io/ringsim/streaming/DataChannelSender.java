@@ -8,6 +8,7 @@ import akka.japi.Pair;
 import akka.stream.ActorAttributes;
 import akka.stream.BoundedSourceQueue;
 import akka.stream.javadsl.Source;
+import io.ringsim.spi.RangeStreamer.Direction;
 import io.ringsim.storage.OutgoingContent;
 import io.ringsim.storage.StreamStore.IoFailed;
 import io.ringsim.storage.StreamStore.Open;
@@ -100,7 +101,9 @@ final class DataChannelSender {
         try {
             if (piece.isFirst()) {
                 file = requireNonNull(content).file(out.table(), out.file().sstable());
-                to.write(FileFrame.write(out.announcement(streams.id)));
+                var announcement = out.announcement(streams.id);
+                streams.wire.report(Direction.SENT, announcement);
+                to.write(FileFrame.write(announcement));
             }
             requireNonNull(file).transfer(piece.offset(), piece.length(), to);
         } catch (IOException failed) {

@@ -38,6 +38,11 @@ public sealed interface StreamMessage extends WireMessage, StreamSession.Command
         String operation();
     }
 
+    /** A message of the handshake that lists the files that its sender will send. */
+    interface Announcement {
+        List<Summary> summaries();
+    }
+
     /**
      * Opens one of the session's two connections. The first StreamInit creates the follower.
      *
@@ -51,7 +56,8 @@ public sealed interface StreamMessage extends WireMessage, StreamSession.Command
     }
 
     /** Lists the ranges that the sender requests and the files that it will send. */
-    record Prepare(SessionId session, List<KeyspaceRanges> requests, List<Summary> summaries) implements StreamMessage {
+    record Prepare(SessionId session, List<KeyspaceRanges> requests, List<Summary> summaries)
+            implements StreamMessage, Announcement {
         public Prepare {
             requests = List.copyOf(requests);
             summaries = List.copyOf(summaries);
@@ -71,7 +77,7 @@ public sealed interface StreamMessage extends WireMessage, StreamSession.Command
 
     /** Profile 4.1: lists the ranges that the initiator requests and the files that it will send. */
     record PrepareSyn(SessionId session, List<KeyspaceRanges> requests, List<Summary> summaries)
-            implements StreamMessage {
+            implements StreamMessage, Announcement {
         public PrepareSyn {
             requests = List.copyOf(requests);
             summaries = List.copyOf(summaries);
@@ -84,7 +90,7 @@ public sealed interface StreamMessage extends WireMessage, StreamSession.Command
     }
 
     /** Profile 4.1: lists the files that the follower will send. */
-    record PrepareSynAck(SessionId session, List<Summary> summaries) implements StreamMessage {
+    record PrepareSynAck(SessionId session, List<Summary> summaries) implements StreamMessage, Announcement {
         public PrepareSynAck {
             summaries = List.copyOf(summaries);
         }
@@ -104,7 +110,7 @@ public sealed interface StreamMessage extends WireMessage, StreamSession.Command
      * @param summaries the files that the requester will also send, for which Cassandra opened a second stream
      */
     record StreamRequest(SessionId session, String operation, List<KeyspaceRanges> requests, List<Summary> summaries)
-            implements Opening {
+            implements Opening, Announcement {
         public StreamRequest {
             requests = List.copyOf(requests);
             summaries = List.copyOf(summaries);
@@ -122,7 +128,8 @@ public sealed interface StreamMessage extends WireMessage, StreamSession.Command
     }
 
     /** Profile 0.6: lists the files that the sender will send. Opens the session if no StreamRequest preceded it. */
-    record StreamInitiate(SessionId session, String operation, List<Summary> summaries) implements Opening {
+    record StreamInitiate(SessionId session, String operation, List<Summary> summaries)
+            implements Opening, Announcement {
         public StreamInitiate {
             summaries = List.copyOf(summaries);
         }

@@ -30,6 +30,7 @@ import io.ringsim.streaming.StreamMessage.Retry;
 import io.ringsim.streaming.StreamMessage.SessionFailed;
 import io.ringsim.streaming.StreamMessage.StreamFinished;
 import io.ringsim.streaming.StreamMessage.Summary;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -184,11 +185,14 @@ final class StreamSession implements Handshake.Session {
         };
     }
 
-    /** Creates the initiator of a session. */
-    static Behavior<Command> initiate(Setup setup, StreamPlan.Session plan, Optional<Snapshots.Stored> snapshot) {
+    /** Creates the initiator of a session. The snapshot and the tables are those of {@link RangeStreamer.Stream}. */
+    static Behavior<Command> initiate(
+            Setup setup, StreamPlan.Session plan, Optional<Snapshots.Stored> snapshot, List<TableId> tables) {
         return ticking(setup, context -> {
             var session = new StreamSession(context, setup, true, plan.requests(), plan.transfers());
-            return plan.offers().isEmpty() ? session.connect(List.of()) : session.choose(plan.offers(), snapshot);
+            return plan.offers().isEmpty()
+                    ? session.connect(List.of())
+                    : session.choose(plan.offers(), snapshot, tables);
         });
     }
 
@@ -207,18 +211,32 @@ final class StreamSession implements Handshake.Session {
         }));
     }
 
-    private Behavior<Command> choose(List<KeyspaceRanges> offers, Optional<Snapshots.Stored> snapshot) {
+    private Behavior<Command> choose(
+            List<KeyspaceRanges> offers, Optional<Snapshots.Stored> snapshot, List<TableId> tables) {
         select(offers, snapshot);
-        return selecting();
+        return selecting(tables);
     }
 
     /** Waits for the store to select the files that the initiator will send. */
-    private Behavior<Command> selecting() {
+    private Behavior<Command> selecting(List<TableId> tables) {
         return lifecycle
                 .unconnected()
-                .onMessage(FilesSelected.class, chosen -> connect(chosen.files()))
+                .onMessage(FilesSelected.class, chosen -> connect(keepOnly(tables, chosen.files())))
                 .onAnyMessage(message -> lifecycle.unexpected(message, "selecting files", SessionCounters.ZERO))
                 .build();
+    }
+
+    /** Returns the files of the tables, and releases the others. An empty list stands for all tables. */
+    private List<StreamableFile> keepOnly(List<TableId> tables, List<StreamableFile> files) {
+        var kept = new ArrayList<StreamableFile>();
+        for (var file : files) {
+            if (tables.isEmpty() || tables.contains(file.table().named())) {
+                kept.add(file);
+            } else {
+                setup.store().tell(new StreamStore.Release(selection, file.table(), file.sstable()));
+            }
+        }
+        return kept;
     }
 
     private Behavior<Command> connect(List<StreamableFile> files) {

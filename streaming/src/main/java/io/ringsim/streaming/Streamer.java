@@ -45,6 +45,7 @@ public final class Streamer extends AbstractBehavior<RangeStreamer.Command> {
      * @param subscriber receives the events of all sessions, including those that peers initiated
      * @param channels the data channels for file content; if empty, content goes over the messaging network
      * @param pacer paces the chunks on the messaging network
+     * @param messages receives the messages of all sessions, on the thread that sends or receives them; must not block
      */
     public record Setup(
             NodeId self,
@@ -55,7 +56,8 @@ public final class Streamer extends AbstractBehavior<RangeStreamer.Command> {
             Predicate<KeyspaceRanges> owned,
             ActorRef<? super RangeStreamer.Event> subscriber,
             Optional<DataChannels> channels,
-            Pacer pacer) {
+            Pacer pacer,
+            Consumer<SessionMessage> messages) {
         /** Creates a setup that sends content over the messaging network and accepts all ranges. */
         public Setup(
                 NodeId self,
@@ -64,23 +66,47 @@ public final class Streamer extends AbstractBehavior<RangeStreamer.Command> {
                 ActorRef<LocalStore.Command> store,
                 Predicate<NodeId> isRemote,
                 ActorRef<? super RangeStreamer.Event> subscriber) {
-            this(self, settings, network, store, isRemote, ranges -> true, subscriber, Optional.empty(), Pacer.NONE);
+            this(
+                    self,
+                    settings,
+                    network,
+                    store,
+                    isRemote,
+                    ranges -> true,
+                    subscriber,
+                    Optional.empty(),
+                    Pacer.NONE,
+                    message -> {});
         }
 
         /** Returns a copy that sends content over data channels. */
         public Setup with(DataChannels through) {
             return new Setup(
-                    self, settings, network, store, isRemote, owned, subscriber, Optional.of(through), Pacer.NONE);
+                    self,
+                    settings,
+                    network,
+                    store,
+                    isRemote,
+                    owned,
+                    subscriber,
+                    Optional.of(through),
+                    Pacer.NONE,
+                    messages);
         }
 
         /** Returns a copy that accepts only the ranges that match the predicate. */
         public Setup withOwned(Predicate<KeyspaceRanges> ranges) {
-            return new Setup(self, settings, network, store, isRemote, ranges, subscriber, channels, pacer);
+            return new Setup(self, settings, network, store, isRemote, ranges, subscriber, channels, pacer, messages);
         }
 
         /** Returns a copy with the given pacer. */
         public Setup with(Pacer other) {
-            return new Setup(self, settings, network, store, isRemote, owned, subscriber, channels, other);
+            return new Setup(self, settings, network, store, isRemote, owned, subscriber, channels, other, messages);
+        }
+
+        /** Returns a copy that reports the messages of its sessions. */
+        public Setup withMessages(Consumer<SessionMessage> observer) {
+            return new Setup(self, settings, network, store, isRemote, owned, subscriber, channels, pacer, observer);
         }
     }
 
@@ -170,6 +196,12 @@ public final class Streamer extends AbstractBehavior<RangeStreamer.Command> {
     }
 
     private Behavior<RangeStreamer.Command> onFromPeer(FromPeer from) {
+        SessionMessage.of(setup.self(), from.peer(), RangeStreamer.Direction.RECEIVED, from.message())
+                .ifPresent(setup.messages());
+        return route(from);
+    }
+
+    private Behavior<RangeStreamer.Command> route(FromPeer from) {
         var message = from.message();
         var key = new Key(message.session(), from.peer());
         var session = sessions.get(key);
@@ -179,7 +211,7 @@ public final class Streamer extends AbstractBehavior<RangeStreamer.Command> {
             spawn(key, StreamSession.follow(setupOf(key, init.operation())));
         } else if (message instanceof Opening first && opensSession(first, from.peer())) {
             spawn(key, StreamSession.follow(setupOf(key, first.operation())));
-            onFromPeer(from);
+            route(from);
         } else if (!(message instanceof SessionFailed)) {
             Probe.SESSION_UNKNOWN.reach();
             var answer = new SessionFailed(message.session(), setup.self() + " has no such session");
@@ -205,7 +237,10 @@ public final class Streamer extends AbstractBehavior<RangeStreamer.Command> {
         }
         for (var session : plan.sessions()) {
             var key = new Key(new SessionId(stream.plan(), setup.self(), session.index()), session.peer());
-            spawn(key, StreamSession.initiate(setupOf(key, stream.operation()), session, stream.snapshot()));
+            spawn(
+                    key,
+                    StreamSession.initiate(
+                            setupOf(key, stream.operation()), session, stream.snapshot(), stream.tables()));
         }
         finishIfEnded(stream.plan());
         return this;
@@ -296,6 +331,6 @@ public final class Streamer extends AbstractBehavior<RangeStreamer.Command> {
 
     private SessionWire wireTo(NodeId peer) {
         return new SessionWire(
-                setup.network(), setup.self(), peer, setup.isRemote().test(peer));
+                setup.network(), setup.self(), peer, setup.isRemote().test(peer), setup.messages());
     }
 }

@@ -64,6 +64,10 @@ class DataChannelStreamingTest {
                     assertThat(session.failure()).isEmpty();
                     assertThat(session.filesReceived()).isEqualTo(range.equals(ALL) ? 2 * 8 : 2);
                 });
+                assertThat(nodes.messages)
+                        .filteredOn(message -> message.type() == SessionMessage.Type.FILE)
+                        .extracting(SessionMessage::node)
+                        .containsExactlyInAnyOrder(source.id(), source.id(), target.id(), target.id());
                 nodes.hasRows(target, 0, ROWS, BYTES, range);
                 nodes.awaitIdle(source);
                 nodes.awaitIdle(target);

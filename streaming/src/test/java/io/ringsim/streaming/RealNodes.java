@@ -38,6 +38,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
 
 /** Test nodes with real files and sockets, in one regular actor system. */
@@ -50,6 +51,7 @@ final class RealNodes implements AutoCloseable {
 
     final ActorTestKit kit = ActorTestKit.create();
     final DirectNetwork network = new DirectNetwork();
+    final List<SessionMessage> messages = new CopyOnWriteArrayList<>();
     private final Path directory;
     private final List<DataChannels> opened = new ArrayList<>();
 
@@ -114,8 +116,10 @@ final class RealNodes implements AutoCloseable {
             store.tell(asked);
             return Behaviors.same();
         }));
-        var streamer = kit.spawn(Streamer.create(
-                new Streamer.Setup(id, settings, network, seen, peer -> false, system.ignoreRef()).with(channels)));
+        var streamer = kit.spawn(
+                Streamer.create(new Streamer.Setup(id, settings, network, seen, peer -> false, system.ignoreRef())
+                        .with(channels)
+                        .withMessages(messages::add)));
         var running = new Running(id, store, streamer);
         ask(store, LocalStore.GetLoad::new);
         ask(streamer, Streamer.GetSessions::new);

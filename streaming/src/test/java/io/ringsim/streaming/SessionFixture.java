@@ -57,6 +57,7 @@ final class SessionFixture {
             new StreamableFile(ORDERS, "nb-1-big-Data.db", Coverage.of(List.of(range(0, 10))), 100, 90, 1);
 
     final List<StreamMessage> sent = new ArrayList<>();
+    final List<SessionMessage> observed = new ArrayList<>();
     final TestInbox<LocalStore.Command> store = TestInbox.create();
     final TestInbox<Report> owner = TestInbox.create();
     final RecordedContent content = new RecordedContent();
@@ -66,7 +67,8 @@ final class SessionFixture {
     private SessionFixture(StreamingSettings settings, boolean initiator, Optional<StreamPlan.Session> plan) {
         var setup = new StreamSession.Setup(
                 ID,
-                new SessionWire(new SentMessages(), node(initiator ? 1 : 2), node(initiator ? 2 : 1), false),
+                new SessionWire(
+                        new SentMessages(), node(initiator ? 1 : 2), node(initiator ? 2 : 1), false, observed::add),
                 "Bootstrap",
                 settings,
                 new SetClock(),
@@ -75,8 +77,9 @@ final class SessionFixture {
                 ranges -> true,
                 owner.getRef(),
                 step -> {});
-        kit = BehaviorTestKit.create(plan.map(session -> StreamSession.initiate(setup, session, Optional.empty()))
-                .orElseGet(() -> StreamSession.follow(setup)));
+        kit = BehaviorTestKit.create(
+                plan.map(session -> StreamSession.initiate(setup, session, Optional.empty(), List.of()))
+                        .orElseGet(() -> StreamSession.follow(setup)));
     }
 
     static SessionFixture initiating(StreamingSettings settings, StreamPlan.Session plan) {

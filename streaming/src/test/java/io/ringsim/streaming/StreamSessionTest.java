@@ -230,6 +230,12 @@ class StreamSessionTest {
             end.kit.run(new StreamSession.FileCorrupt(ITEMS, i, "bits flipped", 0));
         }
         assertThat(end.sent.stream().filter(Retry.class::isInstance)).hasSize(max);
+        assertThat(end.observed)
+                .filteredOn(message -> message.type() == SessionMessage.Type.RETRY)
+                .hasSize(max)
+                .first()
+                .asString()
+                .contains("sent RETRY 0 [" + ITEMS + "]");
         assertThat(end.outcomes()).isEmpty();
         end.kit.run(new StreamSession.FileCorrupt(ITEMS, max, "bits flipped", 0));
 

@@ -137,7 +137,7 @@ public final class Node extends AbstractBehavior<Node.Command> {
 
     record WrappedMembershipEvent(Membership.Event event) implements Command {}
 
-    record WrappedOperationEvent(Operation.Event event) implements Command {}
+    record WrappedOperationEvent(Operation.Report event) implements Command {}
 
     /** A peer's request that the coordinator cannot handle without the node's state. */
     record PeerRequest(Coordinator.ForNode message) implements Command {}
@@ -608,7 +608,7 @@ public final class Node extends AbstractBehavior<Node.Command> {
         boolean isConcurrent = request.kind().has(OperationKind.Effect.CONCURRENT);
         var owner = isConcurrent
                 ? operations.replying(command.replyTo())
-                : getContext().messageAdapter(Operation.Event.class, WrappedOperationEvent::new);
+                : getContext().messageAdapter(Operation.Report.class, WrappedOperationEvent::new);
         var context = new OperationContext(
                 settings.node(),
                 localState.mode() == Mode.JOINING,
@@ -740,9 +740,12 @@ public final class Node extends AbstractBehavior<Node.Command> {
                         settings.node());
     }
 
-    private Behavior<Command> onOperation(Operation.Event event) {
+    private Behavior<Command> onOperation(Operation.Report event) {
+        var published = event instanceof Operation.PersistState saved
+                ? new Operation.Checkpoint(saved.tokens())
+                : (Operation.Event) event;
         watcher.tell(
-                new OperationProgressed(settings.node(), operations.running().orElseThrow(), event));
+                new OperationProgressed(settings.node(), operations.running().orElseThrow(), published));
         if (event instanceof Operation.PersistState message && localState.mode() != Mode.DRAINED) {
             localState.save(message, metadata.topology().letsOperationsSetStage());
             if (message.stage() == Stage.DECOMMISSIONED && message.replyTo().isEmpty()) {

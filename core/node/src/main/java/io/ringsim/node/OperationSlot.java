@@ -55,8 +55,8 @@ final class OperationSlot {
     }
 
     /** Returns the owner of an operation that runs outside the slot. It passes on only the outcome. */
-    ActorRef<Operation.Event> replying(ActorRef<? super Operation.Outcome> replyTo) {
-        return context.spawnAnonymous(Behaviors.receive(Operation.Event.class)
+    ActorRef<Operation.Report> replying(ActorRef<? super Operation.Outcome> replyTo) {
+        return context.spawnAnonymous(Behaviors.receive(Operation.Report.class)
                 .onMessage(Operation.Ended.class, ended -> {
                     replyTo.tell(ended.outcome());
                     return Behaviors.stopped();

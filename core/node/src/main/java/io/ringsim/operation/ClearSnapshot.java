@@ -8,7 +8,7 @@ import java.util.Optional;
 import org.apiguardian.api.API;
 
 /** A request to delete a snapshot of a node in any mode, like {@code nodetool clearsnapshot}. Immutable. */
-@API(status = API.Status.INTERNAL)
+@API(status = API.Status.EXPERIMENTAL)
 public record ClearSnapshot(NodeId node, SnapshotScope scope) implements Request {
     static final RequestForm FORM = RequestForm.of(
             OperationKind.CLEAR_SNAPSHOT,
@@ -17,16 +17,19 @@ public record ClearSnapshot(NodeId node, SnapshotScope scope) implements Request
             values -> new ClearSnapshot(values.node(), SnapshotScope.of(values)));
 
     @Override
+    @API(status = API.Status.INTERNAL)
     public OperationKind kind() {
         return OperationKind.CLEAR_SNAPSHOT;
     }
 
     @Override
+    @API(status = API.Status.INTERNAL)
     public Optional<String> rejectionReason(OperationPreconditions preconditions) {
         return Optional.empty();
     }
 
     @Override
+    @API(status = API.Status.INTERNAL)
     public Behavior<Operation.Command> steps(OperationContext operation, RingKnowledge now) {
         return Steps.begin(
                 operation,

@@ -18,7 +18,7 @@ import org.apiguardian.api.API;
  *
  * @param directory a directory of the node's host with the snapshots of any nodes; if empty, the node's own snapshot is loaded
  */
-@API(status = API.Status.INTERNAL)
+@API(status = API.Status.EXPERIMENTAL)
 public record LoadSnapshot(NodeId node, SnapshotScope scope, Optional<Path> directory) implements Request {
     static final RequestForm FORM = RequestForm.of(
             OperationKind.LOAD_SNAPSHOT,
@@ -27,6 +27,7 @@ public record LoadSnapshot(NodeId node, SnapshotScope scope, Optional<Path> dire
             values -> new LoadSnapshot(values.node(), SnapshotScope.of(values), Optional.empty()));
 
     @Override
+    @API(status = API.Status.INTERNAL)
     public OperationKind kind() {
         return OperationKind.LOAD_SNAPSHOT;
     }
@@ -39,6 +40,7 @@ public record LoadSnapshot(NodeId node, SnapshotScope scope, Optional<Path> dire
      *     because a node takes none of a table without rows
      * @param live the keyspaces of the ring after the loads
      */
+    @API(status = API.Status.INTERNAL)
     public List<MissingData> missing(
             List<Snapshots.Stored> found, List<NodeId> skipped, List<Keyspace> live, TokenRing ring) {
         var set = SnapshotSet.of(found, scope);
@@ -54,6 +56,7 @@ public record LoadSnapshot(NodeId node, SnapshotScope scope, Optional<Path> dire
     }
 
     @Override
+    @API(status = API.Status.INTERNAL)
     public Behavior<Operation.Command> steps(OperationContext operation, RingKnowledge now) {
         return LoadSnapshotSteps.create(operation, this, now);
     }

@@ -220,7 +220,8 @@ final class LoadSnapshotSteps {
         var events = steps.context().messageAdapter(RangeStreamer.Event.class, Operation.Streamed::new);
         operation
                 .streamer()
-                .tell(new RangeStreamer.Stream(plan(), "Bulk Load", transfers, Optional.of(next.snapshot()), events));
+                .tell(new RangeStreamer.Stream(
+                        plan(), "Bulk Load", transfers, Optional.of(next.snapshot()), List.of(), events));
         return streaming(now, rest);
     }
 

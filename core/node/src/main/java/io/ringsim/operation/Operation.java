@@ -132,9 +132,26 @@ public interface Operation {
     /** Signals that a validation or sync failed on the replica. */
     record RepairFailure(String reason) implements RepairResponse {}
 
-    /** An event that a running operation reports to its node. */
+    /** A message from a running operation to its node. */
+    @API(status = API.Status.INTERNAL)
+    sealed interface Report permits Event, PersistState {}
+
+    /** An event of a running operation, which its node publishes. */
     @API(status = API.Status.EXPERIMENTAL)
-    sealed interface Event permits Step, PersistState, Streaming, Ended {}
+    sealed interface Event extends Report permits Step, Checkpoint, Streaming, Ended {}
+
+    /**
+     * Reports that the operation has asked its node to save its progress, so that the progress survives a restart.
+     *
+     * @param tokens the tokens that the node has, or with which it joins
+     */
+    @API(status = API.Status.EXPERIMENTAL)
+    record Checkpoint(List<Token> tokens) implements Event {
+        /** Creates the event with an unmodifiable copy of the list. */
+        public Checkpoint {
+            tokens = List.copyOf(tokens);
+        }
+    }
 
     /**
      * Reports that the operation has reached a step.
@@ -162,14 +179,14 @@ public interface Operation {
             List<Token> tokens,
             List<Transfer> done,
             Optional<ActorRef<Maintenance.Result>> replyTo)
-            implements Event {
-        /** Creates the event with unmodifiable copies of the lists. */
+            implements Report {
+        /** Creates the message with unmodifiable copies of the lists. */
         public PersistState {
             tokens = List.copyOf(tokens);
             done = List.copyOf(done);
         }
 
-        /** Creates the event without requesting an acknowledgement. */
+        /** Creates the message without requesting an acknowledgement. */
         public PersistState(NodeRecord.Stage stage, List<Token> tokens, List<Transfer> done) {
             this(stage, tokens, done, Optional.empty());
         }

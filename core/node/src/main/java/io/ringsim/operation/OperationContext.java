@@ -47,7 +47,7 @@ public record OperationContext(
         Supplier<ActorRef<Removals.Command>> removals,
         ActorRef<MetadataRequest> metadata,
         AtomicReference<LoggedChange.@Nullable Progress> progress,
-        ActorRef<? super Operation.Event> owner) {
+        ActorRef<? super Operation.Report> owner) {
     /** Returns whether the operation skips the transfers that earlier attempts completed. */
     boolean isResumable() {
         boolean isReset = record.stage() == NodeRecord.Stage.IN_PROGRESS

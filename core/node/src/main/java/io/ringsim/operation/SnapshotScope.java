@@ -12,7 +12,7 @@ import org.apiguardian.api.API;
  * @param keyspace the only keyspace, or empty for all
  * @param table the only table name, or empty for all
  */
-@API(status = API.Status.INTERNAL)
+@API(status = API.Status.EXPERIMENTAL)
 public record SnapshotScope(String name, Optional<String> keyspace, Optional<String> table) {
     static final Field TAG = Field.required("tag", Kind.NAME, "the name of the snapshot", "monday");
     static final Field KEYSPACE = Field.optional("keyspace", Kind.NAME, "only the tables of this keyspace", "shop");
@@ -32,6 +32,8 @@ public record SnapshotScope(String name, Optional<String> keyspace, Optional<Str
         return new SnapshotScope(values.text("tag").orElse(""), values.text("keyspace"), values.text("table"));
     }
 
+    /** {@return whether the scope has a table} */
+    @API(status = API.Status.INTERNAL)
     public boolean includes(TableId id) {
         return keyspace.stream().allMatch(id.keyspace()::equals)
                 && table.stream().allMatch(id.table()::equals);

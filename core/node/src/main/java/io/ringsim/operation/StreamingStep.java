@@ -1,5 +1,6 @@
 package io.ringsim.operation;
 
+import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
@@ -17,6 +18,8 @@ import io.ringsim.spi.RangeStreamer.SessionEnded;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiFunction;
+import java.util.function.Consumer;
+import java.util.function.Function;
 
 /**
  * The step that streams an operation's ranges. Completed transfers are persisted after each session, so that a later
@@ -25,20 +28,17 @@ import java.util.function.BiFunction;
 final class StreamingStep {
     private final OperationContext operation;
     private final String plan;
-    private final Stage stage;
-    private final List<Token> tokens;
+    private final Consumer<List<Transfer>> saveDone;
     private final BiFunction<Finished, RingKnowledge, Behavior<Command>> next;
 
     private StreamingStep(
             OperationContext operation,
             String plan,
-            Stage stage,
-            List<Token> tokens,
+            Consumer<List<Transfer>> saveDone,
             BiFunction<Finished, RingKnowledge, Behavior<Command>> next) {
         this.operation = operation;
         this.plan = plan;
-        this.stage = stage;
-        this.tokens = tokens;
+        this.saveDone = saveDone;
         this.next = next;
     }
 
@@ -61,7 +61,24 @@ final class StreamingStep {
             BiFunction<Finished, RingKnowledge, Behavior<Command>> next) {
         var events = context.messageAdapter(RangeStreamer.Event.class, Streamed::new);
         operation.streamer().tell(new RangeStreamer.Stream(plan, name, transfers, events));
-        return new StreamingStep(operation, plan, stage, tokens, next).streaming(done, now);
+        Consumer<List<Transfer>> saveDone = all -> operation.owner().tell(new PersistState(stage, tokens, all));
+        return new StreamingStep(operation, plan, saveDone, next).streaming(done, now);
+    }
+
+    /**
+     * Starts a plan whose transfers are not persisted, so that no later rebuild skips them.
+     *
+     * @param command builds the plan from the reply address
+     */
+    static Behavior<Command> unsaved(
+            ActorContext<Command> context,
+            OperationContext operation,
+            RingKnowledge now,
+            Function<ActorRef<RangeStreamer.Event>, RangeStreamer.Stream> command,
+            BiFunction<Finished, RingKnowledge, Behavior<Command>> next) {
+        var stream = command.apply(context.messageAdapter(RangeStreamer.Event.class, Streamed::new));
+        operation.streamer().tell(stream);
+        return new StreamingStep(operation, stream.plan(), done -> {}, next).streaming(List.of(), now);
     }
 
     /** Waits for the stream plan to finish, tracking the completed transfers. */
@@ -82,7 +99,7 @@ final class StreamingStep {
         if (event instanceof SessionEnded ended && !ended.result().done().isEmpty()) {
             var all = new ArrayList<>(done);
             all.addAll(ended.result().done());
-            operation.owner().tell(new PersistState(stage, tokens, all));
+            saveDone.accept(all);
             return streaming(List.copyOf(all), now);
         }
         return Behaviors.same();

@@ -17,7 +17,7 @@ import org.apiguardian.api.API;
  *
  * @param ttl the time after which the node deletes the snapshot; zero means never
  */
-@API(status = API.Status.INTERNAL)
+@API(status = API.Status.EXPERIMENTAL)
 public record TakeSnapshot(NodeId node, SnapshotScope scope, Duration ttl) implements Request {
     static final RequestForm FORM = RequestForm.of(
             OperationKind.SNAPSHOT,
@@ -33,11 +33,13 @@ public record TakeSnapshot(NodeId node, SnapshotScope scope, Duration ttl) imple
                     values.text("ttl").map(Units::time).orElse(Duration.ZERO)));
 
     @Override
+    @API(status = API.Status.INTERNAL)
     public OperationKind kind() {
         return OperationKind.SNAPSHOT;
     }
 
     @Override
+    @API(status = API.Status.INTERNAL)
     public Optional<String> rejectionReason(OperationPreconditions preconditions) {
         return scope.name().startsWith(Snapshots.AUTOMATIC_PREFIX)
                 ? Optional.of("names that start with auto- are reserved for DROP and TRUNCATE; use another name")
@@ -45,6 +47,7 @@ public record TakeSnapshot(NodeId node, SnapshotScope scope, Duration ttl) imple
     }
 
     @Override
+    @API(status = API.Status.INTERNAL)
     public Behavior<Operation.Command> steps(OperationContext operation, RingKnowledge now) {
         var spec = Snapshots.Spec.of(scope.name(), node, now.view().ring(), operation.schema(), scope::includes);
         return Steps.begin(

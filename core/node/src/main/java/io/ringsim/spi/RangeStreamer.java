@@ -1,6 +1,7 @@
 package io.ringsim.spi;
 
 import akka.actor.typed.ActorRef;
+import io.ringsim.data.TableId;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.movement.Transfer;
 import java.util.List;
@@ -23,22 +24,25 @@ public interface RangeStreamer {
      * @param plan the plan id; unique per node and generation
      * @param operation the stream operation, such as {@code Bootstrap} or {@code Unbootstrap}
      * @param snapshot the snapshot from which this node sends, instead of its live tables
+     * @param tables the {@linkplain TableId#named names} of the only tables that this node sends; empty for all
      */
     record Stream(
             String plan,
             String operation,
             List<Transfer> transfers,
             Optional<Snapshots.Stored> snapshot,
+            List<TableId> tables,
             ActorRef<? super Event> replyTo)
             implements Command {
-        /** Creates the command with an immutable copy of the list. */
+        /** Creates the command with immutable copies of the lists. */
         public Stream {
             transfers = List.copyOf(transfers);
+            tables = List.copyOf(tables);
         }
 
-        /** Creates a plan that streams the live tables. */
+        /** Creates a plan that streams all live tables. */
         public Stream(String plan, String operation, List<Transfer> transfers, ActorRef<? super Event> replyTo) {
-            this(plan, operation, transfers, Optional.empty(), replyTo);
+            this(plan, operation, transfers, Optional.empty(), List.of(), replyTo);
         }
     }
 

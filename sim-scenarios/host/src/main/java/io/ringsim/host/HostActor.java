@@ -252,6 +252,7 @@ final class HostActor extends AbstractBehavior<Command> {
                         list -> tellStore(
                                 list.node(), new Snapshots.Find(Optional.empty(), list.replyTo()), list.replyTo()))
                 .onMessage(Watch.class, this::onWatch)
+                .onMessage(RingHost.WatchSessions.class, this::onWatchSessions)
                 .onMessage(Drain.class, this::onDrain)
                 .onMessage(Flushed.class, this::onFlushed)
                 .onMessage(HandOver.class, handOver -> onHandOver(handOver.request()))
@@ -757,6 +758,12 @@ final class HostActor extends AbstractBehavior<Command> {
         return this;
     }
 
+    private Behavior<Command> onWatchSessions(RingHost.WatchSessions command) {
+        getContext().watch(command.watcher());
+        wiring.watchSessions(command.watcher());
+        return this;
+    }
+
     private Behavior<Command> onDrain(Drain command) {
         awaitingDrain.add(command.replyTo());
         if (phase != Phase.DRAINING && phase != Phase.DRAINED) {
@@ -828,6 +835,7 @@ final class HostActor extends AbstractBehavior<Command> {
 
     private Behavior<Command> onTerminated(Terminated terminated) {
         watchers.removeIf(watcher -> watcher.equals(terminated.getRef()));
+        wiring.unwatchSessions(terminated.getRef());
         if (join != null && join.path().equals(terminated.getRef().path())) {
             join = null;
             joinOnceAllLoaded();

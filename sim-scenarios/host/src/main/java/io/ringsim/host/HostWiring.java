@@ -31,15 +31,18 @@ import io.ringsim.storage.Storage;
 import io.ringsim.storage.engine.EngineSettings;
 import io.ringsim.storage.engine.StorageEngine;
 import io.ringsim.storage.sstable.SSTableWriter;
+import io.ringsim.streaming.SessionMessage;
 import io.ringsim.streaming.Streamer;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.CopyOnWriteArraySet;
 import java.util.function.Supplier;
 
 /** Creates the subsystems of a host's nodes. Thread-safe, because each node calls it from its own actor. */
@@ -53,6 +56,7 @@ final class HostWiring implements Subsystems {
     private final SortedMap<NodeId, Integer> generations = new ConcurrentSkipListMap<>();
     private final SortedMap<NodeId, Supplier<Node.State>> states = new ConcurrentSkipListMap<>();
     private final SortedMap<NodeId, Launch> launches = new ConcurrentSkipListMap<>();
+    private final Set<ActorRef<? super SessionMessage>> sessionWatchers = new CopyOnWriteArraySet<>();
     private final Network network;
     private final RingChangeLog changes;
 
@@ -173,12 +177,13 @@ final class HostWiring implements Subsystems {
             ActorRef<LocalStore.Command> store,
             ActorRef<? super RangeStreamer.Event> watcher) {
         var setup = new Streamer.Setup(
-                self.node(),
-                settings.tuning().streaming(),
-                network,
-                store,
-                peer -> isRemote(peer, self.location()),
-                watcher);
+                        self.node(),
+                        settings.tuning().streaming(),
+                        network,
+                        store,
+                        peer -> isRemote(peer, self.location()),
+                        watcher)
+                .withMessages(message -> sessionWatchers.forEach(each -> each.tell(message)));
         // A barrier aligns the views of both ends. If another change finishes during the session, the operation plans
         // again.
         if (settings.tuning().operations().topologyProtocol() == TopologyProtocol.GOSSIP) {
@@ -187,6 +192,15 @@ final class HostWiring implements Subsystems {
                     () -> requireNonNull(states.get(self.node())).get().knowledge()));
         }
         return parts.nodes().streamer(node, links.channels().map(setup::with).orElse(setup));
+    }
+
+    /** Subscribes to the messages of all sessions. The sessions notify it directly, so they send nothing without a subscriber. */
+    void watchSessions(ActorRef<? super SessionMessage> watcher) {
+        sessionWatchers.add(watcher);
+    }
+
+    void unwatchSessions(ActorRef<?> watcher) {
+        sessionWatchers.removeIf(watcher::equals);
     }
 
     private boolean isRemote(NodeId peer, Location local) {

@@ -19,6 +19,7 @@ import io.ringsim.runtime.Stages;
 import io.ringsim.spi.BlockingIo;
 import io.ringsim.spi.Maintenance;
 import io.ringsim.spi.Snapshots;
+import io.ringsim.streaming.SessionMessage;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
@@ -60,6 +61,7 @@ public final class RingHost {
                     Maintain,
                     ListSnapshots,
                     Watch,
+                    WatchSessions,
                     Drain,
                     HostActor.Internal,
                     HostSupervisor.Control {}
@@ -210,6 +212,15 @@ public final class RingHost {
      * @param watcher receives the current mode of each started node, and then every event
      */
     public record Watch(ActorRef<? super Node.Event> watcher) implements Command {}
+
+    /**
+     * Subscribes to the Prepare, File, Retry and Complete messages of all stream sessions of the host's nodes. The subscription
+     * ends when the subscriber terminates. A slow subscriber does not slow the sessions.
+     *
+     * @param watcher receives a description of each message that a node sends or receives from now on. If both ends of a
+     *     session run on this host, both report the message
+     */
+    public record WatchSessions(ActorRef<? super SessionMessage> watcher) implements Command {}
 
     /**
      * Flushes and stops all nodes, so that no commit log needs to be replayed at the next start. The host actor keeps

@@ -108,7 +108,8 @@ public record Planner(
             }
         }
         boolean needsMajority = switch (request.kind()) {
-            case BOOTSTRAP, JOIN, REPLACE, DECOMMISSION, MOVE, REMOVE, ASSASSINATE, ALTER, CLEANUP -> true;
+            case BOOTSTRAP, JOIN, REPLACE, DECOMMISSION, MOVE, REMOVE, ASSASSINATE, ALTER, CLEANUP, STREAM_RANGES ->
+                true;
             case REBUILD, REPAIR, FLUSH, SNAPSHOT, CLEAR_SNAPSHOT, LOAD_SNAPSHOT, DRAIN, UNSAFE_RECOVER -> false;
         };
         var own = joins || request.isRunByAnotherNode() ? Optional.<String>empty() : memberRejection(view, request);

@@ -24,7 +24,7 @@ import io.ringsim.network.simulated.SimulatedNetwork;
 import io.ringsim.node.Mode;
 import io.ringsim.node.Node;
 import io.ringsim.node.Subsystems;
-import io.ringsim.operation.Operation.PersistState;
+import io.ringsim.operation.Operation.Checkpoint;
 import io.ringsim.ring.Keyspace;
 import io.ringsim.ring.Location;
 import io.ringsim.ring.NodeId;
@@ -526,8 +526,8 @@ public final class RunningRing implements AutoCloseable {
             streams.add(now(), streamed);
         } else if (event instanceof Node.OperationProgressed moved) {
             operations.trackIfAutomatic(moved);
-            if (moved.event() instanceof PersistState remember) {
-                node(moved.node()).setTokens(remember.tokens());
+            if (moved.event() instanceof Checkpoint saved) {
+                node(moved.node()).setTokens(saved.tokens());
             }
             node(moved.node()).operation().ifPresent(operation -> operation.onEvent(now(), moved.event()));
         } else if (event instanceof Node.StreamedForPeer part) {

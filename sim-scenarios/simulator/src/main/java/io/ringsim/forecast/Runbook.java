@@ -375,6 +375,8 @@ public final class Runbook {
             case FLUSH -> forAllKeyspaces("flush");
             case SNAPSHOT, CLEAR_SNAPSHOT, LOAD_SNAPSHOT ->
                 throw new IllegalArgumentException("a snapshot of size-only tables fails, so no plan has one");
+            case STREAM_RANGES ->
+                throw new IllegalArgumentException(request.name() + " has no form, so no plan has it");
             case CLEANUP, DRAIN -> nodetool + request.nodetoolName();
             case BOOTSTRAP, JOIN, REPLACE, DECOMMISSION, REMOVE, ASSASSINATE, ALTER ->
                 throw new IllegalArgumentException(request.name() + " has its own instructions");

@@ -70,7 +70,8 @@ final class RequestSteps {
             case CLEAR_SNAPSHOT -> values(((ClearSnapshot) request).scope(), Duration.ZERO);
             case LOAD_SNAPSHOT -> values(((LoadSnapshot) request).scope(), Duration.ZERO);
             case REMOVE, ASSASSINATE, CLEANUP, FLUSH, DRAIN -> List.of();
-            case BOOTSTRAP, JOIN, REPLACE -> throw new IllegalArgumentException(request.name() + " has no form");
+            case BOOTSTRAP, JOIN, REPLACE, STREAM_RANGES ->
+                throw new IllegalArgumentException(request.name() + " has no form");
         };
         var given = new TreeMap<String, String>();
         all.forEach(value -> given.put(value.getKey(), value.getValue()));

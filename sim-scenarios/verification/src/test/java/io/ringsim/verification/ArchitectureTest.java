@@ -329,7 +329,7 @@ class ArchitectureTest {
     private static final String LEFT_ALONE = """
         bench.membership: Membership$EndpointRemoved Membership$DiscoveryCompleted Membership$GenerationRaised
         bench.streaming: RangeStreamer$Prepared RangeStreamer$SessionEnded
-        host: Node$StreamedForPeer Operation$PersistState Operation$Streaming
+        host: Node$StreamedForPeer Operation$Checkpoint Operation$Streaming
         host: Membership$DiscoveryCompleted Membership$PeersUp Membership$PeersDown Membership$GenerationRaised
         host.local: Membership$EndpointRemoved Membership$DiscoveryCompleted Membership$GenerationRaised
         gossip.cassandra: GossipMessage$Echo GossipMessage$EchoReply
@@ -340,7 +340,7 @@ class ArchitectureTest {
         report.player: RunEvent$RequestSent RunEvent$RequestEnded RunEvent$FileProgressed
         report.player: RunEvent$OperationStarted RunEvent$OperationEnded RunEvent$FaultStarted RunEvent$FaultEnded
         report.player: RunEvent$SessionPrepared RunEvent$SessionEnded
-        check: Operation$Ended Operation$PersistState Node$Streamed Node$StreamedForPeer
+        check: Operation$Ended Operation$Checkpoint Node$Streamed Node$StreamedForPeer
         check: Node$Diverged
         check: StorageMessage$Accepted StorageMessage$BatchStored StorageMessage$Commit StorageMessage$Committed
         check: StorageMessage$CounterMutation StorageMessage$CounterResponse StorageMessage$Mutate
@@ -357,7 +357,7 @@ class ArchitectureTest {
         check.availability: Membership$GenerationRaised
         check.membership: Membership$DiscoveryCompleted Membership$GenerationRaised
         history: Membership$EndpointRemoved Membership$DiscoveryCompleted Membership$GenerationRaised
-        history: Operation$PersistState RangeStreamer$Finished
+        history: Operation$Checkpoint RangeStreamer$Finished
         history: StreamMessage$Complete StreamMessage$PrepareAck StreamMessage$StreamInitiateDone
         deployment: Node$Diverged Membership$GenerationRaised
         trace: StreamMessage$Complete StreamMessage$Listening StreamMessage$PrepareAck

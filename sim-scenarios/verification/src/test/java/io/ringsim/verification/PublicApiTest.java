@@ -5,7 +5,14 @@ import static java.util.stream.Collectors.joining;
 import static java.util.stream.Collectors.toCollection;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import akka.actor.typed.ActorRef;
 import com.tngtech.archunit.core.domain.JavaClass;
+import io.ringsim.node.Node;
+import io.ringsim.operation.Decommission;
+import io.ringsim.operation.Operation;
+import io.ringsim.ring.RingEvent;
+import io.ringsim.ring.Token;
+import io.ringsim.streaming.SessionMessage;
 import java.io.IOException;
 import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Constructor;
@@ -13,9 +20,13 @@ import java.lang.reflect.Executable;
 import java.lang.reflect.Field;
 import java.lang.reflect.Member;
 import java.lang.reflect.Modifier;
+import java.lang.reflect.ParameterizedType;
+import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
+import java.lang.reflect.WildcardType;
 import java.util.ArrayDeque;
 import java.util.List;
+import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.MatchResult;
@@ -154,6 +165,49 @@ class PublicApiTest {
                             .forEach(name -> leaks.add(name + " in " + type.getSimpleName() + ": " + signature)));
         }
         assertThat(leaks).isEmpty();
+    }
+
+    /** A subscriber distinguishes messages by their types, so it must be able to name each type that it can receive. */
+    @Test
+    void noInternalTypeReachesASubscriberOrAReplyAddress() {
+        var received = new TreeMap<String, Class<?>>();
+        collect(RingEvent.class, received);
+        for (var type : TYPES) {
+            apiComponents(type)
+                    .filter(component -> component.getType() == ActorRef.class)
+                    .map(component -> (ParameterizedType) component.getGenericType())
+                    .forEach(address -> collect(address.getActualTypeArguments()[0], received));
+        }
+
+        assertThat(received.values())
+                .contains(Operation.Step.class, SessionMessage.Type.class, Decommission.class, Node.State.class);
+        assertThat(received.values()).filteredOn(type -> !isApi(type)).isEmpty();
+    }
+
+    /** Collects a type, its subtypes, and the types of their components. */
+    private static void collect(Type type, Map<String, Class<?>> found) {
+        if (type instanceof WildcardType wildcard) {
+            Stream.of(wildcard.getLowerBounds(), wildcard.getUpperBounds())
+                    .flatMap(Stream::of)
+                    .forEach(bound -> collect(bound, found));
+        } else if (type instanceof ParameterizedType generic && generic.getRawType() != ActorRef.class) {
+            collect(generic.getRawType(), found);
+            Stream.of(generic.getActualTypeArguments()).forEach(argument -> collect(argument, found));
+        } else if (type instanceof Class<?> ours
+                && ours.getName().startsWith("io.ringsim.")
+                && found.put(ours.getName(), ours) == null) {
+            apiComponents(ours).forEach(component -> collect(component.getGenericType(), found));
+            // A token is an opaque value, which only its partitioner takes apart.
+            if (ours.isInterface() && ours != Token.class) {
+                MainClasses.ALL.get(ours).getSubclasses().forEach(subtype -> collect(subtype.reflect(), found));
+            }
+        }
+    }
+
+    private static Stream<RecordComponent> apiComponents(Class<?> type) {
+        return type.isRecord()
+                ? Stream.of(type.getRecordComponents()).filter(component -> !isInternal(component.getAccessor()))
+                : Stream.empty();
     }
 
     private static boolean isApi(Class<?> type) {

@@ -1,0 +1,137 @@
+package io.ringsim.operation;
+
+import akka.actor.typed.Behavior;
+import io.ringsim.data.TableId;
+import io.ringsim.ring.Keyspace;
+import io.ringsim.ring.NodeId;
+import io.ringsim.ring.RingView;
+import io.ringsim.ring.TokenRange;
+import io.ringsim.ring.TokenRing;
+import io.ringsim.ring.movement.MovementPlan;
+import io.ringsim.ring.movement.RangeMovement;
+import io.ringsim.ring.movement.Refusal;
+import io.ringsim.ring.movement.SourceChoice;
+import io.ringsim.ring.movement.Transfer;
+import io.ringsim.spi.RangeStreamer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.apiguardian.api.API;
+
+/**
+ * A request for a member to stream ranges of some tables to another member, like Cassandra's
+ * {@code StreamPlan.transferRanges}. The target merges the rows and tombstones with its own by timestamp, so repeating the
+ * request is safe. Immutable.
+ *
+ * <p>Both nodes must be up, and must be current replicas of the ranges. A former replica has missed deletions, and any other
+ * node would hold rows that no read sees. As with a repair, a deleted row returns if the source has missed its tombstone for
+ * longer than {@code gc_grace_seconds}.
+ *
+ * @param node the source, which runs the operation
+ * @param tables the names of tables of the keyspace; empty for all of its tables
+ * @param ranges the ranges, which may overlap; empty for all ranges that both nodes replicate
+ */
+@API(status = API.Status.EXPERIMENTAL)
+public record StreamRanges(NodeId node, NodeId target, String keyspace, List<String> tables, List<TokenRange> ranges)
+        implements Request {
+    /** Creates the request with unmodifiable copies of the lists. */
+    public StreamRanges {
+        tables = List.copyOf(tables);
+        ranges = List.copyOf(ranges);
+    }
+
+    @Override
+    @API(status = API.Status.INTERNAL)
+    public OperationKind kind() {
+        return OperationKind.STREAM_RANGES;
+    }
+
+    @Override
+    @API(status = API.Status.INTERNAL)
+    public MovementPlan movement(RingView view, List<Keyspace> keyspaces, SourceChoice choice) {
+        var found =
+                keyspaces.stream().filter(any -> any.name().equals(keyspace)).findFirst();
+        if (found.isEmpty()) {
+            return new Refusal("Keyspace " + keyspace + " does not exist");
+        } else if (node.equals(target)) {
+            return new Refusal(node + " cannot stream to itself; name another replica as the target");
+        }
+        for (var end : List.of(node, target)) {
+            if (!view.ring().isMember(end)) {
+                return new Refusal(end + " is not a member of the ring");
+            } else if (!choice.alive().test(end)) {
+                return new Refusal(end + " is down; start it first");
+            }
+        }
+        return between(view.ring(), found.get());
+    }
+
+    /** Plans the transfers between two live members. */
+    private MovementPlan between(TokenRing ring, Keyspace replicated) {
+        var tokenType = ring.partitioner().minimum().getClass();
+        for (var range : ranges) {
+            if (!tokenType.isInstance(range.left()) || !tokenType.isInstance(range.right())) {
+                return new Refusal(
+                        range + " is not a range of " + ring.partitioner().name());
+            }
+            for (var end : List.of(node, target)) {
+                var foreign = range.subtract(replicated.replication().rangesOf(ring, end));
+                if (!foreign.isEmpty()) {
+                    return new Refusal(end + " is not a replica of " + foreign.get(0) + " in keyspace " + keyspace
+                            + "; name only ranges that both nodes replicate");
+                }
+            }
+        }
+        var wanted =
+                TokenRange.normalise(ranges.isEmpty() ? replicated.replication().rangesOf(ring, target) : ranges);
+        var transfers = new ArrayList<Transfer>();
+        for (var own : replicated.replication().rangesOf(ring, node)) {
+            for (var range : wanted) {
+                own.intersection(range).forEach(part -> transfers.add(new Transfer(keyspace, part, node, target)));
+            }
+        }
+        return transfers.isEmpty()
+                ? new Refusal(node + " and " + target + " replicate no common range of keyspace " + keyspace)
+                : new RangeMovement(node, transfers, List.of(), List.of());
+    }
+
+    /** Confirms the topology first, because a node with a stale view may no longer be a replica. */
+    @Override
+    @API(status = API.Status.INTERNAL)
+    public Behavior<Operation.Command> steps(OperationContext operation, RingKnowledge now) {
+        return Steps.begin(operation, steps -> {
+            Steps.Next stream = agreed -> stream(operation, steps, agreed);
+            return steps.topology().refresh(now, newest -> steps.topology().awaitReplicas(newest, stream));
+        });
+    }
+
+    private Behavior<Operation.Command> stream(OperationContext operation, Steps steps, RingKnowledge now) {
+        var plan = movement(now.view(), now.keyspaces(), steps.sources(false, now.alive(node)));
+        if (plan instanceof Refusal refusal) {
+            return steps.refused(refusal.reason());
+        }
+        var existing = operation.schema().tables(keyspace).stream()
+                .map(table -> table.metadata().id().table())
+                .toList();
+        for (var table : tables) {
+            if (!existing.contains(table)) {
+                return steps.refused(
+                        "Table " + keyspace + "." + table + " does not exist; the keyspace has " + existing);
+            }
+        }
+        steps.report(
+                "Streaming " + (tables.isEmpty() ? existing : tables) + " of keyspace " + keyspace + " to " + target);
+        var named = tables.stream().map(table -> new TableId(keyspace, table)).toList();
+        var transfers = ((RangeMovement) plan).transfers();
+        return StreamingStep.unsaved(
+                steps.context(),
+                operation,
+                now,
+                events -> new RangeStreamer.Stream(
+                        operation.plan(), "Stream Ranges", transfers, Optional.empty(), named, events),
+                (finished, later) -> finished.succeeded()
+                        ? steps.completed(new Operation.Completed(finished.sessions()), "Streamed to " + target)
+                        : steps.ended(new Operation.Failed(
+                                Steps.describeFailures(finished.sessions()), finished.sessions())));
+    }
+}

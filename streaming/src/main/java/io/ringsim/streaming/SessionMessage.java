@@ -1,0 +1,107 @@
+package io.ringsim.streaming;
+
+import io.ringsim.data.TableId;
+import io.ringsim.ring.NodeId;
+import io.ringsim.spi.RangeStreamer.Direction;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import org.apiguardian.api.API;
+
+/**
+ * A description of a message that a node has sent or received in a stream session. It has no rows and no file content.
+ * Immutable.
+ *
+ * @param node the end of the session that reports the message
+ * @param peer the other end
+ * @param direction whether the node has sent or received the message
+ * @param plan the id of the stream plan, which is the same at both ends
+ * @param session the index among the plan's sessions between the two nodes, from 0
+ * @param tables the tables that the message concerns, each as {@code keyspace.table}; see {@link Type}
+ * @param file the sequence number of the file within its table and session; present for a File and a Retry
+ * @param bytes the size of the announced files of a Prepare, or of the file of a File; otherwise 0
+ */
+@API(status = API.Status.EXPERIMENTAL)
+public record SessionMessage(
+        NodeId node,
+        NodeId peer,
+        Direction direction,
+        String plan,
+        int session,
+        Type type,
+        List<String> tables,
+        OptionalInt file,
+        long bytes) {
+    /** The types of messages. The other stream protocols of Cassandra report their equivalents under the same names. */
+    public enum Type {
+        /** Announces the tables of which the sender will send files. There are none if it only requests ranges. */
+        PREPARE,
+        /** Starts a file of one table, or resumes it after a retry. */
+        FILE,
+        /** Asks for a file of one table again, because it arrived corrupt. */
+        RETRY,
+        /** Reports that the sender has finished all of its tasks. It names no table. */
+        COMPLETE
+    }
+
+    /** Creates the description with an unmodifiable copy of the list. */
+    public SessionMessage {
+        tables = List.copyOf(tables);
+    }
+
+    /** Describes a message, or returns empty if it has none of the {@linkplain Type types}. */
+    static Optional<SessionMessage> of(NodeId node, NodeId peer, Direction direction, StreamMessage message) {
+        return Body.of(message)
+                .map(body -> new SessionMessage(
+                        node,
+                        peer,
+                        direction,
+                        message.session().plan(),
+                        message.session().index(),
+                        body.type(),
+                        body.tables().stream().map(TableId::toString).toList(),
+                        body.file(),
+                        body.bytes()));
+    }
+
+    /** The components that depend on the type of the message. */
+    private record Body(Type type, List<TableId> tables, OptionalInt file, long bytes) {
+        static Optional<Body> of(StreamMessage message) {
+            if (message instanceof StreamMessage.Announcement prepare) {
+                var tables = prepare.summaries().stream()
+                        .map(StreamMessage.Summary::table)
+                        .toList();
+                long bytes = prepare.summaries().stream()
+                        .mapToLong(StreamMessage.Summary::bytes)
+                        .sum();
+                return Optional.of(new Body(Type.PREPARE, tables, OptionalInt.empty(), bytes));
+            } else if (message instanceof StreamMessage.File file) {
+                return ofFile(
+                        Type.FILE, file.table(), file.sequence(), file.header().bytes());
+            } else if (message instanceof StreamMessage.Retry retry) {
+                return ofFile(Type.RETRY, retry.table(), retry.sequence(), 0);
+            } else if (message instanceof StreamMessage.StreamFinished finished && finished.again()) {
+                return ofFile(Type.RETRY, finished.table(), finished.sequence(), 0);
+            }
+            return message instanceof StreamMessage.Complete
+                    ? Optional.of(new Body(Type.COMPLETE, List.of(), OptionalInt.empty(), 0))
+                    : Optional.empty();
+        }
+
+        private static Optional<Body> ofFile(Type type, TableId table, int sequence, long bytes) {
+            return Optional.of(new Body(type, List.of(table), OptionalInt.of(sequence), bytes));
+        }
+    }
+
+    /** Returns one line, such as {@code n1 sent FILE 0 [shop.orders] (512 bytes) to n4}. */
+    @Override
+    public String toString() {
+        var text = type
+                + (file.isPresent() ? " " + file.getAsInt() : "")
+                + (tables.isEmpty() ? "" : " " + tables)
+                + (bytes == 0 ? "" : " (" + bytes + " bytes)");
+        return direction == Direction.SENT
+                ? node + " sent " + text + " to " + peer
+                : node + " received " + text + " from " + peer;
+    }
+}
