@@ -4,7 +4,7 @@ import io.ringsim.ring.Token;
 import io.ringsim.spi.StartupLog;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Supplier;
+import java.util.function.Consumer;
 import org.apiguardian.api.API;
 
 /**
@@ -18,7 +18,7 @@ import org.apiguardian.api.API;
  * @param autoBootstrap the setting {@code AutoBootstrap}
  * @param transport a description of how messages reach the node
  * @param membership a description of the membership protocol
- * @param gcInspector starts the monitoring of garbage collections, if there is any, and describes it
+ * @param gcInspector starts the monitoring of garbage collections, if there is any, and reports that step
  */
 @API(status = API.Status.INTERNAL)
 public record Launch(
@@ -30,7 +30,7 @@ public record Launch(
         boolean autoBootstrap,
         String transport,
         String membership,
-        Supplier<String> gcInspector) {
+        Consumer<StartupLog> gcInspector) {
     /** The source of the tokens of a node that has none stored. */
     public enum TokenOrigin {
         /** The operator set {@code InitialToken} or {@code initial_token}. */
@@ -71,6 +71,6 @@ public record Launch(
                 true,
                 "",
                 "",
-                () -> "");
+                log -> {});
     }
 }

@@ -79,7 +79,7 @@ final class StartupSteps {
     }
 
     void startGcInspector() {
-        log.ended(Step.GC_INSPECTOR, launch.gcInspector().get());
+        launch.gcInspector().accept(log);
     }
 
     void messagingStarted() {
@@ -144,10 +144,10 @@ final class StartupSteps {
             ringDiscovered(knowledge);
             log.ended(Step.JOIN, "NORMAL with " + text(record.tokens()));
         } else if (mode.hasLeft()) {
-            var reason = "skipped: the node is " + mode;
+            var reason = "the node is " + mode;
             for (var step :
                     List.of(Step.LOAD_BROADCAST, Step.GOSSIP, Step.BOOTSTRAP_DECISION, Step.JOIN, Step.CLIENT_SERVER)) {
-                log.ended(step, reason);
+                log.skipped(step, reason);
             }
         }
     }

@@ -13,7 +13,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The log of one start of a node. The component that performs a step reports it when it ends, and the step is logged
- * at INFO. A step lasts from the end of the previous step. Reporting sends no message, so it does not change a
+ * at INFO. A skipped step only reaches the listener. A step lasts from the end of the previous step. Reporting sends no message, so it does not change a
  * simulation. Thread-safe.
  */
 public final class StartupLog {
@@ -56,7 +56,7 @@ public final class StartupLog {
     private final Set<Step> reported = EnumSet.noneOf(Step.class);
     private long previousEnd;
 
-    private record Report(Step step, Duration ended, Duration duration, String detail) {}
+    private record Report(Step step, Duration ended, Duration duration, String detail, boolean isSkipped) {}
 
     private StartupLog(Clock clock, Consumer<Report> sink) {
         this.clock = clock;
@@ -71,7 +71,7 @@ public final class StartupLog {
      */
     public static StartupLog begin(NodeId node, Clock clock, Consumer<Entry> listener) {
         return new StartupLog(clock, report -> {
-            if (LOG.isInfoEnabled()) {
+            if (!report.isSkipped() && LOG.isInfoEnabled()) {
                 LOG.info(
                         "{} {} ({}): {}",
                         node,
@@ -94,9 +94,19 @@ public final class StartupLog {
     }
 
     /** Reports that a step ended at the given time of the node's monotonic clock, in nanoseconds. */
-    public synchronized void ended(Step step, long nanos, String detail) {
+    public void ended(Step step, long nanos, String detail) {
+        report(step, nanos, detail, false);
+    }
+
+    /** Reports that a step does not apply to this start. */
+    public void skipped(Step step, String reason) {
+        report(step, clock.nanos(), "skipped: " + reason, true);
+    }
+
+    private synchronized void report(Step step, long nanos, String detail, boolean isSkipped) {
         if (reported.add(step)) {
-            sink.accept(new Report(step, Duration.ofNanos(nanos), Duration.ofNanos(nanos - previousEnd), detail));
+            sink.accept(new Report(
+                    step, Duration.ofNanos(nanos), Duration.ofNanos(nanos - previousEnd), detail, isSkipped));
             previousEnd = nanos;
         }
     }

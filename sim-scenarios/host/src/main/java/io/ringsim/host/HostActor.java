@@ -490,7 +490,7 @@ final class HostActor extends AbstractBehavior<Command> {
                 readiness.tell(ReadinessLogger.Poll.INSTANCE);
             }
             if (listeners.isEmpty() && changed.mode() == Mode.NORMAL) {
-                wiring.startupLog(node).ended(StartupLog.Step.CLIENT_SERVER, "skipped: the host has no CQL port");
+                wiring.startupLog(node).skipped(StartupLog.Step.CLIENT_SERVER, "the host has no CQL port");
             }
             boolean isAwaited =
                     awaitingStart.stream().anyMatch(waiter -> waiter.node().equals(node));

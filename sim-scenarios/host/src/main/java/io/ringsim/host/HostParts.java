@@ -10,10 +10,12 @@ import io.ringsim.cql.server.Interceptor;
 import io.ringsim.network.Network;
 import io.ringsim.ring.NodeId;
 import io.ringsim.spi.Membership;
+import io.ringsim.spi.StartupLog;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.apiguardian.api.API;
@@ -26,7 +28,7 @@ import org.apiguardian.api.API;
  * @param network decorates the host's network; called once, before any node starts
  * @param membership decorates the membership actor of a node; called at each start of the node
  * @param interceptor sees each CQL request before the node executes it
- * @param gcInspector starts to monitor garbage collections, if it has not yet, and returns a description for the log
+ * @param gcInspector starts to monitor garbage collections, if it has not yet, and reports that step
  */
 @API(status = API.Status.INTERNAL)
 public record HostParts(
@@ -35,7 +37,7 @@ public record HostParts(
         UnaryOperator<Network> network,
         BiFunction<NodeId, Behavior<Membership.Command>, Behavior<Membership.Command>> membership,
         Interceptor interceptor,
-        Supplier<String> gcInspector,
+        Consumer<StartupLog> gcInspector,
         CqlHooks cql,
         NodeHooks nodes) {
     private static final Duration DRAIN_TIMEOUT = Duration.ofSeconds(90);
@@ -53,13 +55,15 @@ public record HostParts(
                 network,
                 membership,
                 interceptor,
-                () -> "skipped: only ringsim node monitors its JVM",
+                log -> log.skipped(StartupLog.Step.GC_INSPECTOR, "only ringsim node monitors its JVM"),
                 CqlHooks.NONE,
                 NodeHooks.NONE);
     }
 
+    /** Returns parts that monitor garbage collections. The supplier starts that, and returns a description for the log. */
     public HostParts withGcInspector(Supplier<String> start) {
-        return new HostParts(disks, watch, network, membership, interceptor, start, cql, nodes);
+        Consumer<StartupLog> step = log -> log.ended(StartupLog.Step.GC_INSPECTOR, start.get());
+        return new HostParts(disks, watch, network, membership, interceptor, step, cql, nodes);
     }
 
     public HostParts with(CqlHooks hooks) {

@@ -38,6 +38,7 @@ import io.ringsim.spi.LocalStore;
 import io.ringsim.spi.Membership;
 import io.ringsim.spi.NodeRecord;
 import io.ringsim.spi.RangeStreamer;
+import io.ringsim.spi.StartupLog;
 import io.ringsim.streaming.Streamer;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -217,7 +218,7 @@ final class SharedSystem implements Deployment, Subsystems {
                 true, // a scenario turns it off for a single step, whose request is then a Join
                 "attached to the simulated network",
                 protocol + "; seeds " + seeds.stream().map(NodeId::value).collect(Collectors.joining(" ")),
-                () -> "skipped: a simulated node has no garbage collector");
+                steps -> steps.skipped(StartupLog.Step.GC_INSPECTOR, "a simulated node has no garbage collector"));
     }
 
     @Override

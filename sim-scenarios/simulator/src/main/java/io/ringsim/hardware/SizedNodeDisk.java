@@ -45,7 +45,7 @@ public final class SizedNodeDisk implements NodeDisk {
                     StartupLog.Step.TABLES,
                     Amounts.count(tables.size(), "size-only table") + " with data, "
                             + Amounts.count(sstables, "SSTable") + ", " + Amounts.bytes(bytes()));
-            log.ended(StartupLog.Step.COMMIT_LOG_REPLAY, "skipped: size-only tables have no commit log");
+            log.skipped(StartupLog.Step.COMMIT_LOG_REPLAY, "size-only tables have no commit log");
             return store;
         });
     }
