@@ -172,6 +172,7 @@ class GuardsTest {
         assertThatThrownBy(() -> Simulation.with(SimulationSettings.defaults().strict(true)))
                 .isInstanceOf(IllegalStateException.class)
                 .hasMessageContaining("-javaagent:")
+                .hasMessageContaining("add the test dependency io.ringsim:ringsim-agent")
                 .hasMessageContaining("argLine");
     }
 
