@@ -7,14 +7,16 @@ import io.ringsim.data.TableId;
 import io.ringsim.data.TableMetadata;
 import io.ringsim.ring.Keyspace;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.StringJoiner;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
 import org.slf4j.LoggerFactory;
 
-/** The tables that a member needs. Creates each of them, and its keyspace, if the ring lacks it at its first use. Thread-safe. */
+/** The tables that a member needs. Creates each of them, and its keyspace, if the ring lacks it. Thread-safe. */
 final class DeclaredTables {
     /** The layout that CQL shows for a table of {@code ringsim.host.keyspaces}. */
     private static final String KEY_VALUE = "(key blob, column1 blob, value blob, PRIMARY KEY (key, column1))";
@@ -22,11 +24,9 @@ final class DeclaredTables {
     private static final String LOOKUP =
             "SELECT table_name FROM system_schema.tables WHERE keyspace_name = ? AND table_name = ?";
 
-    private record Declaration(Keyspace keyspace, String definition) {}
-
     private final Ring ring;
-    private final SortedMap<TableId, Declaration> declared = new TreeMap<>();
-    private final SortedMap<TableId, CompletableFuture<Done>> attempts = new TreeMap<>();
+    private final SortedMap<String, Supplier<CompletionStage<Done>>> declared = new TreeMap<>();
+    private final SortedMap<String, CompletableFuture<Done>> attempts = new TreeMap<>();
 
     DeclaredTables(Ring ring) {
         this.ring = ring;
@@ -47,8 +47,25 @@ final class DeclaredTables {
      *
      * @param definition the part of its CREATE TABLE statement that follows the name
      */
-    synchronized void declare(Keyspace keyspace, String table, String definition) {
-        declared.put(new TableId(keyspace.name(), table), new Declaration(keyspace, definition));
+    void declare(Keyspace keyspace, String table, String definition) {
+        var id = new TableId(keyspace.name(), table);
+        declare(id.toString(), () -> findOrCreate(id, keyspace, definition));
+    }
+
+    /** Declares a table, or the tables of a plugin, with the idempotent action that creates them. */
+    synchronized void declare(String name, Supplier<CompletionStage<Done>> creation) {
+        declared.put(name, creation);
+    }
+
+    /** Returns the names whose tables are not known to exist, as a reason for the ring not to be ready. */
+    synchronized Optional<String> notReadyReason() {
+        var missing = declared.keySet().stream().filter(name -> !exists(name)).toList();
+        return missing.isEmpty() ? Optional.empty() : Optional.of("waiting for the tables of " + missing);
+    }
+
+    private boolean exists(String name) {
+        var attempt = attempts.get(name);
+        return attempt != null && attempt.isDone() && !attempt.isCompletedExceptionally();
     }
 
     /** Returns a stage that completes when all declared tables exist. */
@@ -61,25 +78,28 @@ final class DeclaredTables {
     }
 
     /** Returns a stage that completes when the table exists, or at once if it is not declared. The next call repeats a failed attempt. */
-    synchronized CompletionStage<Done> ensure(TableId table) {
-        var declaration = declared.get(table);
-        if (declaration == null) {
+    synchronized CompletionStage<Done> ensure(String table) {
+        var creation = declared.get(table);
+        if (creation == null) {
             return CompletableFuture.completedFuture(Done.getInstance());
         }
         var attempt = attempts.get(table);
         if (attempt == null || attempt.isCompletedExceptionally()) {
-            attempt = ring.executeIdempotent(LOOKUP, ConsistencyLevel.ONE, table.keyspace(), table.table())
-                    .thenCompose(rows ->
-                            rows.isEmpty() ? create(table, declaration) : CompletableFuture.completedFuture(rows))
-                    .thenApply(rows -> Done.getInstance())
-                    .toCompletableFuture();
+            attempt = creation.get().toCompletableFuture();
             attempts.put(table, attempt);
         }
         return attempt;
     }
 
-    private CompletionStage<List<CqlRow>> create(TableId table, Declaration declaration) {
-        var strategy = declaration.keyspace().replication();
+    private CompletionStage<Done> findOrCreate(TableId table, Keyspace keyspace, String definition) {
+        return ring.executeIdempotent(LOOKUP, ConsistencyLevel.ONE, table.keyspace(), table.table())
+                .thenCompose(rows ->
+                        rows.isEmpty() ? create(table, keyspace, definition) : CompletableFuture.completedFuture(rows))
+                .thenApply(rows -> Done.getInstance());
+    }
+
+    private CompletionStage<List<CqlRow>> create(TableId table, Keyspace owner, String definition) {
+        var strategy = owner.replication();
         var replication = new StringJoiner(", ", "{", "}").add("'class': '" + strategy.name() + "'");
         strategy.options().forEach((option, value) -> replication.add("'" + option + "': '" + value + "'"));
         var keyspace = CqlName.quoted(table.keyspace());
@@ -89,7 +109,7 @@ final class DeclaredTables {
                         ConsistencyLevel.QUORUM)
                 .thenCompose(created -> ring.executeIdempotent(
                         "CREATE TABLE IF NOT EXISTS " + keyspace + "." + CqlName.quoted(table.table()) + " "
-                                + declaration.definition(),
+                                + definition,
                         ConsistencyLevel.QUORUM));
     }
 }

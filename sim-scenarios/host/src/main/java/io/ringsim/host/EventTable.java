@@ -7,49 +7,57 @@ import akka.persistence.PersistentRepr;
 import akka.persistence.journal.Tagged;
 import akka.stream.javadsl.Source;
 import io.ringsim.client.ConsistencyLevel;
-import io.ringsim.data.Bytes;
 import io.ringsim.runtime.Clock;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
+import scala.jdk.javaapi.CollectionConverters;
 
 /**
  * The events of all persistence ids, with one partition for each id. Its static column holds the highest sequence number. Every
  * change is a lightweight transaction on that column, so no number is written twice, not even after its event was deleted, and
  * no clock decides the order. Thread-safe.
+ *
+ * <p>A row holds one event, or in a large write several consecutive ones. Its key is the sequence number of its last event. A
+ * deletion may end inside a row, so reads skip the events up to {@code deleted_to}.
  */
 final class EventTable {
-    private static final String DEFINITION =
-            "(persistence_id text, sequence_nr bigint, highest bigint STATIC, deleted_to bigint STATIC,"
-                    + " writer text, event blob, PRIMARY KEY (persistence_id, sequence_nr))";
+    /** The rows of one write. Each is a statement of a batch, whose length is limited. */
+    private static final int ROWS_MAX = 200;
+
     private static final String INSERT =
             "INSERT INTO $table (persistence_id, sequence_nr, writer, event) VALUES (?, ?, ?, ?); ";
     private static final String SET_HIGHEST = "UPDATE $table SET highest = ? WHERE persistence_id = ? IF highest = ?; ";
 
-    /** The update only carries the condition, which always holds. It gives the tombstone a later timestamp than the events have. */
+    /** The condition keeps {@code deleted_to} from decreasing, and gives the tombstone a later timestamp than the events have. */
     private static final String DELETE =
-            "BEGIN BATCH UPDATE $table SET deleted_to = ? WHERE persistence_id = ? IF highest >= ?;"
+            "BEGIN BATCH UPDATE $table SET deleted_to = ? WHERE persistence_id = ? IF deleted_to = ?;"
                     + " DELETE FROM $table WHERE persistence_id = ? AND sequence_nr <= ?; APPLY BATCH";
 
     /** An event with its serialized form. */
-    record Serialized(PersistentRepr event, Bytes bytes) {}
+    record Serialized(PersistentRepr event, Payload payload) {}
 
     private final PersistenceTable table;
     private final Clock clock;
 
     EventTable(ExtendedActorSystem system) {
-        this.table = new PersistenceTable(system, "events", DEFINITION);
+        this.table = new PersistenceTable(system, PersistenceTable.Plugin.JOURNAL);
         this.clock = Clock.of(system);
     }
 
-    /** Serializes an event. Its tags are not stored, because there is no query by tag. */
+    /** Serializes an event and its tags. */
     Serialized serialize(PersistentRepr event) {
-        var stored = event.withPayload(event.payload() instanceof Tagged tagged ? tagged.payload() : event.payload())
-                .withTimestamp(clock.instant().toEpochMilli());
-        return new Serialized(event, Bytes.wrap(table.serialize(stored)));
+        var stored = event.withTimestamp(clock.instant().toEpochMilli());
+        Collection<String> tags = List.of();
+        if (event.payload() instanceof Tagged tagged) {
+            stored = stored.withPayload(tagged.payload());
+            tags = CollectionConverters.asJava(tagged.tags());
+        }
+        return new Serialized(event, new Payload(table.serialize(stored), tags));
     }
 
     /** Appends events of one writer, all or none. The stage fails if another writer has used one of their numbers. */
@@ -60,34 +68,34 @@ final class EventTable {
     private CompletionStage<Done> append(List<Serialized> events, long highest) {
         var first = events.get(0).event();
         var id = first.persistenceId();
+        long last = events.get(events.size() - 1).event().sequenceNr();
+        var cql = new StringBuilder("BEGIN BATCH " + SET_HIGHEST);
         var values = new ArrayList<@Nullable Object>();
-        Collections.addAll(
-                values, events.get(events.size() - 1).event().sequenceNr(), id, highest == 0 ? null : highest);
-        events.forEach(each -> Collections.addAll(
-                values,
-                id,
-                each.event().sequenceNr(),
-                each.event().writerUuid(),
-                each.bytes().toBuffer()));
-        return table.writeIf(
-                        "BEGIN BATCH " + SET_HIGHEST + INSERT.repeat(events.size()) + "APPLY BATCH", values.toArray())
-                .thenCompose(result -> {
-                    if (PersistenceTable.isApplied(result)) {
-                        return CompletableFuture.completedFuture(Done.getInstance());
-                    }
-                    long actual = PersistenceTable.number(result, "highest");
-                    // The writer has skipped the numbers of events that were rejected.
-                    return actual < first.sequenceNr() ? append(events, actual) : requireStored(first);
-                });
+        Collections.addAll(values, last, id, highest == 0 ? null : highest);
+        int perRow = (events.size() + ROWS_MAX - 1) / ROWS_MAX;
+        for (int start = 0; start < events.size(); start += perRow) {
+            var row = events.subList(start, Math.min(start + perRow, events.size()));
+            var blob = Payload.pack(row.stream().map(Serialized::payload).toList());
+            cql.append(INSERT);
+            Collections.addAll(values, id, row.get(row.size() - 1).event().sequenceNr(), first.writerUuid(), blob);
+        }
+        return table.writeIf(cql + "APPLY BATCH", values.toArray()).thenCompose(result -> {
+            if (PersistenceTable.isApplied(result)) {
+                return CompletableFuture.completedFuture(Done.getInstance());
+            }
+            long actual = PersistenceTable.number(result, "highest");
+            // The writer has skipped the numbers of events that were rejected.
+            return actual < first.sequenceNr() ? append(events, actual) : requireStored(first, last);
+        });
     }
 
     /** A repeated attempt finds its own events. */
-    private CompletionStage<Done> requireStored(PersistentRepr event) {
+    private CompletionStage<Done> requireStored(PersistentRepr event, long lastRow) {
         return table.execute(
                         "SELECT writer FROM $table WHERE persistence_id = ? AND sequence_nr = ?",
                         ConsistencyLevel.SERIAL,
                         event.persistenceId(),
-                        event.sequenceNr())
+                        lastRow)
                 .thenApply(rows -> {
                     if (rows.isEmpty() || !event.writerUuid().equals(rows.get(0).get("writer", String.class))) {
                         throw new RingException(
@@ -111,24 +119,44 @@ final class EventTable {
 
     /** Returns the events between two sequence numbers, inclusive. */
     Source<PersistentRepr, NotUsed> read(String id, long from, long to) {
-        return from > to
-                ? Source.empty()
-                : table.select(
-                                "SELECT event FROM $table WHERE persistence_id = ? AND sequence_nr >= ? AND sequence_nr <= ?",
-                                Ring.PAGE_SIZE,
-                                id,
-                                from,
-                                to)
-                        .map(row ->
-                                (PersistentRepr) table.deserialize(row, "event").orElseThrow());
+        if (from > to) {
+            return Source.empty();
+        }
+        return table.select(
+                        "SELECT sequence_nr, deleted_to, event FROM $table WHERE persistence_id = ? AND sequence_nr >= ?",
+                        Ring.PAGE_SIZE,
+                        id,
+                        from)
+                .takeWhile(row -> PersistenceTable.number(row, "sequence_nr") < to, true)
+                .mapConcat(row -> events(row, Math.max(from, PersistenceTable.number(row, "deleted_to") + 1), to));
+    }
+
+    private List<PersistentRepr> events(CqlRow row, long from, long to) {
+        return table.deserialize(row, "event").stream()
+                .map(PersistentRepr.class::cast)
+                .filter(event -> from <= event.sequenceNr() && event.sequenceNr() <= to)
+                .toList();
     }
 
     /** Deletes the events up to a sequence number. Later events are not affected, whatever the number is. */
     CompletionStage<Done> delete(String id, long to) {
-        return highest(id, ConsistencyLevel.SERIAL)
-                .thenCompose(highest -> highest == 0
+        return table.execute(
+                        "SELECT DISTINCT highest, deleted_to FROM $table WHERE persistence_id = ?",
+                        ConsistencyLevel.SERIAL,
+                        id)
+                .thenCompose(rows -> rows.isEmpty()
                         ? CompletableFuture.completedFuture(Done.getInstance())
-                        : table.writeIf(DELETE, Math.min(to, highest), id, highest, id, Math.min(to, highest))
-                                .thenApply(result -> Done.getInstance()));
+                        : delete(id, Math.min(to, PersistenceTable.number(rows.get(0), "highest")), rows.get(0)));
+    }
+
+    /** Deletes events, given a row with the current {@code deleted_to}. Tries again after a concurrent deletion. */
+    private CompletionStage<Done> delete(String id, long to, CqlRow current) {
+        if (to <= PersistenceTable.number(current, "deleted_to")) {
+            return CompletableFuture.completedFuture(Done.getInstance());
+        }
+        return table.writeIf(DELETE, to, id, current.get("deleted_to", Long.class), id, to)
+                .thenCompose(result -> PersistenceTable.isApplied(result)
+                        ? CompletableFuture.completedFuture(Done.getInstance())
+                        : delete(id, to));
     }
 }

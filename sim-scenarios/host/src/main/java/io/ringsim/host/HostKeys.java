@@ -65,6 +65,8 @@ public final class HostKeys {
             .getConfig(ROOT)
             .withFallback(keysOf(defaults(Profile.RINGSIM)));
 
+    static final String IN_MEMORY = "in-memory";
+
     private static final List<String> KEYSPACE_KEYS = List.of("replication", "tables");
 
     private final String file;
@@ -93,7 +95,7 @@ public final class HostKeys {
                 .withFallback(system.settings().config().getConfig(ROOT))
                 .resolve();
         var keys = new HostKeys(ROOT, config, problems, Optional.of(system));
-        Stream.of("request-timeout", "follow-cluster", "remove-after", RepairSchedule.KEY, LongAbsence.KEY)
+        Stream.of("request-timeout", "follow-cluster", "remove-after", IN_MEMORY, RepairSchedule.KEY, LongAbsence.KEY)
                 .filter(overrides.root()::containsKey)
                 .forEach(key -> keys.invalid(
                         key, "cannot be overridden for one host", "set it in the configuration of the actor system"));
@@ -150,6 +152,7 @@ public final class HostKeys {
     private void checkMode() {
         if (application.isEmpty()) {
             reject("role", "remove it");
+            reject(IN_MEMORY, "remove it, or use ringsim up");
             reject("request-timeout", "set the timeout in the client");
             Stream.of("follow-cluster", "remove-after").forEach(key -> reject(key, "remove it"));
             return;
@@ -170,6 +173,7 @@ public final class HostKeys {
                 < 1) {
             invalid("request-timeout", "is too short", "use 1s or more");
         }
+        read(IN_MEMORY, false, config -> config.getBoolean(IN_MEMORY), "use on or off");
         checkFollowing();
     }
 

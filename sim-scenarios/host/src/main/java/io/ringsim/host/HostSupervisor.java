@@ -263,7 +263,9 @@ final class HostSupervisor {
         var system = context.getSystem();
         var settings = configured;
         var simulated = SimulatedHostDisks.at(system, settings.directory());
-        HostDisks disks = simulated.isPresent() ? simulated.get() : HostDisks.in(settings.directory());
+        boolean isInMemory = system.settings().config().getBoolean(HostKeys.ROOT + "." + HostKeys.IN_MEMORY);
+        var unsimulated = isInMemory ? Ring.get(system).memoryDisks() : HostDisks.in(settings.directory());
+        HostDisks disks = simulated.isPresent() ? simulated.get() : unsimulated;
         // The default name follows the address, which may change at a restart. The names of the nodes must not.
         var nameFile = new LinesFile(disks.ofHost(), "host-name");
         var stored = nameFile.read();
@@ -274,6 +276,8 @@ final class HostSupervisor {
         settings = MemberPlacement.withOwnRack(system, settings);
         if (simulated.isPresent()) {
             settings = settings.withoutChannels(); // they use blocking sockets
+        }
+        if (simulated.isPresent() || isInMemory) {
             HostDirectory.claim(settings, disks);
         } else {
             lock = Optional.of(HostDirectory.take(settings));

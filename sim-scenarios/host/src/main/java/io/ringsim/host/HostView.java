@@ -35,6 +35,14 @@ record HostView(
                 .map(node -> node.problemDescription().orElse(node.node() + " is " + node.mode()));
     }
 
+    /** Returns why clients cannot reach a node that should serve them, or empty. */
+    Optional<String> cqlProblem() {
+        return nodes.stream()
+                .filter(node -> node.cqlProblem().isPresent())
+                .findFirst()
+                .map(node -> node.node() + ": " + node.cqlProblem().orElseThrow());
+    }
+
     /** Returns whether operations can run: the host has started, or the join of a node has hit a problem. */
     boolean acceptsOperations() {
         return phase != RingHost.Phase.WAITING

@@ -39,6 +39,7 @@ final class LocalCoordinator {
     private static final int KEY_BYTES_MAX = 0xFFFF;
 
     private final HostSettings settings;
+    private final Optional<String> persistenceKeyspace;
     private final ActorRef<Node.Command> actor;
     private final DirectSession session;
     private final Clock clock;
@@ -56,6 +57,9 @@ final class LocalCoordinator {
     LocalCoordinator(ActorSystem<?> system, HostSettings settings, HostView.Member node, boolean isServing) {
         this.isServing = isServing;
         this.settings = settings;
+        this.persistenceKeyspace = PersistenceStart.isSelected(system)
+                ? Optional.of(system.settings().config().getString(PersistenceTable.ROOT + ".keyspace"))
+                : Optional.empty();
         this.actor = node.actor();
         this.state = node.state();
         this.session = new DirectSession(
@@ -109,7 +113,7 @@ final class LocalCoordinator {
                 .toList();
     }
 
-    /** Checks the configured keyspaces, on which the application relies, or all keyspaces if none is configured. */
+    /** Checks the keyspaces of the configuration and of the persistence plugins, or all keyspaces if none is configured. */
     private Optional<String> withoutQuorum() {
         var configured =
                 settings.ring().keyspaces().stream().map(Keyspace::name).toList();
@@ -123,7 +127,10 @@ final class LocalCoordinator {
                             .count())
                     .min()
                     .orElse(0);
-            if (up < quorum && (configured.isEmpty() || configured.contains(keyspace.name()))) {
+            boolean isNeeded = configured.isEmpty()
+                    || configured.contains(keyspace.name())
+                    || persistenceKeyspace.equals(Optional.of(keyspace.name()));
+            if (up < quorum && isNeeded) {
                 return Optional.of("QUORUM in keyspace " + keyspace.name() + " needs " + quorum
                         + " replicas, but some ranges have " + up
                         + (down().isEmpty()

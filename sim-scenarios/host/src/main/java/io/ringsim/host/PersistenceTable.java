@@ -24,51 +24,101 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import scala.concurrent.Future;
 import scala.concurrent.Promise;
 
 /**
- * The table of one persistence plugin, which is created at its first use. Every statement must be idempotent, because it is
+ * The table of one persistence plugin, which exists before the ring is ready. Every statement must be idempotent, because it is
  * repeated if its coordinator is lost. A statement names the table as {@code $table}. Thread-safe.
  */
 final class PersistenceTable {
     static final String ROOT = "ringsim.persistence";
 
-    private static final List<String> KEYS =
-            List.of("keyspace", "replication-factor", "start-host", "journal", "snapshot-store", "state", "query");
+    /** The bytes of a write that are kept free for its keys and timestamps. */
+    private static final int OVERHEAD_BYTES = 32 << 10;
+
+    private static final List<String> KEYS = List.of(
+            "keyspace",
+            "replication-factor",
+            "start-host",
+            "external-plugin",
+            "journal",
+            "snapshot-store",
+            "state",
+            "query");
+
+    /** The plugins that have a table. An application without Akka Persistence loads this type too. */
+    enum Plugin {
+        JOURNAL(
+                "journal",
+                "events",
+                "(persistence_id text, sequence_nr bigint, highest bigint STATIC, deleted_to bigint STATIC,"
+                        + " writer text, event blob, PRIMARY KEY (persistence_id, sequence_nr))"),
+        SNAPSHOT_STORE(
+                "snapshot-store",
+                "snapshots",
+                "(persistence_id text, sequence_nr bigint, saved_at bigint, snapshot blob, metadata blob,"
+                        + " PRIMARY KEY (persistence_id, sequence_nr, saved_at)) WITH CLUSTERING ORDER BY (sequence_nr DESC, saved_at DESC)"),
+        STATE("state", "states", "(persistence_id text PRIMARY KEY, revision bigint, write_id uuid, state blob)");
+
+        private final String key;
+        private final String table;
+        private final String definition;
+
+        Plugin(String section, String table, String definition) {
+            this.key = "akka.persistence." + section + ".plugin";
+            this.table = table;
+            this.definition = definition;
+        }
+
+        /** Returns the plugins that a configuration makes Akka's defaults. */
+        static List<Plugin> selected(Config config) {
+            return Stream.of(values())
+                    .filter(plugin -> config.hasPath(plugin.key)
+                            && config.getString(plugin.key).startsWith(ROOT + "."))
+                    .toList();
+        }
+
+        /** Declares the plugin's table, and returns its id. */
+        TableId declare(ActorSystem<?> system, HostSettings settings, DeclaredTables tables) {
+            var config = system.settings().config();
+            var name = config.getString(ROOT + ".keyspace");
+            int factor = config.getInt(ROOT + ".replication-factor");
+            var replicas = new TreeMap<String, Integer>();
+            replicas.put(
+                    settings.location().datacenter(),
+                    HostLinks.hasArtery(system)
+                            ? factor
+                            : Math.min(factor, settings.nodes().size()));
+            var keyspace = settings.ring().keyspaces().stream()
+                    .filter(listed -> listed.name().equals(name))
+                    .findFirst()
+                    .orElse(new Keyspace(name, new NetworkTopologyStrategy(replicas)));
+            tables.declare(keyspace, table, definition);
+            return new TableId(name, table);
+        }
+    }
 
     private final ActorSystem<?> system;
     private final Ring ring;
     private final TableId id;
+    private final long bytesMax;
 
-    /**
-     * Starts this member's host, unless the application does that.
-     *
-     * @param definition the part of the CREATE TABLE statement that follows the name
-     */
-    PersistenceTable(ExtendedActorSystem classic, String name, String definition) {
+    /** Starts this member's host, unless the application does that. Declares the table, because code may have named the plugin. */
+    PersistenceTable(ExtendedActorSystem classic, Plugin plugin) {
         var config = classic.settings().config();
         check(config);
         this.system = Adapter.toTyped(classic);
         this.ring = Ring.get(system);
-        this.id = new TableId(config.getString(ROOT + ".keyspace"), name);
         if (config.getBoolean(ROOT + ".start-host")) {
             ring.initOnce();
         }
-        var settings = ring.settings();
-        int factor = config.getInt(ROOT + ".replication-factor");
-        var replicas = new TreeMap<String, Integer>();
-        replicas.put(
-                settings.location().datacenter(),
-                HostLinks.hasArtery(system)
-                        ? factor
-                        : Math.min(factor, settings.nodes().size()));
-        var keyspace = settings.ring().keyspaces().stream()
-                .filter(listed -> listed.name().equals(id.keyspace()))
-                .findFirst()
-                .orElse(new Keyspace(id.keyspace(), new NetworkTopologyStrategy(replicas)));
-        ring.tables().declare(keyspace, name, definition);
+        this.id = plugin.declare(system, ring.settings(), ring.tables());
+        // The limits of a mutation and of a lightweight transaction.
+        this.bytesMax = (plugin == Plugin.SNAPSHOT_STORE ? 16L << 20 : 7L << 20) - OVERHEAD_BYTES;
+        ring.createMissingTables();
     }
 
     /**
@@ -108,8 +158,20 @@ final class PersistenceTable {
         }
     }
 
+    /** Executes a statement. Rejects an oversized write in the application's terms; the ring's own error names a mutation. */
     CompletionStage<List<CqlRow>> execute(String cql, ConsistencyLevel level, @Nullable Object... values) {
-        return ring.tables().ensure(id).thenCompose(exists -> ring.executeIdempotent(named(cql), level, values));
+        long bytes = 0;
+        for (var value : values) {
+            bytes += value instanceof byte[] blob ? blob.length : 0;
+        }
+        if (bytes > bytesMax) {
+            var problem = "one write of " + id.table() + " has " + bytes + " bytes, but the limit is " + bytesMax
+                    + "; persist less at once, or keep large values outside the entity";
+            return CompletableFuture.failedFuture(new RingException(RingException.Kind.INVALID, problem));
+        }
+        return ring.tables()
+                .ensure(id.toString())
+                .thenCompose(exists -> ring.executeIdempotent(named(cql), level, values));
     }
 
     /** Executes a conditional write, and returns the row with its result. */
@@ -128,7 +190,7 @@ final class PersistenceTable {
         var single = ring.statement(call, ConsistencyLevel.QUORUM, 1, values);
         // A page of large rows can exceed the size of a message, or the timeout.
         return Ring.pages(from -> ring.tables()
-                        .ensure(id)
+                        .ensure(id.toString())
                         .thenCompose(exists -> paged.read(from)
                                 .exceptionallyCompose(failure ->
                                         pageSize == 1 ? CompletableFuture.failedFuture(failure) : single.read(from))))
@@ -152,11 +214,19 @@ final class PersistenceTable {
         return Codec.serialize(system, object);
     }
 
-    /** Returns the object in a column, or empty if the column is null. */
-    Optional<Object> deserialize(CqlRow row, String column) {
-        return Optional.ofNullable(row.get(column, ByteBuffer.class))
-                .map(buffer -> Codec.deserialize(
-                        system, Bytes.read(buffer, buffer.remaining()).toArray()));
+    /** Returns the {@linkplain Payload objects} in a column, or none if the column is null. */
+    List<Object> deserialize(CqlRow row, String column) {
+        var blob = row.get(column, ByteBuffer.class);
+        return blob == null
+                ? List.of()
+                : Payload.unpack(Bytes.read(blob, blob.remaining()).toArray()).stream()
+                        .map(serialized -> Codec.deserialize(system, serialized))
+                        .toList();
+    }
+
+    /** Returns the only object in a column, or empty if the column is null. */
+    Optional<Object> deserializeOne(CqlRow row, String column) {
+        return deserialize(row, column).stream().findFirst();
     }
 
     /** Converts a stage for Akka, which should log and match the cause of a {@link CompletionException}. */

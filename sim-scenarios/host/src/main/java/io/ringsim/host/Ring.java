@@ -67,6 +67,7 @@ public final class Ring implements Extension {
     private final ActorRef<RingGateway.Command> gateway;
     private final WriteOrder writes;
     private final DeclaredTables tables = new DeclaredTables(this);
+    private final HostDisks memoryDisks = HostDisks.inMemory();
     private @Nullable RingHost host;
     private Optional<HostSettings> started = Optional.empty();
     private int starts;
@@ -130,19 +131,29 @@ public final class Ring implements Extension {
         return started.orElseGet(() -> HostSettings.create(system));
     }
 
-    /** Creates the configured tables that the ring lacks, as soon as it is ready. */
+    /** Declares the configured tables, and those of the selected persistence plugins. */
     synchronized void declareTables(HostSettings settings) {
         started = Optional.of(settings);
         tables.declare(settings.ring());
-        if (!settings.ring().schema().isEmpty()) {
+        var config = system.settings().config();
+        PersistenceTable.Plugin.selected(config).forEach(plugin -> plugin.declare(system, settings, tables));
+        PersistenceStart.externalQuery(config)
+                .ifPresent(query -> tables.declare(query, () -> ExternalJournal.createTables(system, query)));
+        createMissingTables();
+    }
+
+    /** Creates the declared tables that the ring lacks, as soon as it has a quorum. */
+    void createMissingTables() {
+        if (tables.notReadyReason().isPresent()) {
             var unused = ready();
         }
     }
 
     /**
-     * Waits until this member's nodes have joined the ring, and every range of the configured keyspaces has a quorum of
-     * replicas that are up. If no keyspace is configured, all keyspaces count. Then creates the configured tables that the ring lacks. There is no timeout. Within ten seconds,
-     * a warning with the {@link #notReadyReason} is logged.
+     * Waits until this member's nodes have joined the ring and opened their CQL ports, and every range of the configured keyspaces
+     * has a quorum of replicas that are up. If no keyspace is configured, all keyspaces count. Then creates the tables that the ring
+     * lacks: the configured ones, and those of the selected persistence plugins. There is no timeout. Within ten seconds, a warning
+     * with the {@link #notReadyReason} is logged.
      *
      * @return a stage that completes as soon as the ring is ready, or fails if this member's host has failed
      */
@@ -158,14 +169,15 @@ public final class Ring implements Extension {
             return CompletableFuture.failedFuture(thrown);
         }
         LoggerFactory.getLogger(Ring.class).warn("cannot create the configured tables: {}", failure.getMessage());
-        return failure.isRetryable()
+        // The creation is idempotent, and a member that is not ready receives no request that would repeat it.
+        return failure.kind() != RingException.Kind.INVALID
                 ? Patterns.after(CREATION_RETRY, system, this::ready)
                 : CompletableFuture.failedFuture(failure);
     }
 
-    /** {@return what {@link #ready} would wait for now, or empty if the ring is ready} Suits a readiness probe. */
+    /** {@return what {@link #ready} would wait for now, or empty if the ring is ready} {@link RingHealthCheck} is a readiness probe on it. */
     public Optional<String> notReadyReason() {
-        return outlet.notReadyReason();
+        return outlet.notReadyReason().or(tables::notReadyReason);
     }
 
     /**
@@ -288,6 +300,11 @@ public final class Ring implements Extension {
 
     WriteOrder writes() {
         return writes;
+    }
+
+    /** Returns the disks for {@code ringsim.host.in-memory}, which outlive each host of this actor system. */
+    HostDisks memoryDisks() {
+        return memoryDisks;
     }
 
     DeclaredTables tables() {

@@ -347,7 +347,8 @@ final class RingGateway extends AbstractBehavior<RingGateway.Command> {
                 .or(this::startingReason)
                 .or(() -> coordinator.isPresent() && !status.isServing()
                         ? status.notReady()
-                        : router.status().notReady());
+                        : router.status().notReady())
+                .or(view::cqlProblem);
     }
 
     /** Passes the current state to the other members, the application and the supervisor. */

@@ -36,7 +36,7 @@ final class RingJournal extends AsyncWriteJournal {
                         .map(events::serialize)
                         .toList();
                 long bytes = serialized.stream()
-                        .mapToLong(event -> event.bytes().size())
+                        .mapToLong(event -> event.payload().size())
                         .sum();
                 if (batches.isEmpty() || batchBytes + bytes > BATCH_BYTES_MAX) {
                     batches.add(new ArrayList<>());

@@ -25,6 +25,11 @@ import scala.jdk.javaapi.CollectionConverters;
 
 /** The read journal plugin {@code ringsim.persistence.query}, which offers the events of one persistence id. */
 final class RingReadJournal implements ReadJournalProvider {
+    private static final String REMEDY =
+            "for queries by tag or of all persistence ids, use akka-persistence-cassandra on the"
+                    + " embedded ring (include \"ringsim-cassandra.conf\", see docs/guides/persist-entities.md);"
+                    + " for other queries, use akka-persistence-r2dbc";
+
     private final ExtendedActorSystem system;
     private final EventTable events;
     private final EventAdapters adapters;
@@ -39,12 +44,13 @@ final class RingReadJournal implements ReadJournalProvider {
 
     @Override
     public ReadJournal javadslReadJournal() {
-        return new JavaQueries();
+        return UnsupportedQueries.rejectedBy(new JavaQueries(), ReadJournal.class, REMEDY);
     }
 
     @Override
     public akka.persistence.query.scaladsl.ReadJournal scaladslReadJournal() {
-        return new ScalaQueries();
+        return UnsupportedQueries.rejectedBy(
+                new ScalaQueries(), akka.persistence.query.scaladsl.ReadJournal.class, REMEDY);
     }
 
     private Source<EventEnvelope, NotUsed> current(String id, long from, long to) {

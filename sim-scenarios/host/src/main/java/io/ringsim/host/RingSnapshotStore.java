@@ -23,13 +23,9 @@ import scala.jdk.javaapi.OptionConverters;
  * ever overwritten. A deletion has the timestamp of its row, so it works whatever the clocks say.
  */
 final class RingSnapshotStore extends SnapshotStore {
-    private static final String DEFINITION =
-            "(persistence_id text, sequence_nr bigint, saved_at bigint, snapshot blob, metadata blob,"
-                    + " PRIMARY KEY (persistence_id, sequence_nr, saved_at)) WITH CLUSTERING ORDER BY (sequence_nr DESC, saved_at DESC)";
-
     private final ExtendedActorSystem system = (ExtendedActorSystem) context().system();
     private final Materializer materializer = Materializer.apply(context());
-    private final PersistenceTable table = new PersistenceTable(system, "snapshots", DEFINITION);
+    private final PersistenceTable table = new PersistenceTable(system, PersistenceTable.Plugin.SNAPSHOT_STORE);
 
     @Override
     public Future<Optional<SelectedSnapshot>> doLoadAsync(String id, SnapshotSelectionCriteria criteria) {
@@ -39,8 +35,8 @@ final class RingSnapshotStore extends SnapshotStore {
                         id,
                         number(row, "sequence_nr"),
                         number(row, "saved_at"),
-                        OptionConverters.toScala(table.deserialize(row, "metadata"))),
-                ((Snapshot) table.deserialize(row, "snapshot").orElseThrow()).data()))));
+                        OptionConverters.toScala(table.deserializeOne(row, "metadata"))),
+                ((Snapshot) table.deserializeOne(row, "snapshot").orElseThrow()).data()))));
     }
 
     /** Returns the matching snapshots, latest first. Each is a page, because it may be large. */

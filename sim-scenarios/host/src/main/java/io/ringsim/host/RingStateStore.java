@@ -9,6 +9,7 @@ import akka.persistence.state.javadsl.DurableStateUpdateStore;
 import akka.persistence.state.javadsl.GetObjectResult;
 import io.ringsim.client.ConsistencyLevel;
 import io.ringsim.cql.server.TimestampGenerator;
+import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -20,26 +21,29 @@ import scala.concurrent.Future;
  * incarnations of an entity cannot both write one revision.
  */
 final class RingStateStore implements DurableStateStoreProvider {
-    private static final String DEFINITION =
-            "(persistence_id text PRIMARY KEY, revision bigint, write_id uuid, state blob)";
+    private static final String REMEDY =
+            "use a durable state store with queries, such as akka-persistence-r2dbc, or event sourcing with akka-persistence-cassandra";
 
     private final PersistenceTable table;
     private final TimestampGenerator ids;
 
     RingStateStore(ExtendedActorSystem system) {
-        this.table = new PersistenceTable(system, "states", DEFINITION);
+        this.table = new PersistenceTable(system, PersistenceTable.Plugin.STATE);
         this.ids = new TimestampGenerator(
                 Adapter.toTyped(system), "durable state " + system.provider().getDefaultAddress());
     }
 
     @Override
+    @SuppressWarnings("unchecked") // a class literal has no type arguments
     public DurableStateStore<Object> javadslDurableStateStore() {
-        return new JavaStore();
+        return UnsupportedQueries.rejectedBy(new JavaStore(), DurableStateStore.class, REMEDY);
     }
 
     @Override
+    @SuppressWarnings("unchecked") // a class literal has no type arguments
     public akka.persistence.state.scaladsl.DurableStateStore<Object> scaladslDurableStateStore() {
-        return new ScalaStore();
+        return UnsupportedQueries.rejectedBy(
+                new ScalaStore(), akka.persistence.state.scaladsl.DurableStateStore.class, REMEDY);
     }
 
     private CompletionStage<Optional<CqlRow>> read(String id) {
@@ -51,14 +55,16 @@ final class RingStateStore implements DurableStateStoreProvider {
     }
 
     /** Stores a revision, which has no state after a deletion. A repeated attempt recognizes itself by its write id. */
-    private CompletionStage<Done> write(String id, long revision, Optional<Object> state) {
+    private CompletionStage<Done> write(String id, long revision, Optional<Object> state, String tag) {
         var writeId = ids.randomUuid();
+        List<String> tags = tag.isEmpty() ? List.of() : List.of(tag);
         return CompletableFuture.completedFuture(state)
                 .thenCompose(value -> table.writeIf(
                         "UPDATE $table SET revision = ?, write_id = ?, state = ? WHERE persistence_id = ? IF revision = ?",
                         revision,
                         writeId,
-                        value.map(table::serialize).orElse(null),
+                        value.map(present -> Payload.pack(List.of(new Payload(table.serialize(present), tags))))
+                                .orElse(null),
                         id,
                         revision == 1 ? null : revision - 1))
                 .thenCompose(result -> PersistenceTable.isApplied(result)
@@ -84,18 +90,18 @@ final class RingStateStore implements DurableStateStoreProvider {
         @Override
         public CompletionStage<GetObjectResult<Object>> getObject(String id) {
             return read(id).thenApply(stored -> new GetObjectResult<>(
-                    stored.flatMap(row -> table.deserialize(row, "state")),
+                    stored.flatMap(row -> table.deserializeOne(row, "state")),
                     stored.map(row -> PersistenceTable.number(row, "revision")).orElse(0L)));
         }
 
         @Override
         public CompletionStage<Done> upsertObject(String id, long revision, Object state, String tag) {
-            return write(id, revision, Optional.of(state));
+            return write(id, revision, Optional.of(state), tag);
         }
 
         @Override
         public CompletionStage<Done> deleteObject(String id, long revision) {
-            return write(id, revision, Optional.empty());
+            return write(id, revision, Optional.empty(), "");
         }
 
         @Override

@@ -262,6 +262,6 @@ public final class Table<K, V> {
     private CompletionStage<DirectSession.Page> submit(Action action, DirectSession.Parameters parameters) {
         var call = new GatewayMessage.Call(
                 action, name, action != Action.PUT_IF, options.ttl(), keys.columnTypes(), values.columnTypes());
-        return ring.tables().ensure(Ring.tableId(name)).thenCompose(exists -> ring.submit(call, parameters));
+        return ring.tables().ensure(name).thenCompose(exists -> ring.submit(call, parameters));
     }
 }

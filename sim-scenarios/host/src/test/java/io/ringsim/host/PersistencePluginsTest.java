@@ -1,5 +1,7 @@
 package io.ringsim.host;
 
+import static io.ringsim.client.ConsistencyLevel.QUORUM;
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -13,6 +15,7 @@ import akka.persistence.JournalProtocol;
 import akka.persistence.Persistence;
 import akka.persistence.PersistentEnvelope;
 import akka.persistence.PersistentRepr;
+import akka.persistence.SaveSnapshotFailure;
 import akka.persistence.SaveSnapshotSuccess;
 import akka.persistence.SelectedSnapshot;
 import akka.persistence.SnapshotMetadata;
@@ -20,20 +23,32 @@ import akka.persistence.SnapshotProtocol;
 import akka.persistence.SnapshotSelectionCriteria;
 import akka.persistence.journal.Tagged;
 import akka.persistence.query.EventEnvelope;
+import akka.persistence.query.Offset;
 import akka.persistence.query.PersistenceQuery;
 import akka.persistence.query.javadsl.CurrentEventsByPersistenceIdQuery;
+import akka.persistence.query.javadsl.CurrentEventsByTagQuery;
+import akka.persistence.query.javadsl.CurrentPersistenceIdsQuery;
+import akka.persistence.query.javadsl.DurableStateStoreQuery;
 import akka.persistence.query.javadsl.EventsByPersistenceIdQuery;
+import akka.persistence.query.javadsl.EventsByTagQuery;
+import akka.persistence.query.javadsl.PersistenceIdsQuery;
+import akka.persistence.query.javadsl.ReadJournal;
+import akka.persistence.query.typed.javadsl.EventsBySliceQuery;
 import akka.persistence.state.DurableStateStoreRegistry;
 import akka.persistence.state.javadsl.DurableStateUpdateStore;
 import akka.persistence.state.javadsl.GetObjectResult;
 import akka.stream.javadsl.Sink;
 import com.typesafe.config.ConfigFactory;
 import io.ringsim.host.RingException.Kind;
+import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -170,6 +185,167 @@ class PersistencePluginsTest {
                 .containsExactly(1L, 2L, 3L, 4L);
     }
 
+    private static Object[] numbers(int first, int last) {
+        return IntStream.rangeClosed(first, last).mapToObj(String::valueOf).toArray();
+    }
+
+    @Test
+    void aPersistOfTwentyThousandEventsIsStoredAllOrNone() {
+        assertThat(write(atomic("first", 1, numbers(1, 20_000))))
+                .hasSize(20_000)
+                .containsOnly("Success");
+        assertThat(write(atomic("first", 1, numbers(1, 20_000)))).containsOnly("Success");
+        assertThat(write(atomic("second", 20_000, numbers(1, 20_000)))).containsOnly("Failure");
+
+        var replayed = replay(1, Long.MAX_VALUE, Long.MAX_VALUE);
+        assertThat(replayed).hasSize(20_001).endsWith(20_000L);
+        assertThat(replayed.subList(0, 20_000)).isEqualTo(List.of(numbers(1, 20_000)));
+    }
+
+    @Test
+    void aReplayAndADeletionMayEndInsideARowOfSeveralEvents() {
+        write(atomic("w", 1, numbers(1, 1999))); // ten in each row
+
+        assertThat(replay(19, 22, 99)).containsExactly("19", "20", "21", "22", 1999L);
+        deleteTo(15);
+        deleteTo(12);
+        assertThat(replay(1, 17, 99)).containsExactly("16", "17", 1999L);
+        deleteTo(1998);
+        assertThat(replay(1, Long.MAX_VALUE, 99)).containsExactly("1999", 1999L);
+    }
+
+    @Test
+    void concurrentDeletionsLeaveTheHigherBound() {
+        write(atomic("w", 1, numbers(1, 2000)));
+
+        List.of(13L, 17L, 15L).forEach(to -> journal.tell(new JournalProtocol.DeleteMessagesTo("p", to, self), self));
+        members.runFor(10);
+
+        assertThat(received).hasSize(3).hasOnlyElementsOfType(DeleteMessagesSuccess.class);
+        received.clear();
+        assertThat(replay(1, 18, 99)).containsExactly("18", 2000L);
+    }
+
+    private List<String> blobs(String column, String table) {
+        return members
+                .await(Ring.get(system).execute("SELECT " + column + " FROM persistence." + table, QUORUM))
+                .stream()
+                .map(row -> ISO_8859_1.decode(row.get(column, ByteBuffer.class)).toString())
+                .toList();
+    }
+
+    @Test
+    void theTagsOfEventsAndStatesAreStored() {
+        write(atomic("w", 1, new Tagged("a", Set.of("red", "green")), "b"));
+        members.await(states().upsertObject("p", 1, "a", "blue"));
+
+        assertThat(blobs("event", "events").get(0)).contains("red", "green");
+        assertThat(blobs("state", "states").get(0)).contains("blue");
+        assertThat(replay(1, 9, 9)).containsExactly("a", "b", 2L);
+        assertThat(members.await(states().getObject("p")).value()).contains("a");
+    }
+
+    @Test
+    void aRowFromBeforeTagsWereStoredIsReplayed() {
+        var event = PersistentRepr.apply("old", 1, "p", "m", false, null, "w");
+        members.await(Ring.get(system).ready());
+        members.await(Ring.get(system)
+                .execute(
+                        "INSERT INTO persistence.events (persistence_id, sequence_nr, highest, writer, event) VALUES ('p', 1, 1, 'w', ?)",
+                        QUORUM,
+                        Codec.serialize(system, event)));
+
+        write(atomic("w", 2, new Tagged("new", Set.of("tag"))));
+
+        assertThat(replay(1, 9, 9)).containsExactly("old", "new", 2L);
+    }
+
+    @Test
+    void aWriteJustBelowItsLimitSucceedsAndALargerOneIsRejectedInTheApplicationsTerms() {
+        int conditional = (7 << 20) - (32 << 10);
+        int unconditional = (16 << 20) - (32 << 10);
+        var events = Collections.nCopies(200, new byte[conditional / 200 - 100]).toArray();
+
+        assertThat(write(atomic("w", 1, events))).containsOnly("Success");
+        assertThat(write(atomic("w", 201, "a", new byte[conditional]))).containsOnly("Failure");
+        members.await(states().upsertObject("p", 1, new byte[conditional - 60], ""));
+        members.assertFails(
+                states().upsertObject("p", 2, new byte[conditional], ""), Kind.INVALID, "one write of states has");
+        save(1, new byte[unconditional - 60]);
+        assertThat(load(SnapshotSelectionCriteria.latest(), 9)).isPresent();
+        var tooLarge = new SnapshotProtocol.SaveSnapshot(SnapshotMetadata.apply("p", 2), new byte[unconditional]);
+        assertThat(((SaveSnapshotFailure) send(snapshots, tooLarge).get(0)).cause())
+                .hasMessageContaining("one write of snapshots has");
+    }
+
+    @Test
+    @SuppressWarnings("unchecked")
+    void anUnsupportedQueryNamesTheAlternative() {
+        var java = PersistenceQuery.get(system).getReadJournalFor(ReadJournal.class, "ringsim.persistence.query");
+        akka.persistence.query.scaladsl.EventsByTagQuery scala =
+                PersistenceQuery.get(system).readJournalFor("ringsim.persistence.query");
+        var start = Offset.noOffset();
+        List<ThrowingCallable> queries = List.of(
+                () -> ((EventsByTagQuery) java).eventsByTag("all", start),
+                () -> ((CurrentEventsByTagQuery) java).currentEventsByTag("all", start),
+                () -> ((PersistenceIdsQuery) java).persistenceIds(),
+                () -> ((CurrentPersistenceIdsQuery) java).currentPersistenceIds(),
+                () -> ((EventsBySliceQuery) java).eventsBySlices("type", 0, 1, start),
+                () -> scala.eventsByTag("all", start),
+                () -> ((DurableStateStoreQuery<Object>) states()).changes("all", start));
+
+        assertThat(queries)
+                .allSatisfy(query -> assertThatThrownBy(query)
+                        .isInstanceOf(UnsupportedOperationException.class)
+                        .hasMessageContaining("akka-persistence-cassandra"));
+        assertThatThrownBy(queries.get(0)).hasMessageContainingAll("eventsByTag", "ringsim-cassandra.conf");
+    }
+
+    @Test
+    void theHealthCheckPassesOnlyWhenTheTablesOfThePluginsExist() {
+        var member = members.start(
+                Counters.PLUGINS + "ringsim.host { nodes = 3, data-directory = other }"); // no plugin is started
+        var check = new RingHealthCheck(member.classicSystem());
+        var reasons = new ArrayList<String>();
+
+        for (int step = 0; step < 60_000 && !check.get().toCompletableFuture().join(); step++) {
+            reasons.add(Ring.get(member).notReadyReason().orElseThrow());
+            members.simulation.runFor(Duration.ofMillis(1));
+        }
+
+        assertThat(reasons).anyMatch(reason -> reason.contains("waiting for the tables of [persistence.events"));
+        assertThat(members.await(check.get())).isTrue();
+        assertThat(members.await(Ring.get(member)
+                        .execute(
+                                "SELECT table_name FROM system_schema.tables WHERE keyspace_name = 'persistence'",
+                                QUORUM)))
+                .extracting(row -> row.get("table_name", String.class))
+                .containsExactly("events", "snapshots", "states");
+        members.await(Ring.get(member).init().stop());
+        assertThat(members.await(check.get())).isFalse();
+    }
+
+    @Test
+    void theKeyspaceOfThePluginsNeedsAQuorumBesideTheConfiguredOnes() {
+        var ring = Ring.get(members.start(Counters.PLUGINS
+                + "ringsim.host { nodes = 3, data-directory = other }, ringsim.persistence.replication-factor = 1"));
+        members.await(ring.ready());
+
+        ring.init().node("shop-3").stop();
+        members.runFor(60);
+
+        assertThat(ring.notReadyReason().orElseThrow()).contains("QUORUM in keyspace persistence");
+    }
+
+    @Test
+    void theCassandraConfigurationStartsNoHostInATestThatSelectsAnotherJournal() {
+        var shipped = ConfigFactory.load("ringsim-cassandra");
+        var test = ConfigFactory.parseString("akka.persistence.journal.plugin = akka.persistence.journal.inmem");
+
+        assertThat(PersistenceStart.externalQuery(shipped)).contains("akka.persistence.cassandra.query");
+        assertThat(PersistenceStart.externalQuery(test.withFallback(shipped))).isEmpty();
+    }
+
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
         ringsim.persistence.replication-facter = 2            | replication-factor
@@ -184,7 +360,7 @@ class PersistencePluginsTest {
         assertThatThrownBy(() -> PersistenceTable.check(config)).hasMessageContaining(message);
     }
 
-    private SnapshotMetadata save(long number, String state) {
+    private SnapshotMetadata save(long number, Object state) {
         var reply = send(snapshots, new SnapshotProtocol.SaveSnapshot(SnapshotMetadata.apply("p", number), state));
         return ((SaveSnapshotSuccess) reply.get(0)).metadata();
     }
@@ -218,11 +394,16 @@ class PersistencePluginsTest {
         assertThat(load(latest, 99)).contains("a");
     }
 
-    @Test
-    @SuppressWarnings({"unchecked", "deprecation"})
-    void aRevisionOfADurableStateIsWrittenOnce() {
-        DurableStateUpdateStore<Object> store = DurableStateStoreRegistry.get(system)
+    @SuppressWarnings("unchecked")
+    private DurableStateUpdateStore<Object> states() {
+        return DurableStateStoreRegistry.get(system)
                 .getDurableStateStoreFor(DurableStateUpdateStore.class, "ringsim.persistence.state");
+    }
+
+    @Test
+    @SuppressWarnings("deprecation")
+    void aRevisionOfADurableStateIsWrittenOnce() {
+        var store = states();
         assertThat(members.await(store.getObject("p"))).isEqualTo(new GetObjectResult<>(Optional.empty(), 0));
 
         members.await(store.upsertObject("p", 1, "a", ""));
