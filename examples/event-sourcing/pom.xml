@@ -13,22 +13,53 @@
     <akka.release>2.6.21</akka.release>
   </properties>
 
+  <dependencyManagement>
+    <dependencies>
+      <dependency>
+        <groupId>com.typesafe.akka</groupId>
+        <artifactId>akka-bom_2.13</artifactId>
+        <version>${akka.release}</version>
+        <type>pom</type>
+        <scope>import</scope>
+      </dependency>
+    </dependencies>
+  </dependencyManagement>
+
   <dependencies>
     <dependency>
       <groupId>com.typesafe.akka</groupId>
       <artifactId>akka-cluster-sharding-typed_2.13</artifactId>
-      <version>${akka.release}</version>
     </dependency>
     <dependency>
       <groupId>com.typesafe.akka</groupId>
       <artifactId>akka-persistence-typed_2.13</artifactId>
-      <version>${akka.release}</version>
     </dependency>
     <dependency>
-      <!-- Only for ring.conf, which keeps the accounts in an embedded ring. -->
+      <!-- Only for ring.conf and projection.conf, which keep the accounts in an embedded ring. -->
       <groupId>io.ringsim</groupId>
       <artifactId>ringsim-host</artifactId>
       <version>0.1.0</version>
+    </dependency>
+    <dependency>
+      <!-- This dependency and the next three are only for projection.conf and the Ledger. -->
+      <groupId>com.typesafe.akka</groupId>
+      <artifactId>akka-persistence-cassandra_2.13</artifactId>
+      <version>1.0.6</version>
+    </dependency>
+    <dependency>
+      <groupId>com.lightbend.akka</groupId>
+      <artifactId>akka-projection-eventsourced_2.13</artifactId>
+      <version>1.2.5</version>
+    </dependency>
+    <dependency>
+      <groupId>com.lightbend.akka</groupId>
+      <artifactId>akka-projection-cassandra_2.13</artifactId>
+      <version>1.2.5</version>
+    </dependency>
+    <dependency>
+      <groupId>com.lightbend.akka.management</groupId>
+      <artifactId>akka-management_2.13</artifactId>
+      <version>1.1.4</version>
     </dependency>
     <dependency>
       <groupId>io.ringsim</groupId>

@@ -16,6 +16,7 @@ import akka.persistence.typed.javadsl.SignalHandler;
 import java.io.Serializable;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -24,6 +25,7 @@ import java.util.stream.Stream;
  */
 public final class Account extends EventSourcedBehavior<Account.Command, Account.Event, Account.State> {
     public static final EntityTypeKey<Command> KEY = EntityTypeKey.create(Command.class, "account");
+    public static final String TAG = "accounts";
 
     private static final Duration RETRY = Duration.ofSeconds(5);
     private static final int OPENING_BALANCE = 100;
@@ -101,6 +103,11 @@ public final class Account extends EventSourcedBehavior<Account.Command, Account
                 .onCommand(Confirm.class, (state, confirm) -> onConfirm(state, confirm.transfer))
                 .onCommand(Retry.class, retry -> Effect().none().thenRun(() -> sendCredit(retry.transfer)))
                 .build();
+    }
+
+    @Override
+    public Set<String> tagsFor(Event event) {
+        return Set.of(TAG);
     }
 
     @Override

@@ -24,18 +24,27 @@ class BankOnARingTest {
                 .limit(3)
                 .toList();
         var first = new Account.Transfer(1, "alice", "bob", 70);
-        nodes.get(0).tell(first);
-        simulation.await(events(nodes.get(0), "account|bob", 1), ofMinutes(2));
+        sendUntilDone(simulation, nodes.get(0), List.of(first), events(nodes.get(0), "account|bob", 1));
 
         nodes.forEach(simulation::crash);
         var restarted = nodes.stream().map(simulation::restart).toList().get(0);
         simulation.runFor(ofSeconds(30));
         var covered = new Account.Transfer(3, "alice", "bob", 30);
-        restarted.tell(new Account.Transfer(2, "alice", "bob", 70)); // more than Alice has left
-        restarted.tell(covered);
+        var uncovered = new Account.Transfer(2, "alice", "bob", 70); // more than Alice has left
 
-        assertThat(simulation.await(events(restarted, "account|bob", 2), ofMinutes(2)))
+        assertThat(sendUntilDone(simulation, restarted, List.of(uncovered, covered), events(restarted, "account|bob", 2)))
                 .containsExactly(new Account.Credited(first), new Account.Credited(covered));
+    }
+
+    /** A shard that restarts loses its buffered messages. Accounts ignore duplicates. */
+    private static <T> T sendUntilDone(
+            Simulation simulation, ActorSystem<Account.Transfer> node, List<Account.Transfer> transfers, CompletionStage<T> result) {
+        var future = result.toCompletableFuture();
+        for (int retry = 0; retry < 24 && !future.isDone(); retry++) {
+            transfers.forEach(node::tell);
+            simulation.runFor(ofSeconds(5));
+        }
+        return simulation.await(future, ofMinutes(1));
     }
 
     private static CompletionStage<List<Object>> events(ActorSystem<?> system, String id, int count) {
