@@ -1,5 +1,6 @@
 package io.ringsim.streaming;
 
+import akka.actor.DeadLetterSuppression;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.ActorContext;
@@ -60,7 +61,7 @@ import java.util.function.Predicate;
  * unreachable, and sends {@link Ended} to its owner exactly once. It ignores further messages until the owner stops it.
  */
 final class StreamSession implements Handshake.Session {
-    sealed interface Command permits StreamMessage, Local {}
+    sealed interface Command extends DeadLetterSuppression permits StreamMessage, Local {}
 
     /** A message from the local node, as opposed to the peer. */
     sealed interface Local extends Command {}

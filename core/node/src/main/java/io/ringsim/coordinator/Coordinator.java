@@ -1,5 +1,6 @@
 package io.ringsim.coordinator;
 
+import akka.actor.DeadLetterSuppression;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.AbstractBehavior;
@@ -180,7 +181,7 @@ public final class Coordinator extends AbstractBehavior<Coordinator.Command> {
         }
     }
 
-    public sealed interface Command {}
+    public sealed interface Command extends DeadLetterSuppression {}
 
     /** A read or write, which is bound to the current incarnations of its tables when it starts. */
     public sealed interface ClientRequest extends Command {

@@ -2,6 +2,7 @@ package io.ringsim.coordinator;
 
 import static java.util.Objects.requireNonNull;
 
+import akka.actor.DeadLetterSuppression;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.PostStop;
@@ -63,7 +64,7 @@ final class Hints extends AbstractBehavior<Hints.Command> {
     /** A batch takes at most this part of a second's throttle, so that a low throttle causes no bursts. */
     private static final int BATCHES_PER_SECOND = 10;
 
-    interface Command {}
+    interface Command extends DeadLetterSuppression {}
 
     /**
      * Stores a hint for a replica.

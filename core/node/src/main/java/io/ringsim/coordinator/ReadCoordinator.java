@@ -1,17 +1,18 @@
 package io.ringsim.coordinator;
 
+import akka.actor.Cancellable;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
+import akka.actor.typed.PostStop;
 import akka.actor.typed.javadsl.ActorContext;
+import akka.actor.typed.javadsl.BehaviorBuilder;
 import akka.actor.typed.javadsl.Behaviors;
-import akka.actor.typed.javadsl.TimerScheduler;
 import io.ringsim.client.NotCoordinated;
 import io.ringsim.client.ReadOutcome;
 import io.ringsim.client.ReadOutcome.ReadFailed;
 import io.ringsim.client.ReadOutcome.ReadTimedOut;
 import io.ringsim.client.RequestListener;
 import io.ringsim.coordinator.Replicas.Answered;
-import io.ringsim.coordinator.Replicas.TimedOut;
 import io.ringsim.coordinator.StorageMessage.Mutate;
 import io.ringsim.coordinator.StorageMessage.Mutated;
 import io.ringsim.coordinator.StorageMessage.Refused;
@@ -33,6 +34,8 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Coordinates one read from a single set of replicas. Queries as many replicas as the consistency level requires and
@@ -103,13 +106,13 @@ final class ReadCoordinator {
     /** A read request or a repair that a replica has not responded to yet. Only those of the current phase count. */
     private record Awaited(NodeId replica, long id, boolean isRead, int phase, long sentAt) {}
 
-    /** Signals that the speculation delay has passed. */
-    private enum Speculate implements Replicas.Event {
-        INSTANCE
-    }
-
-    /** The key of the only timer, which signals first the speculation delay, and then the timeout. */
-    private static final String TIMER = "timer";
+    /**
+     * Signals that the speculation delay or the timeout has passed. The delay often ends just as the read does, and Akka's own
+     * timer message would then be logged as a dead letter.
+     *
+     * @param timer the number of the timer; only the latest one counts
+     */
+    private record Elapsed(int timer, boolean isSpeculation) implements Replicas.Event {}
 
     /** A repair is late after this fraction of the timeout. It may wait for an fsync, so the latency of reads is no guide. */
     private static final int REPAIR_DELAY_DIVISOR = 10;
@@ -118,12 +121,13 @@ final class ReadCoordinator {
     private static final int RESTART_DELAY_DIVISOR = 4;
 
     private final ActorContext<Replicas.Event> context;
-    private final TimerScheduler<Replicas.Event> timers;
     private final Setup setup;
     private final Clock clock;
     private final long started;
     private final List<Awaited> awaited = new ArrayList<>();
     private final List<Timing> timings = new ArrayList<>();
+    private @Nullable Cancellable timer;
+    private int timersStarted;
     private int phase;
     private Duration speculationDelayMin = Duration.ZERO;
     private int sent;
@@ -137,9 +141,8 @@ final class ReadCoordinator {
     /** The number of repairs of the last result that have not been applied. Only an assertion uses it. */
     private int repairsDue;
 
-    private ReadCoordinator(ActorContext<Replicas.Event> context, TimerScheduler<Replicas.Event> timers, Setup setup) {
+    private ReadCoordinator(ActorContext<Replicas.Event> context, Setup setup) {
         this.context = context;
-        this.timers = timers;
         this.setup = setup;
         this.clock = setup.client().clock();
         this.started = clock.nanos();
@@ -147,11 +150,11 @@ final class ReadCoordinator {
 
     static Behavior<Replicas.Event> create(Setup setup) {
         var progress = new Progress(setup.plan(), Collections.emptySortedMap());
-        return Behaviors.setup(context -> Behaviors.withTimers(timers -> {
-            var read = new ReadCoordinator(context, timers, setup);
+        return Behaviors.setup(context -> {
+            var read = new ReadCoordinator(context, setup);
             var first = read.ask(setup.firstRound(), progress);
             return AssertionGuard.around(Replicas.Event.class, first, reason -> read.end(new NotCoordinated(reason)));
-        }));
+        });
     }
 
     private Behavior<Replicas.Event> ask(ReadRound round, Progress before) {
@@ -189,8 +192,27 @@ final class ReadCoordinator {
     private void startTimer(Optional<Duration> speculationDelay) {
         var remaining = Duration.ofNanos(Math.max(0, setup.timeout().toNanos() - (clock.nanos() - started)));
         var delay = speculationDelay.filter(time -> time.compareTo(remaining) < 0);
-        timers.startSingleTimer(
-                TIMER, delay.isPresent() ? Speculate.INSTANCE : TimedOut.INSTANCE, delay.orElse(remaining));
+        cancelTimer();
+        var elapsed = new Elapsed(++timersStarted, delay.isPresent());
+        timer = context.scheduleOnce(delay.orElse(remaining), context.getSelf(), elapsed);
+    }
+
+    private void cancelTimer() {
+        if (timer != null) {
+            timer.cancel();
+        }
+    }
+
+    /** Starts a state with the handlers of the timer. */
+    private BehaviorBuilder<Replicas.Event> timed(
+            Supplier<Behavior<Replicas.Event>> onSpeculation, Supplier<Behavior<Replicas.Event>> onTimeout) {
+        return Behaviors.receive(Replicas.Event.class)
+                .onMessage(Elapsed.class, stale -> stale.timer() != timersStarted, stale -> Behaviors.same())
+                .onMessage(Elapsed.class, elapsed -> elapsed.isSpeculation() ? onSpeculation.get() : onTimeout.get())
+                .onSignal(PostStop.class, stop -> {
+                    cancelTimer();
+                    return Behaviors.same();
+                });
     }
 
     /** Returns the id of the next message to the replica, and awaits the response. */
@@ -232,10 +254,8 @@ final class ReadCoordinator {
 
     /** Waits for the responses to the current round. */
     private Behavior<Replicas.Event> waiting(ReadRound round, Progress progress) {
-        return Behaviors.receive(Replicas.Event.class)
+        return timed(() -> speculate(round, progress), () -> timedOut(round.responders()))
                 .onMessage(Answered.class, answered -> onAnswered(answered, round, progress))
-                .onMessageEquals(Speculate.INSTANCE, () -> speculate(round, progress))
-                .onMessageEquals(TimedOut.INSTANCE, () -> timedOut(round.responders()))
                 .build();
     }
 
@@ -363,10 +383,10 @@ final class ReadCoordinator {
         if (pendingRepairs.isEmpty()) {
             return end(outcome);
         }
-        return Behaviors.receive(Replicas.Event.class)
+        return timed(
+                        () -> onRepairsLate(pendingRepairs.keySet(), progress),
+                        () -> timedOut(upToDate(pendingRepairs, progress)))
                 .onMessage(Answered.class, answered -> onRepaired(answered, pendingRepairs, outcome, progress))
-                .onMessageEquals(Speculate.INSTANCE, () -> onRepairsLate(pendingRepairs.keySet(), progress))
-                .onMessageEquals(TimedOut.INSTANCE, () -> timedOut(upToDate(pendingRepairs, progress)))
                 .build();
     }
 
@@ -443,12 +463,11 @@ final class ReadCoordinator {
         if (awaited.isEmpty()) {
             return stop(latency);
         }
-        return Behaviors.receive(Replicas.Event.class)
+        return timed(Behaviors::same, () -> stop(latency))
                 .onMessage(Answered.class, answered -> {
                     accept(answered);
                     return timingLateReplicas(latency);
                 })
-                .onMessageEquals(TimedOut.INSTANCE, () -> stop(latency))
                 .build();
     }
 

@@ -1,5 +1,6 @@
 package io.ringsim.coordinator;
 
+import akka.actor.DeadLetterSuppression;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.javadsl.ActorContext;
 import io.ringsim.client.RequestTrace;
@@ -24,8 +25,11 @@ import java.util.Optional;
  * @param trace the request's trace, if the client enabled tracing
  */
 record Replicas(Coordinator.Setup node, Optional<RequestTrace> trace) {
-    /** A message for the actor that coordinates one request. */
-    interface Event {}
+    /**
+     * A message for the actor that coordinates one request. The actor stops once enough replicas have responded, so the
+     * responses of the others are expected to find it stopped.
+     */
+    interface Event extends DeadLetterSuppression {}
 
     /** A response from a replica. */
     record Answered(NodeId replica, StorageMessage.Response answer) implements Event {}

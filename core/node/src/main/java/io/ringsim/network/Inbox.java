@@ -12,7 +12,10 @@ public interface Inbox<M extends WireMessage> {
     /** Called when the connection to the peer breaks. Messages in flight may be lost. Reliable channels only. */
     void connectionLost(NodeId peer, String reason);
 
-    /** Returns an inbox that adapts messages and lost connections to an actor's commands. */
+    /**
+     * Returns an inbox that adapts messages and lost connections to an actor's commands. They keep arriving while the node
+     * stops, so they should extend {@link akka.actor.DeadLetterSuppression}.
+     */
     static <M extends WireMessage, C> Inbox<M> of(
             ActorRef<? super C> actor, BiFunction<NodeId, M, C> received, BiFunction<NodeId, String, C> lost) {
         return new Inbox<>() {

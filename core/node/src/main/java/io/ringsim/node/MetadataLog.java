@@ -2,6 +2,7 @@ package io.ringsim.node;
 
 import static java.util.Objects.requireNonNull;
 
+import akka.actor.DeadLetterSuppression;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.TimerScheduler;
@@ -64,7 +65,7 @@ final class MetadataLog {
     private static final Duration CATCH_UP_TIMEOUT = Duration.ofSeconds(5);
 
     /** A message for the metadata log of a node. */
-    non-sealed interface Event extends Node.Command {}
+    non-sealed interface Event extends Node.Command, DeadLetterSuppression {}
 
     private record FromPeer(NodeId peer, MetadataMessage message) implements Event {}
 

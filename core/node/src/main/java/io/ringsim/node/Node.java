@@ -1,5 +1,6 @@
 package io.ringsim.node;
 
+import akka.actor.DeadLetterSuppression;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.ChildFailed;
@@ -189,8 +190,8 @@ public final class Node extends AbstractBehavior<Node.Command> {
         }
     }
 
-    /** An event that a node publishes about its mode, operations and streams. */
-    public sealed interface Event {}
+    /** An event that a node publishes about its mode, operations and streams. A subscriber may stop at any time. */
+    public sealed interface Event extends DeadLetterSuppression {}
 
     /** The operation mode of a node changed. */
     public record ModeChanged(NodeId node, Mode mode) implements Event {}

@@ -1,5 +1,6 @@
 package io.ringsim.operation;
 
+import akka.actor.DeadLetterSuppression;
 import akka.actor.typed.ActorRef;
 import io.ringsim.data.MerkleTree;
 import io.ringsim.data.TableId;
@@ -43,8 +44,8 @@ public interface Operation {
                     SnapshotsFound,
                     RepairResponded {}
 
-    /** Signals that the ring or the liveness of a peer has changed. */
-    record RingChanged(RingKnowledge now) implements Command {}
+    /** Signals that the ring or the liveness of a peer has changed. It may cross the operation's {@link Ended}. */
+    record RingChanged(RingKnowledge now) implements Command, DeadLetterSuppression {}
 
     /** Aborts the operation. States that were already announced are not rolled back. */
     record Cancel(String reason) implements Command {}

@@ -1,5 +1,6 @@
 package io.ringsim.operation;
 
+import akka.actor.DeadLetterSuppression;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.AbstractBehavior;
@@ -48,7 +49,7 @@ public final class Removals extends AbstractBehavior<Removals.Command> {
     /** A stream event from restoring replicas for a removal. */
     public record Streamed(RemoveNode removal, RangeStreamer.Event event) {}
 
-    public sealed interface Command {}
+    public sealed interface Command extends DeadLetterSuppression {}
 
     /** Signals that the ring or the liveness of a peer has changed, with the gossip states that caused the change. */
     public record RingChanged(RingKnowledge now, List<Endpoint> updates) implements Command {

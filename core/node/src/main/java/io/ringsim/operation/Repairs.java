@@ -2,6 +2,7 @@ package io.ringsim.operation;
 
 import static java.util.Objects.requireNonNull;
 
+import akka.actor.DeadLetterSuppression;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.AbstractBehavior;
@@ -48,7 +49,7 @@ public final class Repairs extends AbstractBehavior<Repairs.Command> {
             ActorRef<LocalStore.Command> store,
             ActorRef<? super Streamed> subscriber) {}
 
-    public sealed interface Command {}
+    public sealed interface Command extends DeadLetterSuppression {}
 
     /** A stream event from syncing ranges for a repair. */
     public record Streamed(Repair repair, RangeStreamer.Event event) {}

@@ -1,5 +1,6 @@
 package io.ringsim.spi;
 
+import akka.actor.DeadLetterSuppression;
 import akka.actor.typed.ActorRef;
 import io.ringsim.data.Mutation;
 import io.ringsim.data.Partition;
@@ -30,7 +31,8 @@ public interface LocalStore {
     /** The node-local system tables, which are created on first use. */
     List<TableMetadata> SYSTEM_TABLES = List.of(PAXOS, HINTS, BATCHES);
 
-    sealed interface Command permits Apply, Read, ReadRange, DefineTables, GetLoad, LoadRecord, SaveRecord, Extension {}
+    sealed interface Command extends DeadLetterSuppression
+            permits Apply, Read, ReadRange, DefineTables, GetLoad, LoadRecord, SaveRecord, Extension {}
 
     /** A command that reads or writes rows. */
     interface RowAccess {
@@ -51,7 +53,7 @@ public interface LocalStore {
         }
     }
 
-    sealed interface ApplyOutcome permits Applied, Refused {}
+    sealed interface ApplyOutcome extends DeadLetterSuppression permits Applied, Refused {}
 
     record Applied() implements ApplyOutcome {}
 
@@ -75,7 +77,7 @@ public interface LocalStore {
         }
     }
 
-    sealed interface ReadOutcome permits Rows, Page, Refused {}
+    sealed interface ReadOutcome extends DeadLetterSuppression permits Rows, Page, Refused {}
 
     /** The local result of a partition read, including tombstones that have not been purged. */
     record Rows(Partition partition) implements ReadOutcome {}

@@ -1,5 +1,6 @@
 package io.ringsim.spi;
 
+import akka.actor.DeadLetterSuppression;
 import akka.actor.typed.ActorRef;
 import io.ringsim.ring.Endpoint;
 import io.ringsim.ring.NodeId;
@@ -15,7 +16,8 @@ import java.util.Optional;
  * membership actor and its own view.
  */
 public interface Membership {
-    sealed interface Command permits Start, Announce, AnnounceRemoval, AnnounceLoad, AnnounceSchema, Evict, Stop {
+    sealed interface Command extends DeadLetterSuppression
+            permits Start, Announce, AnnounceRemoval, AnnounceLoad, AnnounceSchema, Evict, Stop {
         <R> R accept(CommandHandler<R> handler);
     }
 
@@ -183,7 +185,7 @@ public interface Membership {
      * An event for the listener. A peer counts as down until it appears in {@link PeersUp}. The local node is never
      * reported as up or down.
      */
-    sealed interface Event
+    sealed interface Event extends DeadLetterSuppression
             permits EndpointsChanged, EndpointRemoved, PeersUp, PeersDown, DiscoveryCompleted, GenerationRaised {
         <R> R accept(Listener<R> listener);
     }

@@ -1,5 +1,6 @@
 package io.ringsim.spi;
 
+import akka.actor.DeadLetterSuppression;
 import akka.actor.typed.ActorRef;
 import io.ringsim.data.TableId;
 import io.ringsim.ring.NodeId;
@@ -15,7 +16,7 @@ public interface RangeStreamer {
     String REPAIR = "Repair";
 
     /** A message that a streamer accepts. */
-    sealed interface Command permits Stream, Cancel, Extension {}
+    sealed interface Command extends DeadLetterSuppression permits Stream, Cancel, Extension {}
 
     /**
      * Starts a stream plan. Fetches the transfers whose {@code to} is this node, and sends those whose {@code from} is

@@ -3,6 +3,7 @@ package io.ringsim.host;
 import akka.Done;
 import akka.actor.Cancellable;
 import akka.actor.CoordinatedShutdown;
+import akka.actor.DeadLetterSuppression;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.Behavior;
@@ -49,7 +50,8 @@ final class HostSupervisor {
         STOP
     }
 
-    record ViewChanged(HostView view) implements Control {}
+    /** The host also publishes views after its drain, when the supervisor has stopped. */
+    record ViewChanged(HostView view) implements Control, DeadLetterSuppression {}
 
     /** The host's directory belongs to another ring than its cluster. */
     record Refused(String message) implements Control {}

@@ -1,6 +1,7 @@
 package io.ringsim.network.remote;
 
 import akka.actor.Address;
+import akka.actor.DeadLetterSuppression;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.PostStop;
@@ -35,7 +36,8 @@ import org.jspecify.annotations.Nullable;
  * {@link Connections} manages the node connections within a host connection.
  */
 final class MessagingService extends AbstractBehavior<MessagingService.Command> {
-    sealed interface Command permits Attach, Detach, Connect, Dispatch, RemoteTerminated, Tick, Close, Frame {}
+    sealed interface Command extends DeadLetterSuppression
+            permits Attach, Detach, Connect, Dispatch, RemoteTerminated, Tick, Close, Frame {}
 
     record Attach(NodeId node, Port<?> port) implements Command {}
 

@@ -1,6 +1,7 @@
 package io.ringsim.host.cluster;
 
 import akka.actor.CoordinatedShutdown;
+import akka.actor.DeadLetterSuppression;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.Behavior;
@@ -57,8 +58,8 @@ import java.util.function.Function;
  * when the host must exit.
  */
 public final class ClusterFormation {
-    /** The messages that the actor accepts. */
-    public sealed interface Command
+    /** The messages that the actor accepts. Other hosts keep greeting a host that has stopped. */
+    public sealed interface Command extends DeadLetterSuppression
             permits Init,
                     Stop,
                     HostGreeting,
