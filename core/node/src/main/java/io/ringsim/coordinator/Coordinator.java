@@ -1,5 +1,6 @@
 package io.ringsim.coordinator;
 
+import akka.Done;
 import akka.actor.DeadLetterSuppression;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
@@ -134,6 +135,13 @@ public final class Coordinator extends AbstractBehavior<Coordinator.Command> {
         /** Returns the epoch of the topology. It stays 0 if the view comes from gossip. */
         long epoch() {
             return topology.isPresent() ? topology.get().epoch() : 0;
+        }
+
+        /** Returns whether a node is about to stop, and passes on all hints that it gets. */
+        boolean hasHandedOver(NodeId node) {
+            return topology.flatMap(known -> known.endingOf(node))
+                    .filter(RingTopology.Ending::hasHandedOver)
+                    .isPresent();
         }
 
         /** Returns how often the natural replicas have changed. It stays 0 if the view comes from gossip. */
@@ -323,10 +331,8 @@ public final class Coordinator extends AbstractBehavior<Coordinator.Command> {
         INSTANCE
     }
 
-    /** Transfers the node's hints to a peer, because the node is leaving the ring. */
-    public enum TransferHints implements Command {
-        INSTANCE
-    }
+    /** Transfers the node's hints to a peer, because the node is leaving the ring. Replies only if no hint is left. */
+    public record TransferHints(Optional<ActorRef<Done>> replyTo) implements Command {}
 
     /** Signals that {@link Setup#currentSettings} returns other settings from now on. */
     public enum SettingsChanged implements Command {
@@ -426,10 +432,7 @@ public final class Coordinator extends AbstractBehavior<Coordinator.Command> {
                 .onMessage(RingChanged.class, this::onRingChanged)
                 .onMessageEquals(SettingsChanged.INSTANCE, this::onSettingsChanged)
                 .onMessage(DeliverHint.class, then(writes::deliver))
-                .onMessageEquals(TransferHints.INSTANCE, () -> {
-                    hints.ifPresent(hintsActor -> hintsActor.tell(Hints.Transfer.INSTANCE));
-                    return this;
-                })
+                .onMessage(TransferHints.class, this::onTransferHints)
                 .onMessage(FromPeer.class, this::onFromPeer)
                 .onMessage(Ended.class, then(ended -> requests.ended(ended.request())))
                 .onMessage(ReadEnded.class, then(requests::ended))
@@ -623,6 +626,12 @@ public final class Coordinator extends AbstractBehavior<Coordinator.Command> {
         } else {
             peers.on(from.peer(), from.message());
         }
+        return this;
+    }
+
+    private Behavior<Command> onTransferHints(TransferHints transfer) {
+        Runnable reply = () -> transfer.replyTo().ifPresent(replyTo -> replyTo.tell(Done.getInstance()));
+        hints.ifPresentOrElse(hintsActor -> hintsActor.tell(new Hints.Transfer(reply)), reply);
         return this;
     }
 

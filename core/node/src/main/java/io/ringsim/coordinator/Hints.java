@@ -96,10 +96,8 @@ final class Hints extends AbstractBehavior<Hints.Command> {
     /** Updates the schema, which may have dropped or truncated tables that have hints. */
     record SchemaChanged(Schema schema) implements Command {}
 
-    /** Transfers all hints to a peer, because this node is leaving the ring. */
-    enum Transfer implements Command {
-        INSTANCE
-    }
+    /** Transfers all hints to a peer, because this node is leaving the ring. Runs the callback if there are none. */
+    record Transfer(Runnable ifEmpty) implements Command {}
 
     /** A peer has stored a transferred hint. */
     record Transferred(PeerTable.Id hint) implements Command {}
@@ -233,7 +231,7 @@ final class Hints extends AbstractBehavior<Hints.Command> {
                 .onMessageEquals(Timer.NEXT_BATCH, this::resumeRound)
                 .onMessage(Transferred.class, this::onTransferred)
                 .onMessageEquals(Timer.TRANSFER_TIMEOUT, this::onTransferTimeout)
-                .onMessageEquals(Transfer.INSTANCE, this::onTransfer)
+                .onMessage(Transfer.class, this::onTransfer)
                 .onSignal(PostStop.class, stop -> onStop())
                 .build();
     }
@@ -294,9 +292,14 @@ final class Hints extends AbstractBehavior<Hints.Command> {
         return work();
     }
 
-    private Behavior<Command> onTransfer() {
-        isLeaving = true;
-        log.markStale(any -> true);
+    private Behavior<Command> onTransfer(Transfer transfer) {
+        if (!isLeaving) {
+            isLeaving = true;
+            log.markStale(any -> true);
+        }
+        if (log.isEmpty()) {
+            transfer.ifEmpty().run();
+        }
         return work();
     }
 
@@ -455,6 +458,7 @@ final class Hints extends AbstractBehavior<Hints.Command> {
         var peers = ring.view().ring().nodes().stream()
                 .filter(node ->
                         ring.up().contains(node) && !ring.view().leaving().contains(node))
+                .filter(node -> !ring.hasHandedOver(node))
                 .toList();
         if (peers.isEmpty()) {
             return;

@@ -111,7 +111,13 @@ public record ClusterMetadata(
 
     /** Returns a copy in which the node is no voter, unless it is the only one. */
     public ClusterMetadata withoutVoter(NodeId node) {
-        var rest = voters.stream().filter(voter -> !voter.node().equals(node)).toList();
+        return withVotersAmong(
+                voterNames().stream().filter(voter -> !voter.equals(node)).toList());
+    }
+
+    /** Returns a copy with only those voters that are among the nodes, unless none is. */
+    public ClusterMetadata withVotersAmong(Collection<NodeId> nodes) {
+        var rest = voters.stream().filter(voter -> nodes.contains(voter.node())).toList();
         return rest.isEmpty() ? this : new ClusterMetadata(history, epoch, schema, rest, topology, format);
     }
 

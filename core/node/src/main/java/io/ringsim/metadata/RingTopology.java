@@ -21,9 +21,15 @@ import java.util.stream.Stream;
  * @param founders the members at the founding
  * @param placements the nodes whose place has changed since, or is changing
  * @param departures the nodes that have left for good, oldest first
+ * @param endings the members that have announced their shutdown, oldest first
  */
 public record RingTopology(
-        long epoch, int version, List<Endpoint> founders, List<NodePlacement> placements, List<Departure> departures) {
+        long epoch,
+        int version,
+        List<Endpoint> founders,
+        List<NodePlacement> placements,
+        List<Departure> departures,
+        List<Ending> endings) {
     /**
      * The place of one node.
      *
@@ -60,7 +66,26 @@ public record RingTopology(
         }
     }
 
+    /**
+     * A member whose process has announced its shutdown.
+     *
+     * @param generation identifies that process
+     * @param hasHandedOver whether the node has streamed its data to the other replicas, and has given up its vote
+     */
+    public record Ending(NodeId node, int generation, boolean hasHandedOver) {}
+
+    /** Creates a topology in which no member is ending. */
+    public RingTopology(
+            long epoch,
+            int version,
+            List<Endpoint> founders,
+            List<NodePlacement> placements,
+            List<Departure> departures) {
+        this(epoch, version, founders, placements, departures, List.of());
+    }
+
     public RingTopology {
+        endings = List.copyOf(endings);
         founders = List.copyOf(founders);
         placements = List.copyOf(placements);
         departures = List.copyOf(departures);
@@ -94,12 +119,35 @@ public record RingTopology(
                 .findFirst();
     }
 
+    /** Returns the node's announcement of its shutdown, if any. */
+    public Optional<Ending> endingOf(NodeId node) {
+        return endings.stream().filter(each -> each.node().equals(node)).findFirst();
+    }
+
+    /** Returns a copy in which a member is ending. A process that was ending already keeps its place in the order. */
+    public RingTopology with(Ending ending) {
+        var all = new ArrayList<>(endings);
+        all.replaceAll(
+                each -> each.node().equals(ending.node()) && each.generation() == ending.generation() ? ending : each);
+        if (!all.contains(ending)) {
+            all.removeIf(each -> each.node().equals(ending.node()));
+            all.add(ending);
+        }
+        return new RingTopology(epoch, version, founders, placements, departures, all);
+    }
+
+    /** Returns a copy in which the node is not ending. */
+    public RingTopology withoutEnding(NodeId node) {
+        var rest = endings.stream().filter(each -> !each.node().equals(node)).toList();
+        return new RingTopology(epoch, version, founders, placements, departures, rest);
+    }
+
     /** Returns a copy in which a change begins, or takes a step that leaves the natural replicas as they are. */
     public RingTopology with(NodePlacement placement) {
         var all = new ArrayList<>(placements);
         all.removeIf(earlier -> earlier.node().equals(placement.node()));
         all.add(placement);
-        return new RingTopology(epoch, version, founders, all, departures);
+        return new RingTopology(epoch, version, founders, all, departures, endings);
     }
 
     /** Returns a copy in which a node is a NORMAL member at the tokens that it was joining with or moving to. */
@@ -130,7 +178,7 @@ public record RingTopology(
         var all = new ArrayList<>(departures);
         all.removeIf(earlier -> earlier.node().equals(node));
         all.add(departure);
-        return new RingTopology(epoch, version + 1, founders, placements, all)
+        return new RingTopology(epoch, version + 1, founders, placements, all, withoutEnding(node).endings)
                 .without(each ->
                         each.node().equals(node) || each.state().replaces().contains(node));
     }
@@ -141,15 +189,16 @@ public record RingTopology(
                 version,
                 founders,
                 placements.stream().filter(dropped.negate()).toList(),
-                departures);
+                departures,
+                endings);
     }
 
     RingTopology withNextVersion() {
-        return new RingTopology(epoch, version + 1, founders, placements, departures);
+        return new RingTopology(epoch, version + 1, founders, placements, departures, endings);
     }
 
     RingTopology at(long entry) {
-        return new RingTopology(entry, version, founders, placements, departures);
+        return new RingTopology(entry, version, founders, placements, departures, endings);
     }
 
     /** Describes how this topology differs from an earlier one. */
@@ -162,6 +211,9 @@ public record RingTopology(
         departures.stream()
                 .filter(each -> !earlier.departures.contains(each))
                 .forEach(each -> changes.add(each.node() + " is " + each.reason()));
+        endings.stream()
+                .filter(each -> !earlier.endings.contains(each))
+                .forEach(each -> changes.add(each.node() + (each.hasHandedOver() ? " has handed over" : " is ending")));
         earlier.placements.stream()
                 .filter(each -> placementOf(each.node()).isEmpty()
                         && departureOf(each.node(), earlier.epoch).isEmpty())

@@ -2,6 +2,7 @@ package io.ringsim.node;
 
 import io.ringsim.metadata.ClusterMetadata;
 import io.ringsim.metadata.RingFormat;
+import io.ringsim.metadata.RingTopology.Ending;
 import io.ringsim.metadata.SavedMetadata;
 import io.ringsim.probe.Probe;
 import io.ringsim.ring.NodeId;
@@ -20,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Proposes the entries that no operation asks for, on the node's actor. A member volunteers when it would improve the group
- * of voters. A restarted node aborts the topology change that it had begun. Voters abort the join of a node that stays down,
+ * of voters. A restarted node aborts the topology change that it had begun, and deletes the announcement of its shutdown. Voters abort the join of a node that stays down,
  * and decide the proposals that a crashed node left unfinished. A member of another release records the format that it
  * understands.
  */
@@ -59,7 +60,6 @@ final class MembershipRecords {
 
     private @Nullable Candidacy candidacy;
     private boolean isProposing;
-    private boolean isVolunteering = true;
     private int attempts;
 
     MembershipRecords(MetadataLog.Setup setup, TopologySource topology, MetadataProposer proposer) {
@@ -106,10 +106,6 @@ final class MembershipRecords {
                 setup.timers().startSingleTimer(new JoinerTimedOut(node), JOINER_TIMEOUT);
             }
         }
-    }
-
-    void stopVolunteering() {
-        isVolunteering = false;
     }
 
     void on(JoinerTimedOut timedOut) {
@@ -172,6 +168,12 @@ final class MembershipRecords {
             Probe.CHANGE_INTERRUPTED.reach();
             return entry.with(entry.topology().withAborted(self));
         }
+        var ending = entry.topology().endingOf(self);
+        if (local.mode() == Mode.NORMAL
+                && ending.isPresent()
+                && ending.get().generation() != local.record().generation()) {
+            return entry.with(entry.topology().withoutEnding(self));
+        }
         if (local.mode() == Mode.NORMAL && !entry.format().isSettledAt(RingFormat.supported())) {
             var format = entry.format().with(self, RingFormat.supported(), membersOf(entry));
             if (!format.equals(entry.format())) {
@@ -179,7 +181,8 @@ final class MembershipRecords {
             }
         }
         if (!state().isVoter(self)) {
-            if (local.mode() != Mode.NORMAL || !isVolunteering) {
+            if (local.mode() != Mode.NORMAL
+                    || ending.filter(Ending::hasHandedOver).isPresent()) {
                 return entry;
             }
             var joined = withSelf(entry);

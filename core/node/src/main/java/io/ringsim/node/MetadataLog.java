@@ -77,8 +77,6 @@ final class MetadataLog {
 
     record Requested(MetadataRequest request) implements Event {}
 
-    record Resigning(ActorRef<? super SchemaOutcome> replyTo) implements Event {}
-
     private enum Timer implements Event {
         CONNECTION_LOST,
         FETCH,
@@ -216,10 +214,6 @@ final class MetadataLog {
             onMessage(from.peer(), from.message());
         } else if (event instanceof Requested requested) {
             onRequest(requested.request());
-        } else if (event instanceof Resigning resigning) {
-            records.stopVolunteering();
-            proposer.submit(new MetadataRequest.ChangeTopology(
-                    (entry, voter) -> entry.withoutVoter(self), resigning.replyTo()));
         } else if (event instanceof Saved written) {
             onSaved(written.result());
         } else if (event instanceof TablesDefined defined) {

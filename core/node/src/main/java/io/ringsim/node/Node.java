@@ -1,5 +1,6 @@
 package io.ringsim.node;
 
+import akka.Done;
 import akka.actor.DeadLetterSuppression;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
@@ -75,7 +76,8 @@ public final class Node extends AbstractBehavior<Node.Command> {
                     CancelOperation,
                     Reconfigure,
                     ChangeSchema,
-                    Resign,
+                    AskMetadata,
+                    TransferHints,
                     Watch,
                     GetState,
                     RecordLoaded,
@@ -121,12 +123,13 @@ public final class Node extends AbstractBehavior<Node.Command> {
     @API(status = API.Status.INTERNAL)
     public record ChangeSchema(Schema from, Schema to, ActorRef<? super SchemaOutcome> replyTo) implements Command {}
 
-    /**
-     * Gives up the node's vote on the cluster metadata until the node restarts, unless it is the only voter. The other nodes then
-     * keep their majority if this one is lost.
-     */
+    /** Passes a request to the node's metadata log. */
     @API(status = API.Status.INTERNAL)
-    public record Resign(ActorRef<? super SchemaOutcome> replyTo) implements Command {}
+    public record AskMetadata(MetadataRequest request) implements Command {}
+
+    /** Makes the node pass all of its hints to a peer until it stops. Replies only if no hint is left, so repeat it until then. */
+    @API(status = API.Status.INTERNAL)
+    public record TransferHints(ActorRef<Done> replyTo) implements Command {}
 
     /** Subscribes to the node's state. The subscriber receives the current state, then every change. */
     public record Watch(ActorRef<? super State> watcher) implements Command {}
@@ -425,7 +428,10 @@ public final class Node extends AbstractBehavior<Node.Command> {
                 .onMessage(Watch.class, this::onWatch)
                 .onMessage(Reconfigure.class, this::onReconfigure)
                 .onMessage(ChangeSchema.class, this::onChangeSchema)
-                .onMessage(Resign.class, resign -> onMetadata(new MetadataLog.Resigning(resign.replyTo())))
+                .onMessage(AskMetadata.class, ask -> onMetadata(new MetadataLog.Requested(ask.request())))
+                .onMessage(
+                        TransferHints.class,
+                        transfer -> coordinate(new Coordinator.TransferHints(Optional.of(transfer.replyTo()))))
                 .onMessage(PeerRequest.class, request -> onPeerRequest(request.message()))
                 .onMessage(MetadataLog.Event.class, this::onMetadata)
                 .onMessage(WrappedMembershipEvent.class, update -> onMembershipEvent(update.event()))
@@ -544,7 +550,7 @@ public final class Node extends AbstractBehavior<Node.Command> {
         @Override
         public void onDecommissioned() {
             localState.save(localState.record().with(Stage.DECOMMISSIONED).withDone(List.of()));
-            coordinator.tell(Coordinator.TransferHints.INSTANCE);
+            coordinator.tell(new Coordinator.TransferHints(Optional.empty()));
             announce(new Membership.Announce(Status.LEFT, localState.record().tokens(), List.of()));
         }
 
@@ -750,7 +756,7 @@ public final class Node extends AbstractBehavior<Node.Command> {
         if (event instanceof Operation.PersistState message && localState.mode() != Mode.DRAINED) {
             localState.save(message, metadata.topology().letsOperationsSetStage());
             if (message.stage() == Stage.DECOMMISSIONED && message.replyTo().isEmpty()) {
-                coordinator.tell(Coordinator.TransferHints.INSTANCE);
+                coordinator.tell(new Coordinator.TransferHints(Optional.empty()));
             }
         } else if (event instanceof Operation.Ended ended) {
             if (localState.record().stage() == Stage.DECOMMISSIONED) {

@@ -20,7 +20,7 @@ import java.util.function.Predicate;
  * <ol>
  *   <li>Learn the ring state, and check that the replaced node is a member.
  *   <li>Wait for ring information and schema agreement.
- *   <li>Sleep for the replace delay, and reject the request if the replaced node is alive.
+ *   <li>Sleep for the replace delay, unless the replaced node has announced its shutdown, and reject the request if the replaced node is alive.
  * </ol>
  *
  * <p>A replacement with the same name (the node lost its data directory) is indistinguishable from the dead node. It
@@ -61,6 +61,9 @@ record ReplaceSteps(OperationContext operation, Steps steps, Replace request) {
     private Behavior<Command> verifyDead(RingKnowledge now, Next next) {
         if (!now.view().ring().isMember(dead())) {
             return steps.refused(notAMemberMessage());
+        }
+        if (now.endingOf(dead()).isPresent()) {
+            return next.apply(now);
         }
         var delay = operation.settings().replaceDelay();
         steps.report("JOINING: sleeping " + Amounts.duration(delay) + " to ensure that " + dead() + " is not alive");

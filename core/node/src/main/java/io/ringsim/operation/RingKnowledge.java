@@ -68,6 +68,12 @@ public record RingKnowledge(
         return topology.flatMap(known -> known.placementOf(node));
     }
 
+    /** {@return the announcement of a node's shutdown that the metadata log has recorded, if any} */
+    @API(status = API.Status.INTERNAL)
+    public Optional<RingTopology.Ending> endingOf(NodeId node) {
+        return topology.flatMap(known -> known.endingOf(node));
+    }
+
     /** {@return all places that the metadata log has recorded} */
     @API(status = API.Status.INTERNAL)
     public List<RingTopology.NodePlacement> placements() {

@@ -3,288 +3,306 @@ package io.ringsim.host;
 import akka.Done;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
+import akka.actor.typed.javadsl.AbstractBehavior;
 import akka.actor.typed.javadsl.ActorContext;
-import akka.actor.typed.javadsl.BehaviorBuilder;
 import akka.actor.typed.javadsl.Behaviors;
+import akka.actor.typed.javadsl.Receive;
 import io.ringsim.node.Mode;
 import io.ringsim.node.Node;
 import io.ringsim.operation.Decommission;
 import io.ringsim.operation.Operation;
-import io.ringsim.operation.RemoveNode;
 import io.ringsim.operation.Repair;
 import io.ringsim.operation.Request;
+import io.ringsim.operation.StreamRanges;
 import io.ringsim.ring.NodeId;
+import io.ringsim.ring.TokenRing;
 import io.ringsim.runtime.Clock;
 import io.ringsim.schema.SchemaOutcome;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Comparator;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Function;
-import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Does the work of an operator for the one node of an embedded host, under {@code follow-cluster}. Every two seconds it
- * starts the first operation that is due, unless one is running:
- *
- * <ol>
- *   <li>the removal of a node that is gone, if this is the first live node or it is about to leave;
- *   <li>the decommission of this node during the shutdown, once no other node is joining or leaving;
- *   <li>the scheduled repair.
- * </ol>
- *
- * <p>The decision depends only on the current ring, so a failed operation is repeated for as long as it is due. A new node
- * chooses between a bootstrap and a replacement in {@link HostJoin}.
+ * Runs the steps that the {@link Reconciler} chooses for the one node of an embedded host, one at a time. It asks every
+ * second, and after each step that has completed. {@link HostJoin} runs the steps of a node that has not joined yet.
  */
-final class ClusterFollower {
+final class ClusterFollower extends AbstractBehavior<ClusterFollower.Command> {
     sealed interface Command {}
 
     /** The latest state of the host's node. */
     record Observed(ActorRef<Node.Command> actor, Node.State state) implements Command {}
 
-    /** The member is shutting down. {@code done} completes when the node has left the ring, or must stop without leaving. */
-    record HandOver(CompletableFuture<Done> done) implements Command {}
+    /** The member is shutting down. {@code done} completes when it may exit, and at the latest after the timeout. */
+    record HandOver(CompletableFuture<Done> done, Duration timeout) implements Command {}
 
-    private record Ended(Operation.Outcome outcome) implements Command {}
+    private record Inspected(Node.State state) implements Command {}
 
-    private enum Resigned implements Command {
-        INSTANCE
+    private record OperationEnded(Operation.Outcome outcome) implements Command {}
+
+    private record LogReplied(SchemaOutcome outcome) implements Command {}
+
+    private record NodeStopped(ActorRef<Node.Command> actor) implements Command {}
+
+    private enum Signal implements Command {
+        TICK,
+        HINTS_TRANSFERRED
     }
 
-    private enum Tick implements Command {
-        INSTANCE
-    }
+    /** The facts on which a step relies. When they change, the running step is cancelled, and completed ones no longer count. */
+    private record Basis(TokenRing ring, List<NodeId> down) {}
 
-    /**
-     * An operation in progress.
-     *
-     * @param down the nodes that were down when it began
-     */
-    private record Running(Request request, List<NodeId> down) {}
+    private static final Duration TICK = Duration.ofSeconds(1);
 
-    /** A hand-over in progress, and the time until which it waits for a new member that the ring needs. */
-    private record Shutdown(CompletableFuture<Done> done, Duration waitsUntil) {}
+    /** The pause after a failed operation, in which another node can begin its own. */
+    private static final Duration RETRY_DELAY = Duration.ofSeconds(5);
 
-    /** The facts that decide which operation is due. */
-    private record Agenda(Observed node, Optional<Shutdown> shutdown, Instant nextRepair) {
-        void endHandOver() {
-            shutdown.ifPresent(handOver -> handOver.done().complete(Done.getInstance()));
-        }
-    }
-
-    private static final Duration TICK = Duration.ofSeconds(2);
-
-    /** How long a node that the ring cannot spare waits for a new member to begin its join. A replacement first sleeps for a minute. */
-    private static final Duration NEW_MEMBER_TIMEOUT = Duration.ofSeconds(90);
-
-    private final ActorContext<Command> context;
     private final ActorRef<RingHost.Command> host;
-    private final Following following;
-    private final AbsentNodes absent;
+    private final RepairSchedule repairs;
+    private final ClusterObserver observer;
     private final Clock clock;
-    /** The last warning, which is not logged twice. */
-    private String lastWarning = "";
+    private final Set<FollowStep> completed = new LinkedHashSet<>();
+
+    private @Nullable ActorRef<Node.Command> node;
+    private Node.@Nullable State state;
+    private @Nullable FollowStep running;
+    private @Nullable HandOver handOver;
+    private boolean isCancelled;
+    private Duration handOverStart = Duration.ZERO;
+    private Duration pausedUntil = Duration.ZERO;
+    private Instant nextRepair;
+
+    /** The lines that are not logged again until a step completes. */
+    private final Set<String> logged = new LinkedHashSet<>();
 
     static Behavior<Command> create(
-            ActorRef<RingHost.Command> host, String name, Following following, AbsentNodes absent) {
+            ActorRef<RingHost.Command> host, String name, RepairSchedule repairs, ClusterObserver observer) {
         return Behaviors.setup(context -> Behaviors.withTimers(timers -> {
-            timers.startTimerWithFixedDelay(Tick.INSTANCE, TICK);
-            var follower = new ClusterFollower(context, host, following, absent);
-            return follower.starting(follower.firstRepair(name));
+            timers.startTimerWithFixedDelay(Signal.TICK, TICK);
+            return new ClusterFollower(context, host, name, repairs, observer);
         }));
     }
 
     private ClusterFollower(
-            ActorContext<Command> context, ActorRef<RingHost.Command> host, Following following, AbsentNodes absent) {
+            ActorContext<Command> context,
+            ActorRef<RingHost.Command> host,
+            String name,
+            RepairSchedule repairs,
+            ClusterObserver observer) {
+        super(context);
         context.setLoggerName(RingHost.class);
-        this.context = context;
         this.host = host;
-        this.following = following;
-        this.absent = absent;
+        this.repairs = repairs;
+        this.observer = observer;
         this.clock = Clock.of(context.getSystem());
+        this.nextRepair = clock.instant().plus(repairs.firstDelay(name, clock.instant()));
     }
 
-    private Instant firstRepair(String name) {
-        return clock.instant().plus(following.repairs().firstDelay(name, clock.instant()));
-    }
-
-    /** Waits for the first state of the node. */
-    private Behavior<Command> starting(Instant firstRepair) {
-        return Behaviors.receive(Command.class)
-                .onMessage(Observed.class, node -> idle(observe(node, Optional.empty(), firstRepair)))
-                .onMessage(HandOver.class, this::skipHandOver)
-                .onAnyMessage(tick -> Behaviors.same())
+    @Override
+    public Receive<Command> createReceive() {
+        return newReceiveBuilder()
+                .onMessage(Observed.class, this::onObserved)
+                .onMessage(NodeStopped.class, this::onNodeStopped)
+                .onMessage(HandOver.class, this::onHandOver)
+                .onMessageEquals(Signal.TICK, this::inspect)
+                .onMessage(Inspected.class, inspected -> reconcile(inspected.state()))
+                .onMessage(OperationEnded.class, ended -> onOperationEnded(ended.outcome()))
+                .onMessage(LogReplied.class, reply -> onLogReplied(reply.outcome()))
+                .onMessageEquals(Signal.HINTS_TRANSFERRED, () -> onCompleted(new FollowStep.TransferHints()))
                 .build();
     }
 
-    /** Waits until an operation is due. */
-    private Behavior<Command> idle(Agenda agenda) {
-        return observing(agenda, this::idle, this::startIfDue).build();
+    private Behavior<Command> onObserved(Observed observed) {
+        if (!observed.actor().equals(node)) {
+            node = observed.actor();
+            getContext().watchWith(observed.actor(), new NodeStopped(observed.actor()));
+        }
+        state = state == null ? observed.state() : state;
+        observer.observe(observed.state());
+        return this;
     }
 
-    /** Waits for the outcome of an operation. */
-    private Behavior<Command> operating(Agenda agenda, Running running) {
-        return observing(agenda, next -> operating(next, running), next -> cancelIfObsolete(next, running))
-                .onMessage(Ended.class, ended -> idle(onEnded(agenda, running.request(), ended.outcome())))
-                .build();
+    /** The host reports the end of an operation in any case, but a stopped log replies no more. */
+    private Behavior<Command> onNodeStopped(NodeStopped stopped) {
+        if (stopped.actor().equals(node)) {
+            node = null;
+        }
+        if (running instanceof FollowStep.Logged) {
+            running = null;
+        }
+        return this;
     }
 
-    /** Waits until the node has given up its vote, and then lets the shutdown continue. Starts no further operation. */
-    private Behavior<Command> resigning(Agenda agenda) {
-        return Behaviors.receiveMessage(message -> {
-            if (message == Resigned.INSTANCE) {
-                agenda.endHandOver();
+    private Behavior<Command> onHandOver(HandOver request) {
+        boolean isLeaving = state != null && state.mode() == Mode.LEAVING;
+        if (handOver == null && !isLeaving) {
+            cancel("the member is shutting down");
+        }
+        handOver = request;
+        handOverStart = clock.now();
+        return inspect();
+    }
+
+    /** Asks the node, because it does not publish a change of the voters. */
+    private Behavior<Command> inspect() {
+        if (handOver != null && handOver.done().isDone()) {
+            return this;
+        }
+        if (node != null) {
+            node.tell(new Node.GetState(getContext().messageAdapter(Node.State.class, Inspected::new)));
+        } else if (handOver != null && state != null) {
+            exit(handOver, "its node has stopped", true);
+        } else if (handOver != null && hasTimedOut(handOver)) {
+            getContext()
+                    .getLog()
+                    .error("the member stops before its node has started. At risk: all of the node's data");
+            handOver.done().complete(Done.getInstance());
+        }
+        return this;
+    }
+
+    private Behavior<Command> reconcile(Node.State now) {
+        boolean isNewBasis = state != null && !basisOf(state).equals(basisOf(now));
+        state = now;
+        if (isNewBasis) {
+            completed.clear();
+        }
+        var reconciler = observer.observe(now);
+        var step = reconciler.next(shutdown(), !clock.instant().isBefore(nextRepair));
+        reconciler.obstacle().ifPresent(this::warn);
+
+        if (running instanceof FollowStep.Operate operation && (isNewBasis || !step.equals(running))) {
+            // An operation that has taken its node out of the ring is about to complete.
+            if (now.ring().isMember(operation.request().node())) {
+                cancel("the ring has changed");
             }
-            return Behaviors.same();
-        });
-    }
-
-    private BehaviorBuilder<Command> observing(
-            Agenda agenda, Function<Agenda, Behavior<Command>> state, Function<Agenda, Behavior<Command>> onTick) {
-        return Behaviors.receive(Command.class)
-                .onMessage(Observed.class, node -> state.apply(observe(node, agenda.shutdown(), agenda.nextRepair())))
-                .onMessage(
-                        HandOver.class, any -> following.volumes() == Following.Volumes.PERSISTENT, this::skipHandOver)
-                .onMessage(HandOver.class, request -> onTick.apply(withShutdown(agenda, request)))
-                .onMessageEquals(Tick.INSTANCE, () -> onTick.apply(agenda));
-    }
-
-    private Agenda observe(Observed node, Optional<Shutdown> shutdown, Instant nextRepair) {
-        absent.down(node.state());
-        return new Agenda(node, shutdown, nextRepair);
-    }
-
-    private Behavior<Command> skipHandOver(HandOver request) {
-        request.done().complete(Done.getInstance());
-        return Behaviors.same();
-    }
-
-    private Agenda withShutdown(Agenda agenda, HandOver request) {
-        var shutdown = new Shutdown(request.done(), clock.now().plus(NEW_MEMBER_TIMEOUT));
-        return new Agenda(agenda.node(), Optional.of(shutdown), agenda.nextRepair());
-    }
-
-    private Behavior<Command> startIfDue(Agenda agenda) {
-        var state = agenda.node().state();
-        var down = absent.down(state);
-        if (state.mode() != Mode.NORMAL && state.mode() != Mode.LEAVING) {
-            agenda.endHandOver();
-            return idle(agenda);
         }
-        var removal = removal(state, agenda.shutdown().isPresent());
-        if (removal.isPresent()) {
-            return start(agenda, removal.get(), down);
-        } else if (agenda.shutdown().isPresent()) {
-            return decommission(agenda, agenda.shutdown().get(), down);
+        if (handOver != null && step instanceof FollowStep.Exit) {
+            exit(handOver, "no successor has come", false);
+        } else if (handOver != null && hasTimedOut(handOver)) {
+            exit(handOver, handOver.timeout().isZero() ? "it was downed" : "its shutdown has timed out", true);
+        } else if (running == null && node != null) {
+            start(step, node, now.node());
         }
-        boolean isRepairDue = state.mode() == Mode.NORMAL && !clock.instant().isBefore(agenda.nextRepair());
-        return isRepairDue ? start(agenda, RepairSchedule.request(state.node()), down) : idle(agenda);
+        return this;
     }
 
-    /** A repair would delay the hand-over. A removal would wait for ever for a new replica that has died. */
-    private Behavior<Command> cancelIfObsolete(Agenda agenda, Running operation) {
-        var node = agenda.node();
-        var down = absent.down(node.state());
-        if (operation.request() instanceof Repair && agenda.shutdown().isPresent()) {
-            node.actor().tell(new Node.CancelOperation("the member is shutting down"));
-        } else if (operation.request() instanceof RemoveNode
-                && !operation.down().containsAll(down)) {
-            node.actor().tell(new Node.CancelOperation("another node is down"));
-        }
-        return operating(agenda, operation);
+    private boolean hasTimedOut(HandOver request) {
+        return clock.now().minus(handOverStart).compareTo(request.timeout()) >= 0;
     }
 
-    private Optional<Request> removal(Node.State state, boolean isShuttingDown) {
-        var knowledge = state.knowledge();
-        var leaving = knowledge.view().leaving();
-        var first = knowledge.view().ring().nodes().stream()
-                .filter(knowledge.alive(state.node()).and(member -> !leaving.contains(member)))
-                .min(Comparator.naturalOrder());
-        if (state.mode() != Mode.NORMAL || (!isShuttingDown && !first.equals(Optional.of(state.node())))) {
-            return Optional.empty();
-        }
-        var gone = absent.gone(state, isShuttingDown || !leaving.isEmpty());
-        var removable = gone.stream()
-                .filter(dead -> AbsentNodes.canSpare(knowledge, dead))
-                .findFirst();
-        var overdue = absent.overdue(state);
-        if (removable.isEmpty() && !overdue.isEmpty()) {
-            warn(overdue + " are down, but cannot be removed. "
-                    + (gone.isEmpty()
-                            ? "They may have writes that no live replica has; start them again with their directories"
-                            : "The replication factor needs them; start a new member for each, which replaces it"));
-        }
-        return removable.map(RemoveNode::new);
+    private static Basis basisOf(Node.State state) {
+        return new Basis(state.ring(), state.down());
     }
 
-    private Behavior<Command> decommission(Agenda agenda, Shutdown shutdown, List<NodeId> down) {
-        var state = agenda.node().state();
-        var knowledge = state.knowledge();
-        var view = knowledge.view();
-        boolean isAnotherChanging = Stream.of(
-                        view.joiners().keySet(), view.leaving(), view.moving().keySet())
-                .flatMap(Set::stream)
-                .anyMatch(other -> knowledge.up().contains(other));
-        if (shutdown.done().isDone() || (isAnotherChanging && state.mode() == Mode.NORMAL)) {
-            return idle(agenda);
-        }
-        boolean hasMajority = state.record()
-                .metadata()
-                .committed()
-                .filter(entry -> entry.hasMajority(voter -> !down.contains(voter) || !absent.hasLostData(voter)))
-                .isPresent();
-        if (!hasMajority || !AbsentNodes.canSpare(knowledge, state.node())) {
-            boolean waits =
-                    hasMajority && absent.isNewMemberComing(view) && clock.now().compareTo(shutdown.waitsUntil()) < 0;
-            return waits ? idle(agenda) : stopWithoutHandOver(agenda);
-        }
-        return down.isEmpty() ? start(agenda, new Decommission(state.node(), false), down) : idle(agenda);
+    private Optional<Reconciler.Shutdown> shutdown() {
+        return Optional.ofNullable(handOver)
+                .map(request ->
+                        new Reconciler.Shutdown(clock.now().minus(handOverStart), request.timeout(), completed));
     }
 
-    /** Gives up the node's vote first, so that the ring can still replace it if a second member stops too. */
-    private Behavior<Command> stopWithoutHandOver(Agenda agenda) {
-        var node = agenda.node();
-        context.getLog()
-                .info(
-                        "{} stops without a hand-over, because too few nodes would remain; the next new member replaces it",
-                        node.state().node());
-        node.actor().tell(new Node.Resign(context.messageAdapter(SchemaOutcome.class, any -> Resigned.INSTANCE)));
-        return resigning(agenda);
-    }
-
-    private Behavior<Command> start(Agenda agenda, Request request, List<NodeId> down) {
-        if (lastWarning.isEmpty()) {
-            context.getLog().info("starting the {} of {}", request.kind(), request.node());
+    private void start(FollowStep step, ActorRef<Node.Command> actor, NodeId self) {
+        var context = getContext();
+        if (step instanceof FollowStep.Operate operation && clock.now().compareTo(pausedUntil) >= 0) {
+            running = step;
+            isCancelled = false;
+            info("starting the " + describe(operation.request()));
+            var replyTo = context.messageAdapter(Operation.Outcome.class, OperationEnded::new);
+            host.tell(new RingHost.Operate(operation.request(), replyTo));
+        } else if (step instanceof FollowStep.Logged entry) {
+            running = step;
+            actor.tell(
+                    new Node.AskMetadata(entry.request(context.messageAdapter(SchemaOutcome.class, LogReplied::new))));
+        } else if (step instanceof FollowStep.TransferHints) {
+            actor.tell(new Node.TransferHints(context.messageAdapter(Done.class, any -> Signal.HINTS_TRANSFERRED)));
+        } else if (step instanceof FollowStep.Wait wait && !wait.reason().isEmpty()) {
+            info(self + " does not stop yet: " + wait.reason());
         }
-        host.tell(new RingHost.Operate(request, context.messageAdapter(Operation.Outcome.class, Ended::new)));
-        return operating(agenda, new Running(request, down));
     }
 
-    private Agenda onEnded(Agenda agenda, Request request, Operation.Outcome outcome) {
-        if (outcome instanceof Operation.Completed completed) {
-            lastWarning = "";
-            completed.missing().forEach(data -> context.getLog().warn("{}", data));
-            context.getLog().info("the {} of {} has completed", request.kind(), request.node());
-            if (request instanceof Decommission) {
-                agenda.endHandOver();
-            }
-        } else {
-            warn("the " + request.kind() + " of " + request.node()
-                    + " did not complete, and is repeated while it is due: " + outcome.reason());
+    private void cancel(String reason) {
+        isCancelled = true;
+        if (node != null) {
+            node.tell(new Node.CancelOperation(reason));
         }
-        var delay = following.repairs().delayAfter(outcome);
-        return request instanceof Repair
-                ? new Agenda(agenda.node(), agenda.shutdown(), clock.instant().plus(delay))
-                : agenda;
     }
 
-    private void warn(String warning) {
-        if (!warning.equals(lastWarning)) {
-            lastWarning = warning;
-            context.getLog().warn("{}", warning);
+    private Behavior<Command> onOperationEnded(Operation.Outcome outcome) {
+        if (!(running instanceof FollowStep.Operate operation)) {
+            return this;
+        }
+        running = null;
+        var request = operation.request();
+        if (request instanceof Repair) {
+            nextRepair = clock.instant().plus(repairs.delayAfter(outcome));
+        }
+        if (outcome instanceof Operation.Completed done) {
+            logged.clear();
+            done.missing().forEach(data -> getContext().getLog().warn("{}", data));
+            info("the " + describe(request) + " has completed");
+            return isCancelled ? this : onCompleted(operation);
+        }
+        if (!isCancelled) {
+            pausedUntil = clock.now().plus(RETRY_DELAY);
+            warn("the " + describe(request) + " did not complete, and is repeated while it is due: "
+                    + outcome.reason());
+        }
+        if (request instanceof Decommission && outcome instanceof Operation.Failed && node != null) {
+            start(new FollowStep.Abort(request.node()), node, request.node()); // a LEAVING node blocks all joins
+        }
+        return this;
+    }
+
+    private Behavior<Command> onLogReplied(SchemaOutcome outcome) {
+        var step = running;
+        if (!(step instanceof FollowStep.Logged)) {
+            return this;
+        }
+        running = null;
+        if (outcome instanceof SchemaOutcome.Failure failure) {
+            warn("a request to the metadata log has failed, and is repeated: " + failure.reason());
+            return this;
+        }
+        return onCompleted(step);
+    }
+
+    /** Continues at once, unless the step had completed before: one that has no effect must not be repeated without a pause. */
+    private Behavior<Command> onCompleted(FollowStep step) {
+        return completed.add(step) ? inspect() : this;
+    }
+
+    private void exit(HandOver request, String cause, boolean isForced) {
+        if (!request.done().complete(Done.getInstance()) || state == null) {
+            return;
+        }
+        var risks = observer.observe(state).risks(shutdown().orElseThrow());
+        var line = state.node() + " stops, because " + cause + ". At risk: " + String.join("; ", risks);
+        if (isForced && !risks.isEmpty()) {
+            getContext().getLog().error("{}", line);
+        } else if (!risks.isEmpty()) {
+            getContext().getLog().info("{}", line);
+        }
+    }
+
+    private static String describe(Request request) {
+        return request instanceof StreamRanges stream
+                ? "stream of keyspace " + stream.keyspace() + " from " + stream.node() + " to " + stream.target()
+                : request.kind() + " of " + request.node();
+    }
+
+    private void info(String line) {
+        if (logged.add(line)) {
+            getContext().getLog().info("{}", line);
+        }
+    }
+
+    private void warn(String line) {
+        if (logged.add(line)) {
+            getContext().getLog().warn("{}", line);
         }
     }
 }

@@ -9,9 +9,10 @@ import java.util.Optional;
  * The settings of a ring that follows its application's cluster.
  *
  * @param removeAfter how long a node may be down before it is replaced or removed
+ * @param successorTimeout how long a member that stops waits for a new one, if a quorum depends on it
  * @param repairs when each node repairs its primary ranges
  */
-record Following(Volumes volumes, Duration removeAfter, RepairSchedule repairs) {
+record Following(Volumes volumes, Duration removeAfter, Duration successorTimeout, RepairSchedule repairs) {
     /** Whether a member gets its data directory back after a restart. */
     enum Volumes {
         PERSISTENT,
@@ -29,6 +30,10 @@ record Following(Volumes volumes, Duration removeAfter, RepairSchedule repairs) 
         }
     }
 
+    boolean isEphemeral() {
+        return volumes == Volumes.EPHEMERAL;
+    }
+
     /** Returns the settings, or empty if the system has no cluster, or the ring does not follow it. */
     static Optional<Following> of(ActorSystem<?> system) {
         var keys = system.settings().config().getConfig(HostKeys.ROOT);
@@ -37,6 +42,7 @@ record Following(Volumes volumes, Duration removeAfter, RepairSchedule repairs) 
                 .map(volumes -> new Following(
                         volumes,
                         keys.getDuration("remove-after"),
+                        keys.getDuration("successor-timeout"),
                         RepairSchedule.of(keys).orElse(RepairSchedule.DAILY)));
     }
 }

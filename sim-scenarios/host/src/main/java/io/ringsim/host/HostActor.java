@@ -199,7 +199,8 @@ final class HostActor extends AbstractBehavior<Command> {
                 "readiness");
         this.following = supervisor.flatMap(any -> Following.of(system));
         this.follower = following.map(rules -> context.spawn(
-                ClusterFollower.create(context.getSelf(), settings.name(), rules, absentNodes(rules)), "follower"));
+                ClusterFollower.create(context.getSelf(), settings.name(), rules.repairs(), observer(rules)),
+                "follower"));
         this.schemaFile =
                 SchemaFileUpdater.create(system, settings).map(updater -> context.spawn(updater, "schema-file"));
         var opened = context.messageAdapter(CqlListener.ListenerState.class, ListenerChanged::new);
@@ -262,14 +263,22 @@ final class HostActor extends AbstractBehavior<Command> {
                 .build();
     }
 
-    private AbsentNodes absentNodes(Following rules) {
-        return new AbsentNodes(getContext().getSystem(), settings, rules, layer.hosts());
+    private ClusterObserver observer(Following rules) {
+        return new ClusterObserver(getContext().getSystem(), settings, rules, layer.hosts());
     }
 
-    private Behavior<Command> onHandOver(ClusterFollower.HandOver request) {
-        follower.filter(any -> !nodes.running().isEmpty())
-                .ifPresentOrElse(
-                        actor -> actor.tell(request), () -> request.done().complete(Done.getInstance()));
+    private Behavior<Command> onHandOver(ClusterFollower.HandOver request) throws IOException {
+        if (follower.isPresent() && join != null) {
+            getContext().stop(join);
+        }
+        boolean hasDataToHandOver = phase == Phase.WAITING
+                && following.filter(Following::isEphemeral).isPresent()
+                && founders.isMember(starts.nodes().get(0));
+        if (follower.isPresent() && (hasDataToHandOver || !nodes.running().isEmpty())) {
+            follower.get().tell(request);
+        } else {
+            request.done().complete(Done.getInstance());
+        }
         return this;
     }
 
@@ -452,7 +461,7 @@ final class HostActor extends AbstractBehavior<Command> {
                                     candidates,
                                     new HostJoin.Setup(
                                             settings.joining().retry(),
-                                            following.map(this::absentNodes),
+                                            following.map(this::observer),
                                             supervisor.isPresent(),
                                             attempt)),
                             "ring-join");

@@ -34,9 +34,10 @@ final class HostJoin {
      * The collaborators of a join.
      *
      * @param retryAfter the delay before a failed join is retried
-     * @param absent present if the ring follows its cluster, so that a new node replaces one that is gone
+     * @param observer present if the ring follows its cluster, so that a new node replaces one that is gone
      */
-    record Setup(Duration retryAfter, Optional<AbsentNodes> absent, boolean isEmbedded, ActorRef<JoinResult> owner) {}
+    record Setup(
+            Duration retryAfter, Optional<ClusterObserver> observer, boolean isEmbedded, ActorRef<JoinResult> owner) {}
 
     interface Command {}
 
@@ -82,7 +83,7 @@ final class HostJoin {
         var candidate = waiting.get(0);
         var rest = waiting.subList(1, waiting.size());
         context.watchWith(candidate.actor(), new NodeTerminated(candidate.node()));
-        if (setup.absent().isEmpty()) {
+        if (setup.observer().isEmpty()) {
             return tell(candidate.request(), candidate, rest, "");
         }
         context.getSelf().tell(Retry.INSTANCE);
@@ -92,14 +93,23 @@ final class HostJoin {
     private Behavior<Command> onInspected(Node.State state, Candidate candidate, List<Candidate> rest, String logged) {
         if (state.record().isMember()) {
             return onEnded(new Operation.Completed(List.of()), candidate, rest, logged);
-        } else if (setup.absent().isPresent() && !state.knowledge().ringDiscovered()) {
+        } else if (setup.observer().isEmpty()) {
+            return tell(candidate.request(), candidate, rest, logged);
+        } else if (!state.knowledge().ringDiscovered()) {
             timers.startSingleTimer(Retry.INSTANCE, Retry.INSTANCE, DISCOVERY_POLL);
             return Behaviors.same();
         }
-        var request = setup.absent()
-                .map(absent -> absent.joining(state, candidate.request()))
-                .orElse(candidate.request());
-        return tell(request, candidate, rest, logged);
+        var step = setup.observer().get().observe(state).join(candidate.request());
+        if (step instanceof FollowStep.Operate operation) {
+            return tell(operation.request(), candidate, rest, logged);
+        }
+        if (step instanceof FollowStep.Logged abort) {
+            candidate
+                    .actor()
+                    .tell(new Node.AskMetadata(abort.request(context.getSystem().ignoreRef())));
+        }
+        var reason = step instanceof FollowStep.Wait wait ? wait.reason() : "it replaces a dead node instead";
+        return onEnded(new Operation.Refused(Operation.Cause.RANGES_MOVING, reason), candidate, rest, logged);
     }
 
     private Behavior<Command> tell(Request request, Candidate candidate, List<Candidate> rest, String logged) {

@@ -95,7 +95,14 @@ public final class HostKeys {
                 .withFallback(system.settings().config().getConfig(ROOT))
                 .resolve();
         var keys = new HostKeys(ROOT, config, problems, Optional.of(system));
-        Stream.of("request-timeout", "follow-cluster", "remove-after", IN_MEMORY, RepairSchedule.KEY, LongAbsence.KEY)
+        Stream.of(
+                        "request-timeout",
+                        "follow-cluster",
+                        "remove-after",
+                        "successor-timeout",
+                        IN_MEMORY,
+                        RepairSchedule.KEY,
+                        LongAbsence.KEY)
                 .filter(overrides.root()::containsKey)
                 .forEach(key -> keys.invalid(
                         key, "cannot be overridden for one host", "set it in the configuration of the actor system"));
@@ -154,7 +161,7 @@ public final class HostKeys {
             reject("role", "remove it");
             reject(IN_MEMORY, "remove it, or use ringsim up");
             reject("request-timeout", "set the timeout in the client");
-            Stream.of("follow-cluster", "remove-after").forEach(key -> reject(key, "remove it"));
+            Stream.of("follow-cluster", "remove-after", "successor-timeout").forEach(key -> reject(key, "remove it"));
             return;
         }
         reject("listen-address", "set akka.remote.artery.canonical.hostname");
@@ -183,11 +190,16 @@ public final class HostKeys {
                 Optional.of(true),
                 config -> Following.Volumes.of(config).map(any -> true),
                 "use off, persistent-volumes or ephemeral-volumes");
-        var key = "remove-after";
-        if (following.isEmpty() && isChanged(key)) {
+        checkFollowingDuration("remove-after", 1, following.isPresent());
+        checkFollowingDuration("successor-timeout", 0, following.isPresent());
+    }
+
+    private void checkFollowingDuration(String key, int minSeconds, boolean isFollowing) {
+        if (!isFollowing && isChanged(key)) {
             invalid(key, "has no effect while follow-cluster is off", "set follow-cluster, or remove it");
-        } else if (read(key, 1L, config -> config.getDuration(key).toSeconds(), "use a duration such as 5m") < 1) {
-            invalid(key, "is too short", "use 1s or more");
+        } else if (read(key, 1L, config -> config.getDuration(key).toSeconds(), "use a duration such as 5m")
+                < minSeconds) {
+            invalid(key, "is too short", "use " + minSeconds + "s or more");
         }
     }
 

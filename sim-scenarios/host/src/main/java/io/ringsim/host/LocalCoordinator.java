@@ -65,9 +65,8 @@ final class LocalCoordinator {
         this.session = new DirectSession(
                 system, actor, new CqlClusterInfo(settings.ring().cluster(), any -> Optional.empty()), state);
         this.clock = Clock.of(system);
-        this.hasEphemeralVolume = Following.of(system)
-                .filter(rules -> rules.volumes() == Following.Volumes.EPHEMERAL)
-                .isPresent();
+        this.hasEphemeralVolume =
+                Following.of(system).filter(Following::isEphemeral).isPresent();
         this.waitsUntil = clock.now().plus(PEER_TIMEOUT);
         this.withoutQuorum = withoutQuorum();
     }

@@ -12,14 +12,16 @@ import io.ringsim.runtime.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import org.slf4j.LoggerFactory;
+import scala.jdk.javaapi.CollectionConverters;
 
 /**
  * The part of a {@link RingGateway} that takes part in its member's coordinated shutdown. Members tell the hosts how far
- * their shutdown has come. A host keeps serving while another stopping member may still save its state, and hands its data
- * over unless all hosts are stopping. Not thread-safe.
+ * their shutdown has come. A host keeps serving while another stopping member may still save its state. Unless the whole
+ * cluster is stopping, the {@link Reconciler} decides when the shutdown continues. Not thread-safe.
  */
 final class MemberShutdown {
     /** The stages of a member's shutdown, in order. Each begins with a phase of the coordinated shutdown. */
@@ -39,6 +41,9 @@ final class MemberShutdown {
 
     /** The time for the announcements of members whose shutdown began at the same moment. */
     private static final Duration ANNOUNCEMENT_TIME = Duration.ofMillis(500);
+
+    /** The time in which a member passes its hand-over if it moves no data. */
+    private static final Duration QUICK_HAND_OVER = Duration.ofSeconds(3);
 
     private static final List<String> SERVICE_PHASES = List.of(
             CoordinatedShutdown.PhaseBeforeServiceUnbind(),
@@ -90,10 +95,9 @@ final class MemberShutdown {
     /**
      * Takes the step that is due, if any.
      *
-     * @param hosts the other reachable members that run hosts
      * @param supervisor present if this member runs a host
      */
-    void proceed(Set<NodeId> hosts, Optional<ActorRef<RingHost.Command>> supervisor) {
+    void proceed(Optional<ActorRef<RingHost.Command>> supervisor) {
         if (current.isEmpty() || current.get().passed().isDone()) {
             return;
         }
@@ -107,13 +111,41 @@ final class MemberShutdown {
                 passed.complete(Done.getInstance());
             }
         } else if (hasRequested || (!awaitsAnnouncements() && !awaitsOthers(stage, SERVICE_PHASES))) {
-            if (!isInCluster() || (!hosts.isEmpty() && others.keySet().containsAll(hosts))) {
-                passed.complete(Done.getInstance());
-            } else if (!hasRequested) {
-                hasRequested = true;
-                supervisor.get().tell(new HostActor.HandOver(new ClusterFollower.HandOver(passed)));
-            }
+            handOver(supervisor.get(), passed);
         }
+    }
+
+    private void handOver(ActorRef<RingHost.Command> supervisor, CompletableFuture<Done> passed) {
+        var following = Following.of(system);
+        if (following.isEmpty()) {
+            passed.complete(Done.getInstance());
+        } else if (!isInCluster()) {
+            supervisor.tell(new HostActor.HandOver(new ClusterFollower.HandOver(passed, Duration.ZERO)));
+        } else if (areAllMembersStopping()) {
+            if (following.get().isEphemeral()) {
+                LoggerFactory.getLogger(Ring.class)
+                        .info("all members are stopping, so none takes over this node's data");
+            }
+            passed.complete(Done.getInstance());
+        } else if (!hasRequested) {
+            hasRequested = true;
+            // The last tenth is left for the later phases, because the orchestrator's grace period covers them too.
+            var timeout = timeoutOf(Stage.HANDING_OVER.phase).multipliedBy(9).dividedBy(10);
+            var left = timeout.minus(clock.now().minus(since));
+            supervisor.tell(new HostActor.HandOver(new ClusterFollower.HandOver(passed, left)));
+        }
+    }
+
+    private boolean areAllMembersStopping() {
+        return CollectionConverters.asJava(Cluster.get(system).state().members()).stream()
+                .filter(member -> !member.address().equals(system.address()))
+                .filter(member -> !List.of(MemberStatus.leaving(), MemberStatus.exiting(), MemberStatus.down())
+                        .contains(member.status()))
+                .allMatch(member -> others.containsKey(RingGateway.idOf(member.address())));
+    }
+
+    private Duration timeoutOf(String phase) {
+        return Duration.ofNanos(CoordinatedShutdown.get(system).timeout(phase).toNanos());
     }
 
     private boolean awaitsAnnouncements() {
@@ -122,13 +154,15 @@ final class MemberShutdown {
 
     /** Returns whether another member is behind this one, and the timeouts of its phases have not passed. */
     private boolean awaitsOthers(Stage stage, List<String> phases) {
-        var timeout = phases.stream()
-                .map(phase -> Duration.ofNanos(
-                        CoordinatedShutdown.get(system).timeout(phase).toNanos()))
-                .reduce(Duration.ZERO, Duration::plus);
+        var timeout = phases.stream().map(this::timeoutOf).reduce(Duration.ZERO, Duration::plus);
         return isInCluster()
                 && !hasWaited(timeout)
-                && others.values().stream().anyMatch(theirs -> theirs.compareTo(stage) < 0);
+                && others.values().stream().anyMatch(theirs -> theirs.compareTo(stage) < 0 && !staysOn(theirs));
+    }
+
+    /** A member that hands over for long keeps its node for itself, and needs this one no more. */
+    private boolean staysOn(Stage theirs) {
+        return theirs == Stage.HANDING_OVER && hasWaited(QUICK_HAND_OVER);
     }
 
     private boolean hasWaited(Duration time) {

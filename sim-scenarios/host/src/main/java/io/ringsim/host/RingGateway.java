@@ -138,7 +138,7 @@ final class RingGateway extends AbstractBehavior<RingGateway.Command> {
         });
     }
 
-    private static NodeId idOf(Address member) {
+    static NodeId idOf(Address member) {
         return new NodeId(member.toString());
     }
 
@@ -379,7 +379,7 @@ final class RingGateway extends AbstractBehavior<RingGateway.Command> {
         if (reason.isEmpty() || failure.isPresent()) {
             completeReady(failure);
         }
-        shutdown.proceed(listed, Optional.ofNullable(supervisors.peek()).map(Register::supervisor));
+        shutdown.proceed(Optional.ofNullable(supervisors.peek()).map(Register::supervisor));
         return this;
     }
 

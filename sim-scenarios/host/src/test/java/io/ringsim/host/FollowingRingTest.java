@@ -215,7 +215,7 @@ class FollowingRingTest {
 
     @Test
     void theLastMemberOfThreeLetsNewMembersReplaceTheOtherTwo() {
-        startRing(3, "ephemeral", "");
+        startRing(3, "ephemeral", "ringsim.host.successor-timeout = 0s");
         members.runFor(3);
 
         stopAtOnce(stores.subList(0, 2));
@@ -228,8 +228,10 @@ class FollowingRingTest {
     @Test
     void aWholeClusterStopsWithoutMovingData() {
         startRing(5, "ephemeral", "");
+        var all = new ArrayList<>(stores);
+        all.add(web);
 
-        stopAtOnce(stores);
+        stopAtOnce(all);
 
         assertThat(nodes).hasSize(5);
     }

@@ -18,6 +18,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
@@ -80,9 +81,17 @@ class RollingUpdateTest {
                 .start());
     }
 
+    private void write(String prefix) {
+        Source.range(1, 20)
+                .mapAsync(4, i -> orders(web.system()).put(prefix + " " + i, "tea"))
+                .run(web.system())
+                .toCompletableFuture()
+                .join();
+    }
+
     @Test
     @Timeout(value = 10, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
-    void everyKeySurvivesTheReplacementOfAllProcesses(@TempDir Path directory) throws Exception {
+    void everyKeySurvivesARollingStepAndTheEvictionOfTwoOfThreeProcesses(@TempDir Path directory) throws Exception {
         var system = web.system();
         Cluster.get(system).manager().tell(Join.create(system.address()));
         var joined = new Semaphore(0);
@@ -100,19 +109,25 @@ class RollingUpdateTest {
         }
         joined.acquire(3);
 
-        for (int old = 0; old < 3; old++) {
-            var prefix = "round " + old + ", key ";
-            Source.range(1, 20)
-                    .mapAsync(4, i -> orders(system).put(prefix + i, "tea"))
-                    .run(system)
-                    .toCompletableFuture()
-                    .join();
-            startStore(directory);
-            joined.acquire();
-            processes.get(old).destroy();
-            processes.get(old).waitFor();
-            left.acquire();
-        }
+        write("before the rolling step");
+        startStore(directory);
+        joined.acquire();
+        processes.get(0).destroy();
+        processes.get(0).waitFor();
+        left.acquire();
+
+        write("before the eviction");
+        processes.get(1).destroy();
+        processes.get(2).destroy();
+        CompletableFuture.anyOf(processes.get(1).onExit(), processes.get(2).onExit())
+                .join();
+        write("during the eviction");
+        startStore(directory);
+        startStore(directory);
+        processes.get(1).waitFor();
+        processes.get(2).waitFor();
+        joined.acquire(2);
+        left.acquire(2);
 
         assertThat(orders(system)
                         .scan(ALL)

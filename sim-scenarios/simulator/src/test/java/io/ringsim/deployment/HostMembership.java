@@ -50,7 +50,17 @@ final class HostMembership {
 
     /** Returns the settings of a host of a ring that exists already. */
     private static FormationSettings settingsOf(NodeId node) {
-        return new FormationSettings(node.value(), Partitioner.MURMUR3, "", "", true, List.of(), false, OptionalInt.empty(), false, Optional.empty());
+        return new FormationSettings(
+                node.value(),
+                Partitioner.MURMUR3,
+                "",
+                "",
+                true,
+                List.of(),
+                false,
+                OptionalInt.empty(),
+                false,
+                Optional.empty());
     }
 
     /**

@@ -367,7 +367,8 @@ class ArchitectureTest {
         deployment: ClientCommand$Read ClientCommand$Write ClientCommand$WriteBatch
         deployment: Operation$Ended RangeStreamer$Finished
         deployment: Node$CancelOperation Node$ChangeSchema Node$ForceRemoval Node$GetState Node$PeerRequest Node$Reconfigure
-        deployment: Node$RecordLoaded Node$Resign Node$WrappedMembershipEvent Node$WrappedOperationEvent
+        deployment: Node$AskMetadata Node$RecordLoaded Node$TransferHints
+        deployment: Node$WrappedMembershipEvent Node$WrappedOperationEvent
         deployment: Node$WrappedRemovalEvent Node$WrappedRepairEvent Node$WrappedStreamEvent
         deployment: Membership$DiscoveryCompleted Membership$EndpointRemoved Membership$EndpointsChanged
         workload: ClientCommand$Count ClientCommand$GetTraces ClientCommand$StoreTrace ClientCommand$Traced

@@ -34,6 +34,7 @@ public final class HintsBench implements Bench {
     private static final int NODES = 3;
 
     /** Notes the time of the first and of the last delivery. */
+    @RealWorld("measures real time")
     private static final class Backlog implements RequestListener {
         private final Map<NodeId, Integer> pending = new ConcurrentHashMap<>();
         private final CompletableFuture<Long> firstDelivery = new CompletableFuture<>();

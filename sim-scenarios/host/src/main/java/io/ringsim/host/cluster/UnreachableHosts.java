@@ -1,6 +1,5 @@
 package io.ringsim.host.cluster;
 
-import akka.cluster.InternalClusterAction;
 import akka.actor.ActorCell;
 import akka.actor.ActorRef;
 import akka.actor.ActorRefWithCell;
@@ -10,6 +9,7 @@ import akka.cluster.Cluster;
 import akka.cluster.ClusterCoreDaemon;
 import akka.cluster.Gossip;
 import akka.cluster.GossipEnvelope;
+import akka.cluster.InternalClusterAction;
 import akka.cluster.Member;
 import akka.cluster.MemberStatus;
 import akka.cluster.UniqueAddress;

@@ -121,7 +121,7 @@ final class DetectionRules {
         if (unreachable.isEmpty()) {
             return Optional.empty();
         }
-        // Akka's detector starts with the peer's first heartbeat, or after it has waited for one in vain.
+        // Akka's detector starts with the peer's first heartbeat, or after a timeout.
         var firstHeartbeat = max(links.activeFrom(observer), links.activeFrom(peer))
                 .plus(akka.interval().multipliedBy(2));
         boolean hasNeverHeard =

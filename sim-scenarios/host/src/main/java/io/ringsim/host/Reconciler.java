@@ -1,0 +1,470 @@
+package io.ringsim.host;
+
+import io.ringsim.client.ConsistencyLevel;
+import io.ringsim.host.FollowStep.Abort;
+import io.ringsim.host.FollowStep.Exit;
+import io.ringsim.host.FollowStep.Operate;
+import io.ringsim.host.FollowStep.Wait;
+import io.ringsim.metadata.ClusterMetadata;
+import io.ringsim.metadata.RingTopology.Ending;
+import io.ringsim.metadata.RingTopology.NodePlacement;
+import io.ringsim.node.Mode;
+import io.ringsim.node.Node;
+import io.ringsim.operation.Decommission;
+import io.ringsim.operation.RemoveNode;
+import io.ringsim.operation.Replace;
+import io.ringsim.operation.Request;
+import io.ringsim.operation.StreamRanges;
+import io.ringsim.ring.NodeId;
+import io.ringsim.ring.Proximity;
+import io.ringsim.ring.RingView;
+import io.ringsim.ring.Status;
+import io.ringsim.ring.movement.Refusal;
+import io.ringsim.ring.movement.SourceChoice;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.function.Predicate;
+
+/**
+ * Decides what one member does next under {@code follow-cluster}. A pure function of the metadata log, as the member's node
+ * knows it, and of the cluster's state. {@code docs/design/follow-cluster.md} has the rules, and why they are safe.
+ *
+ * @param down the members and joining nodes of the ring that are down
+ * @param hasMemberWithoutNode whether a member of the cluster may store data, and has no node in the ring yet
+ */
+record Reconciler(
+        Following following,
+        HostSettings settings,
+        Node.State state,
+        SortedMap<NodeId, Absence> down,
+        boolean hasMemberWithoutNode) {
+    /** The time for which a node has been down, and whether its host is still a member of the cluster. */
+    record Absence(Duration time, boolean isInCluster) {}
+
+    /**
+     * The shutdown of this member.
+     *
+     * @param completed the steps that have completed since the ring or its live nodes last changed
+     */
+    record Shutdown(Duration elapsed, Duration timeout, Set<FollowStep> completed) {
+        /** Returns whether the remaining time is needed for the member's own hand-over. */
+        boolean isLate() {
+            return elapsed.multipliedBy(2).compareTo(timeout) >= 0;
+        }
+    }
+
+    /** The replicas of a range, or the voters. */
+    private record Group(String name, List<NodeId> nodes, int quorum) {
+        boolean hasQuorum(Predicate<NodeId> counts) {
+            return nodes.stream().filter(counts).count() >= quorum;
+        }
+    }
+
+    /** The time for a successor that was started with the shutdown to appear, and for a crash at that moment to be detected. */
+    private static final Duration HAND_OVER_DELAY = Duration.ofSeconds(10);
+
+    /** The time that a member with a volume has for a restart, even if another node waits for it. */
+    private static final Duration RESTART_TIME = Duration.ofMinutes(1);
+
+    /** The time for a node that has just started to mark its peers up. */
+    private static final Duration MARK_UP_TIME = Duration.ofSeconds(3);
+
+    /** Returns the next step of a node that has joined the ring, or whose member is shutting down. */
+    FollowStep next(Optional<Shutdown> shutdown, boolean isRepairDue) {
+        FollowStep own = new Wait("");
+        if (shutdown.isPresent()) {
+            own = end(shutdown.get());
+        } else if (isRepairDue && state.mode() == Mode.NORMAL) {
+            own = new Operate(RepairSchedule.request(self()));
+        }
+        boolean mayBePutOff = shutdown.isEmpty() || own instanceof Wait;
+        return mayBePutOff && isCaretaker() ? upkeep().orElse(own) : own;
+    }
+
+    /** Returns the next step of a new node. It replaces itself if it has lost its directory, else a node that is given up. */
+    FollowStep join(Request configured) {
+        var view = state.knowledge().view();
+        var location = settings.location();
+        if (configured instanceof Replace) {
+            return new Operate(configured);
+        } else if (state.ring().isMember(self())) {
+            return new Operate(new Replace(self(), self(), location));
+        } else if (view.replacing().containsKey(self())) {
+            return new Operate(new Replace(self(), view.replacing().get(self()), location));
+        }
+        for (var dead : givenUp(true)) {
+            // A replacement in another rack would move the replicas of other nodes, unless every node has all ranges.
+            boolean fits = view.location(dead).equals(location)
+                    || (view.location(dead).datacenter().equals(location.datacenter()) && !canSpare(dead));
+            if (fits && !has(dead, Status.REMOVING)) {
+                return replace(dead);
+            }
+        }
+        return state.down().isEmpty()
+                ? new Operate(configured)
+                : new Wait(state.down() + " are down; it continues by itself when they are back, or can be replaced");
+    }
+
+    /** Two failed bootstraps would keep each other from replacing the dead node that made them fail. */
+    private FollowStep replace(NodeId dead) {
+        if (has(self(), Status.BOOT)) {
+            return new Abort(self());
+        }
+        var changing = othersChanging().stream()
+                .filter(node -> !down.containsKey(node))
+                .toList();
+        return changing.isEmpty()
+                ? new Operate(new Replace(self(), dead, settings.location()))
+                : new Wait(changing + " change the ring first");
+    }
+
+    // The shutdown of this member
+
+    private FollowStep end(Shutdown shutdown) {
+        if (state.mode() == Mode.DECOMMISSIONED) {
+            return firstOpen(List.of(new FollowStep.TransferHints()), shutdown).orElse(new Exit());
+        } else if (state.mode().hasLeft()) {
+            return new Exit();
+        } else if (!state.record().isMember()) {
+            boolean isJoining = has(self(), Status.BOOT) || has(self(), Status.BOOT_REPLACE);
+            return isJoining && hasMajority() ? new Abort(self()) : new Exit();
+        }
+        boolean isAnnounced = ending(self())
+                .filter(own -> own.generation() == state.record().generation())
+                .isPresent();
+        if (state.mode() != Mode.STARTING && !isAnnounced && hasMajority()) {
+            return new FollowStep.Announce(self(), state.record().generation());
+        } else if (!following.isEphemeral()) {
+            boolean areAllEnding = state.ring().nodes().stream()
+                    .allMatch(node -> node.equals(self()) || ending(node).isPresent());
+            return areAllEnding || state.mode() == Mode.STARTING ? new Exit() : exitUnlessNeeded(shutdown);
+        }
+        return isAnnounced ? giveDataAway(shutdown) : new Wait("it has not reached a majority of the ring");
+    }
+
+    private FollowStep giveDataAway(Shutdown shutdown) {
+        for (var earlier : endingBeforeSelf()) {
+            var absence = down.get(earlier);
+            boolean isGone = absence != null && !absence.isInCluster();
+            boolean mayBeOvertaken = shutdown.isLate() && (absence != null || hasHandedOver(earlier));
+            if (!isGone && !mayBeOvertaken) {
+                return new Wait(earlier + " ends first");
+            }
+        }
+
+        boolean areAllUp = state.down().isEmpty();
+        boolean isLeaving = has(self(), Status.LEAVING);
+        if (areAllUp && canSpare(self()) && (isLeaving || !isAnotherChanging())) {
+            return new Operate(new Decommission(self(), false));
+        } else if (isLeaving) {
+            return new Abort(self());
+        }
+
+        var delay = Collections.min(List.of(HAND_OVER_DELAY, following.successorTimeout()));
+        boolean maySoonLeave = isAnotherChanging()
+                || (hasMemberWithoutNode && !hasWaited(shutdown, following.successorTimeout()))
+                || !hasWaited(shutdown, delay);
+        if (areAllUp && maySoonLeave && !shutdown.isLate()) {
+            return new Wait("a new member may take its place");
+        } else if (!state.down().stream().allMatch(this::hasSettled)) {
+            return new Wait(state.down() + " have only just gone down");
+        }
+        return handOver(shutdown);
+    }
+
+    private FollowStep handOver(Shutdown shutdown) {
+        var stream = firstOpen(streamsToReplicas(), shutdown);
+        if (stream.isPresent()) {
+            return stream.get();
+        }
+        var successors = otherLiveVoters();
+        if (successors.isEmpty()) {
+            return new Wait("no other live node can take its vote");
+        } else if (!hasHandedOver(self()) || entry().voterNames().contains(self())) {
+            return new FollowStep.Resign(self(), state.record().generation(), successors);
+        }
+        var last = keyspacesWithoutOtherReplica().isEmpty()
+                ? exitUnlessNeeded(shutdown)
+                : new Wait("it has the only live copy of data in " + keyspacesWithoutOtherReplica());
+        return firstOpen(List.of(new FollowStep.Confirm(), new FollowStep.TransferHints()), shutdown)
+                .orElse(last);
+    }
+
+    private FollowStep exitUnlessNeeded(Shutdown shutdown) {
+        var needing = groupsThatNeedSelf();
+        boolean isHelpComing = isAnotherChanging()
+                || hasMemberWithoutNode
+                || state.down().stream().anyMatch(this::canSpare)
+                || endingBeforeSelf().stream().anyMatch(this::canSpare);
+        boolean hasTimeLeft = !hasWaited(shutdown, following.successorTimeout());
+        if (!needing.isEmpty() && (isHelpComing || hasTimeLeft)) {
+            return new Wait(needing + " would have no quorum without it");
+        }
+        // A replica that has just crashed is still marked up.
+        var check = new FollowStep.CheckReplicas(self(), state.ring(), state.keyspaces());
+        return hasTimeLeft && !shutdown.completed().contains(check) ? check : new Exit();
+    }
+
+    /** Returns what an exit of this member at this moment would put at risk. Empty if the exit is safe. */
+    List<String> risks(Shutdown shutdown) {
+        var risks = new ArrayList<String>();
+        boolean isMember = state.record().isMember() && !state.mode().hasLeft();
+        if (isMember && following.isEphemeral()) {
+            if (firstOpen(streamsToReplicas(), shutdown).isPresent()) {
+                risks.add("the writes that the other replicas have missed");
+            }
+            keyspacesWithoutOtherReplica().forEach(keyspace -> risks.add("the only live copy of data in " + keyspace));
+        }
+        boolean hasHints = following.isEphemeral() && (isMember || state.mode() == Mode.DECOMMISSIONED);
+        if (hasHints && !shutdown.completed().contains(new FollowStep.TransferHints())) {
+            risks.add("its hints");
+        }
+        if (isMember) {
+            groupsThatNeedSelf().forEach(group -> risks.add("the quorum of " + group));
+        }
+        return risks;
+    }
+
+    private List<FollowStep> streamsToReplicas() {
+        var streams = new LinkedHashSet<FollowStep>();
+        for (var keyspace : state.keyspaces()) {
+            for (var range : keyspace.replication().rangesOf(state.ring(), self())) {
+                for (var replica : keyspace.replication().replicas(state.ring(), range.right())) {
+                    if (isOtherAndUp(replica)) {
+                        streams.add(
+                                new Operate(new StreamRanges(self(), replica, keyspace.name(), List.of(), List.of())));
+                    }
+                }
+            }
+        }
+        return List.copyOf(streams);
+    }
+
+    private List<String> keyspacesWithoutOtherReplica() {
+        return rangesOf(self()).stream()
+                .filter(range -> range.nodes().stream().noneMatch(this::isOtherAndUp))
+                .map(Group::name)
+                .distinct()
+                .toList();
+    }
+
+    /** Returns the keyspaces, and the log, that have no quorum once this node and the earlier ending ones are gone. */
+    private List<String> groupsThatNeedSelf() {
+        var groups = new ArrayList<>(rangesOf(self()));
+        groups.add(new Group("the metadata log", entry().voterNames(), entry().majority()));
+        var earlier = endingBeforeSelf();
+        Predicate<NodeId> stays = node -> isUp(node) && !earlier.contains(node);
+
+        var names = new LinkedHashSet<String>();
+        for (var group : groups) {
+            boolean losesQuorum = group.nodes().contains(self()) && !group.hasQuorum(stays.and(this::isOtherAndUp));
+            if (losesQuorum
+                    && (following.isEphemeral() || !group.nodes().stream().allMatch(stays))) {
+                names.add(group.name());
+            }
+        }
+        return List.copyOf(names);
+    }
+
+    private static Optional<FollowStep> firstOpen(List<FollowStep> steps, Shutdown shutdown) {
+        return steps.stream()
+                .filter(step -> !shutdown.completed().contains(step))
+                .findFirst();
+    }
+
+    private static boolean hasWaited(Shutdown shutdown, Duration time) {
+        return shutdown.elapsed().compareTo(time) >= 0;
+    }
+
+    // Nodes that are down
+
+    /** Returns whether this is the first live node, among those that are not ending if there are any. */
+    private boolean isCaretaker() {
+        var first = liveNodes().stream()
+                .filter(node -> !has(node, Status.LEAVING))
+                .min(Comparator.comparing((NodeId node) -> ending(node).isPresent()));
+        return state.mode() == Mode.NORMAL && first.equals(Optional.of(self()));
+    }
+
+    private Optional<FollowStep> upkeep() {
+        for (var change : state.knowledge().placements()) {
+            var absence = down.get(change.node());
+            if (change.isAbortable() && absence != null && hasSettled(change.node()) && !absence.isInCluster()) {
+                return Optional.of(new Abort(change.node()));
+            }
+        }
+        boolean isAnotherWaiting =
+                liveNodes().stream().anyMatch(node -> ending(node).isPresent());
+        return givenUp(isAnotherWaiting).stream()
+                .filter(dead -> has(dead, Status.REMOVING) || canSpare(dead))
+                .min(Comparator.comparing(dead -> !has(dead, Status.REMOVING)))
+                .map(dead -> new Operate(new RemoveNode(dead)));
+    }
+
+    /** Returns a warning if nodes have been down for {@code remove-after}, and the ring cannot remove them. */
+    Optional<String> obstacle() {
+        if (!isCaretaker()) {
+            return Optional.empty();
+        }
+        var stuck = state.down().stream()
+                .filter(dead -> isOverdue(dead) && !isBeingReplaced(dead))
+                .filter(dead -> needsDiskOf(dead) || !canSpare(dead) || !hasMajority())
+                .toList();
+        if (stuck.isEmpty()) {
+            return Optional.empty();
+        }
+        String remedy = "The replication factor needs them; start a new member for each, which replaces it";
+        if (!hasMajority()) {
+            remedy = "The ring has no majority; start them again with their directories, or run unsafe-recover";
+        } else if (stuck.stream().anyMatch(this::needsDiskOf)) {
+            remedy = "They may have writes that no live replica has; start them again with their directories";
+        }
+        return Optional.of(stuck + " are down, but cannot be removed. " + remedy);
+    }
+
+    /** Returns the nodes to replace or remove, in name order. */
+    private List<NodeId> givenUp(boolean isAnotherWaiting) {
+        return state.down().stream()
+                .filter(dead -> hasSettled(dead) && !isBeingReplaced(dead) && !needsDiskOf(dead))
+                .filter(dead -> has(dead, Status.REMOVING)
+                        || isOverdue(dead)
+                        || isLost(dead)
+                        || (isAnotherWaiting && isUnlikelyToReturn(dead)))
+                .toList();
+    }
+
+    private boolean isUnlikelyToReturn(NodeId dead) {
+        return following.isEphemeral()
+                ? !absence(dead).isInCluster()
+                : ending(dead).isPresent() && absence(dead).time().compareTo(RESTART_TIME) >= 0;
+    }
+
+    /** Returns whether the disk of a dead node is gone for good. */
+    private boolean isLost(NodeId dead) {
+        boolean hasLeftCluster = !absence(dead).isInCluster() && (ending(dead).isPresent() || isOverdue(dead));
+        return following.isEphemeral() && (hasHandedOver(dead) || hasLeftCluster);
+    }
+
+    /** Returns whether a range of the node may have writes that are only on dead nodes, of which one may still return. */
+    private boolean needsDiskOf(NodeId dead) {
+        Predicate<NodeId> keepsWrites = node -> !isUp(node) && !hasHandedOver(node);
+        for (var range : rangesOf(dead)) {
+            if (range.hasQuorum(keepsWrites)
+                    && !range.nodes().stream().filter(keepsWrites).allMatch(this::isLost)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Returns whether a node has been down for so long that no write in flight has its acknowledgement. */
+    private boolean hasSettled(NodeId dead) {
+        var time = settings.tuning().requests().writeRequestTimeout().plus(MARK_UP_TIME);
+        return absence(dead).time().compareTo(time) >= 0;
+    }
+
+    private boolean isOverdue(NodeId dead) {
+        return absence(dead).time().compareTo(following.removeAfter()) >= 0;
+    }
+
+    private Absence absence(NodeId node) {
+        return down.getOrDefault(node, new Absence(Duration.ZERO, true));
+    }
+
+    // The ring
+
+    private NodeId self() {
+        return state.node();
+    }
+
+    private ClusterMetadata entry() {
+        return state.record().metadata().committed().orElseThrow();
+    }
+
+    /** A node that replaces its own lost disk is no replica until it has finished. */
+    private boolean isUp(NodeId node) {
+        return !down.containsKey(node) && !has(node, Status.HIBERNATE);
+    }
+
+    private boolean isOtherAndUp(NodeId node) {
+        return !node.equals(self()) && isUp(node);
+    }
+
+    private List<NodeId> liveNodes() {
+        return state.ring().nodes().stream().filter(this::isUp).sorted().toList();
+    }
+
+    private List<NodeId> otherLiveVoters() {
+        return entry().voterNames().stream().filter(this::isOtherAndUp).toList();
+    }
+
+    private boolean hasMajority() {
+        return entry().hasMajority(this::isUp);
+    }
+
+    private boolean has(NodeId node, Status status) {
+        return state.knowledge().placementOf(node).map(NodePlacement::status).equals(Optional.of(status));
+    }
+
+    private boolean isAnotherChanging() {
+        return !othersChanging().isEmpty();
+    }
+
+    private List<NodeId> othersChanging() {
+        return state.knowledge().placements().stream()
+                .filter(change ->
+                        change.status() != Status.NORMAL && !change.node().equals(self()))
+                .map(NodePlacement::node)
+                .toList();
+    }
+
+    private boolean isBeingReplaced(NodeId dead) {
+        if (has(dead, Status.HIBERNATE) && absence(dead).isInCluster()) {
+            return true;
+        }
+        return state.knowledge().view().replacing().entrySet().stream()
+                .anyMatch(other -> other.getValue().equals(dead) && !down.containsKey(other.getKey()));
+    }
+
+    private Optional<Ending> ending(NodeId node) {
+        return state.knowledge().endingOf(node);
+    }
+
+    private boolean hasHandedOver(NodeId node) {
+        return ending(node).filter(Ending::hasHandedOver).isPresent();
+    }
+
+    private List<NodeId> endingBeforeSelf() {
+        return entry().topology().endings().stream()
+                .map(Ending::node)
+                .takeWhile(node -> !node.equals(self()))
+                .toList();
+    }
+
+    /** Returns whether the other nodes suffice for the replication factor of every keyspace. */
+    private boolean canSpare(NodeId node) {
+        var sources = SourceChoice.relaxed(Proximity.BY_LOCATION);
+        var plan = new Decommission(node, false).movement(RingView.of(state.ring()), state.keyspaces(), sources);
+        return !(plan instanceof Refusal);
+    }
+
+    private List<Group> rangesOf(NodeId node) {
+        var groups = new ArrayList<Group>();
+        for (var keyspace : state.keyspaces()) {
+            var strategy = keyspace.replication();
+            int quorum = ConsistencyLevel.QUORUM.required(strategy, state.ring(), "");
+            for (var range : strategy.rangesOf(state.ring(), node)) {
+                var replicas = strategy.replicas(state.ring(), range.right());
+                groups.add(new Group("keyspace " + keyspace.name(), replicas, quorum));
+            }
+        }
+        return groups;
+    }
+}

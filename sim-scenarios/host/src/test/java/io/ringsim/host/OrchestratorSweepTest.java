@@ -1,0 +1,227 @@
+package io.ringsim.host;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.ringsim.host.Orchestrator.Pod;
+import io.ringsim.runtime.Randomness;
+import io.ringsim.runtime.Simulation;
+import io.ringsim.runtime.TestTier;
+import io.ringsim.runtime.junit.Seeds;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.BooleanSupplier;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/**
+ * {@code follow-cluster} under an orchestrator that does not wait for the ring. Each seed draws overlapping starts, graceful
+ * stops, crashes and partitions of members with skewed clocks. Odd seeds have no volumes. At most one disk is lost other than by
+ * a graceful stop. No acknowledged write may be lost, and the ring must converge to the live members.
+ *
+ * <p>{@code -Dringsim.seed=17} runs one seed, {@code -Dringsim.seeds=1..100} a range, and the nightly tier 100 seeds.
+ */
+@Tag("agent")
+@Tag("full")
+class OrchestratorSweepTest {
+    private static final String SETTINGS =
+            "ringsim.host { remove-after = 90s, replace-delay = 5s, successor-timeout = 40s }\n";
+
+    static LongStream seeds() {
+        return LongStream.of(Seeds.upTo(TestTier.choose(2, 100)));
+    }
+
+    @ParameterizedTest(name = "seed {0}")
+    @MethodSource("seeds")
+    void gracefulStopsLoseNothingAndTheRingConverges(long seed) {
+        run(seed, SETTINGS);
+    }
+
+    @Test
+    void aPlantedEarlyExitFailsTheSweep() {
+        var earlyExit = "akka.coordinated-shutdown.phases.before-cluster-shutdown.timeout = 600ms";
+
+        assertThatThrownBy(() -> run(1, SETTINGS + earlyExit))
+                .rootCause()
+                .hasMessageMatching("(?s).*(the ring converges|acknowledged writes that are lost).*");
+    }
+
+    private static void run(long seed, String settings) {
+        var timeline = new ArrayList<String>();
+        try (var simulation = Simulation.seeded(seed)) {
+            new Scenario(simulation, seed % 2 == 0, settings, timeline).run();
+            assertThat(simulation.failures()).isEmpty();
+        } catch (AssertionError | RuntimeException failure) {
+            throw new AssertionError("seed " + seed + ", " + timeline + ": " + failure.getMessage(), failure);
+        }
+    }
+
+    private static final class Scenario {
+        /** An action that runs once, as soon as its condition holds. */
+        private record Pending(BooleanSupplier isDue, Runnable action) {}
+
+        private final Simulation simulation;
+        private final Randomness random;
+        private final boolean hasVolumes;
+        private final Orchestrator ring;
+        private final List<String> timeline;
+        private final List<Pending> pending = new ArrayList<>();
+
+        /** The members that have a fault or are stopping. A stop during a fault would be a lost disk. */
+        private final List<Pod> busy = new ArrayList<>();
+
+        private int size;
+        private boolean isPartitioned;
+
+        Scenario(Simulation simulation, boolean hasVolumes, String settings, List<String> timeline) {
+            this.simulation = simulation;
+            this.random = simulation.randomness().fork("orchestrator");
+            this.hasVolumes = hasVolumes;
+            this.timeline = timeline;
+            this.size = random.pick(List.of(3, 3, 4, 5));
+            this.ring = new Orchestrator(simulation, size, hasVolumes ? "persistent" : "ephemeral", settings);
+            note(size + (hasVolumes ? " members with volumes" : " members without volumes"));
+            ring.pods.forEach(pod -> simulation.setClock(pod.system(), skew()));
+        }
+
+        void run() {
+            if (random.withProbability(0.25)) {
+                destroy(random.pick(ring.pods));
+            }
+            for (int i = 0; i < 4; i++) {
+                act();
+                for (int pause = random.pick(List.of(0, 1, 3, 10, 25)); pause > 0; pause--) {
+                    runDueActions();
+                    ring.run(1);
+                }
+            }
+            ring.await("the ring converges and all actions end", 900, () -> {
+                runDueActions();
+                return pending.isEmpty();
+            });
+            ring.awaitConvergence(400);
+            ring.assertNoWriteIsLost();
+        }
+
+        private void act() {
+            var free = ring.pods.stream().filter(pod -> !busy.contains(pod)).toList();
+            int choice = free.isEmpty() ? 0 : random.nextInt(10);
+            if (choice == 0) {
+                size++;
+                add();
+            } else if (choice <= 6) {
+                stop(random.pick(free));
+            } else if (choice <= 8 || isPartitioned) {
+                crash(random.pick(free));
+            } else {
+                partition(random.pick(free));
+            }
+        }
+
+        private void add() {
+            note("start " + ring.add(skew()).host);
+        }
+
+        private void destroy(Pod pod) {
+            note("destroy " + pod.host);
+            ring.destroy(pod);
+            after(random.nextInt(40), this::add);
+        }
+
+        private void stop(Pod pod) {
+            boolean scalesDown = size > 3 && random.nextBoolean();
+            if (hasVolumes && !scalesDown) {
+                note("restart " + pod.host);
+                busy.add(pod);
+                pod.system().terminate();
+                when(() -> !ring.isRunning(pod), () -> restartSoon(pod));
+                return;
+            }
+            note("retire " + pod.host);
+            ring.retire(pod);
+            if (scalesDown) {
+                size--;
+                when(() -> !ring.isRunning(pod), () -> {});
+            } else if (random.nextBoolean()) {
+                when(() -> !ring.isRunning(pod), this::add);
+            } else {
+                after(random.nextInt(20), this::add);
+                when(() -> !ring.isRunning(pod), () -> {});
+            }
+        }
+
+        private void crash(Pod pod) {
+            note("crash " + pod.host);
+            busy.add(pod);
+            simulation.crash(pod.system());
+            restartSoon(pod);
+        }
+
+        /** The member may be downed; it then stops, and is started again. */
+        private void partition(Pod pod) {
+            note("isolate " + pod.host);
+            busy.add(pod);
+            isPartitioned = true;
+            var others = new ArrayList<String>();
+            for (int i = 1; i < 20; i++) {
+                others.add("10.0.0." + i);
+            }
+            others.remove(pod.host);
+            simulation.network().partition(List.of(pod.host), others);
+            after(1 + random.nextInt(30), () -> {
+                note("heal");
+                simulation.network().heal();
+                isPartitioned = false;
+                after(25, () -> restartSoon(pod));
+            });
+        }
+
+        private void restartSoon(Pod pod) {
+            after(random.nextInt(20), () -> {
+                if (!ring.isRunning(pod)) {
+                    note("start " + pod.host + " again");
+                    ring.restart(pod);
+                }
+                when(() -> ring.isReady(pod) || !ring.isRunning(pod), () -> onRestarted(pod));
+            });
+        }
+
+        private void onRestarted(Pod pod) {
+            if (ring.isRunning(pod)) {
+                busy.remove(pod);
+            } else {
+                restartSoon(pod);
+            }
+        }
+
+        private Duration skew() {
+            return Duration.ofMillis(random.nextInt(10_001) - 5_000);
+        }
+
+        private void after(int seconds, Runnable action) {
+            var time = simulation.now().plusSeconds(seconds);
+            when(() -> simulation.now().compareTo(time) >= 0, action);
+        }
+
+        private void when(BooleanSupplier isDue, Runnable action) {
+            pending.add(new Pending(isDue, action));
+        }
+
+        private void runDueActions() {
+            for (var each : List.copyOf(pending)) {
+                if (each.isDue().getAsBoolean()) {
+                    pending.remove(each);
+                    each.action().run();
+                }
+            }
+        }
+
+        private void note(String event) {
+            timeline.add(simulation.now().toSeconds() + "s " + event);
+        }
+    }
+}
