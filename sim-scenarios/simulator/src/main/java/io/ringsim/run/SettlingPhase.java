@@ -53,10 +53,7 @@ final class SettlingPhase {
             if (limits.await(parts.watchers.metadata()::hasSpread, STEP, SPREADING_MAX)) {
                 parts.watchers.metadata().finish();
             }
-            // After its response, a read waits for late replicas.
-            ring.runUntil(
-                    () -> parts.progress.isInterrupted() || RingInvariants.holds(RingInvariants.requestsEnd(ring)),
-                    parts.scenario().clientTimeout());
+            awaitRequests();
             if (parts.progress.isStopped()) {
                 return parts.progress.end();
             }
@@ -70,12 +67,22 @@ final class SettlingPhase {
         return Optional.empty();
     }
 
+    /** After its response, a read waits for late replicas. The delivery of a hint is a request too. */
+    private void awaitRequests() {
+        ring.runUntil(
+                () -> parts.progress.isInterrupted() || RingInvariants.holds(RingInvariants.requestsEnd(ring)),
+                parts.scenario().clientTimeout());
+    }
+
     private void checkSettledRing() {
         invariants.check(Check.VIEWS_AGREE, () -> RingInvariants.viewsAgree(ring));
         invariants.check(Check.RANGES_ARE_HELD, () -> RingInvariants.replicasHoldTheirRanges(ring));
         invariants.check(Check.BYTES_ARE_CONSERVED, () -> RingInvariants.bytesAreConserved(ring));
         invariants.check(Check.SESSIONS_AGREE, () -> RingInvariants.sessionsAgree(ring));
         invariants.check(Check.MEMBERSHIP_MATCHES_OPERATIONS, () -> RingInvariants.membershipMatchesOperations(ring));
+        if (parts.settling.faultFreeSince().isPresent()) {
+            awaitRequests(); // The checks above take virtual time, in which a batch of hints may have been sent.
+        }
         invariants.check(Check.REQUESTS_END, () -> RingInvariants.requestsEnd(ring));
         invariants.check(Check.NOTHING_LEAKS, () -> RingInvariants.nothingLeaks(ring));
         parts.watchers.hosts().finish(parts.settling.faultFreeSince().isPresent());
