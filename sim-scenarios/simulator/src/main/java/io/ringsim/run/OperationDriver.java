@@ -225,7 +225,16 @@ final class OperationDriver implements RingObserver {
         return attempts.keySet().stream()
                 .filter(step -> step.retry().isPresent())
                 .map(step -> (OperatorAction) step.action())
-                .anyMatch(operation -> isForDead(operation) && !operator.isDone(operation, checker.members()));
+                .filter(operation -> isForDead(operation) && !hasTakenThePlace(operation))
+                .anyMatch(operation -> !operator.isDone(operation, checker.members()));
+    }
+
+    /** A replacement stays done when its node later restarts or begins to leave. */
+    private boolean hasTakenThePlace(OperatorAction operation) {
+        return operation instanceof OperatorAction.Replace replace
+                && checker.members()
+                        .filter(members -> members.isMember(replace.node()) && !members.isMember(replace.dead()))
+                        .isPresent();
     }
 
     /** Schedules the follow-up operations after the timeline has finished. Returns false if there are none. */
