@@ -8,11 +8,14 @@ import akka.remote.artery.ArteryTransport;
 import akka.remote.artery.Association;
 import akka.remote.artery.AssociationRegistry;
 import akka.remote.artery.ImmutableLongMap;
+import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import scala.collection.immutable.Map;
 import scala.jdk.javaapi.CollectionConverters;
 
@@ -22,6 +25,8 @@ final class ArteryAssociations {
     private static final AkkaField BY_ADDRESS = AkkaField.of(AssociationRegistry.class, "associationsByAddress");
     private static final AkkaField BY_UID = AkkaField.of(AssociationRegistry.class, "associationsByUid");
     private static final AkkaField STREAMS = AkkaField.of(Association.class, "streamMatValues");
+    private static final List<Duration> RESTART_DELAYS =
+            List.of(Duration.ofMillis(50), Duration.ofMillis(500), Duration.ofSeconds(2), Duration.ofSeconds(5));
 
     private final ArteryTransport transport;
     private final AtomicReference<Map<Address, Association>> byAddress;
@@ -60,6 +65,27 @@ final class ArteryAssociations {
         var previous = known.get().associationState().uniqueRemoteAddress();
         if (previous.isDefined() && !previous.get().equals(peer)) {
             call(known.get(), "abortQuarantined");
+            restartControlStream(known.get());
+        }
+    }
+
+    /**
+     * Restarts the control stream of an association after it has stopped. Akka does that for the next control message,
+     * but misses one that is sent during the stop ({@code Association.lazyRestart}), such as the reply to the handshake.
+     * The inbound stream then blocks, and fails after 10 s unless another message restarts the control stream. A host that
+     * is not a member yet gets no heartbeats that would.
+     */
+    private void restartControlStream(Association association) {
+        var system = transport.system();
+        Runnable restart = () -> {
+            if (!transport.isShutdown()
+                    && call(association, "controlQueue") instanceof Association.LazyQueueWrapper stopped) {
+                stopped.runMaterialize();
+            }
+        };
+        // Nothing signals the end of the stop, which can take seconds on a busy machine.
+        for (var delay : RESTART_DELAYS) {
+            system.scheduler().scheduleOnce(delay, restart, system.dispatcher());
         }
     }
 
@@ -85,14 +111,14 @@ final class ArteryAssociations {
         });
     }
 
-    private static void call(Association association, String name, Object... arguments) {
+    private static @Nullable Object call(Association association, String name, Object... arguments) {
         try {
             var method = Stream.of(Association.class.getDeclaredMethods())
                     .filter(any -> any.getName().equals(name))
                     .findFirst()
                     .orElseThrow(() -> new NoSuchMethodException(name));
             method.setAccessible(true);
-            method.invoke(association, arguments);
+            return method.invoke(association, arguments);
         } catch (ReflectiveOperationException changed) {
             throw new IllegalStateException("this version of Akka is not supported", changed);
         }
