@@ -70,9 +70,13 @@ record FoundingRule(
         return Math.max(0, hosts() - seedsNeeded);
     }
 
-    /** Returns the address of the host that makes the proposal. */
+    /** Returns the address of the host that makes the proposal. A listed seed comes first, because all hosts contact it. */
     Optional<String> proposer(SortedMap<String, FoundingOffer> met) {
-        return seedsAmong(met).keySet().stream().findFirst();
+        var candidates = seedsAmong(met).keySet();
+        return candidates.stream()
+                .filter(host -> seeds.contains(host))
+                .findFirst()
+                .or(() -> candidates.stream().findFirst());
     }
 
     /** Returns the founders: all seeds that have met, and as many other hosts as {@code initialHosts} requires. */

@@ -155,6 +155,14 @@ class FoundingRoundTest {
     }
 
     @Test
+    void aListedSeedProposesBeforeASeedThatOtherHostsDoNotContact() {
+        var met = met("a", "b", "c");
+        met.put("0", new FoundingOffer(new FoundingHost("0", nodesOf("0")), true, "", 0, Optional.empty()));
+
+        assertThat(rule(OptionalInt.of(4)).proposer(met)).contains("a");
+    }
+
+    @Test
     void hostsWithOneNameFoundNoRing() {
         var met = met("a", "b");
         met.put("c", met.get(met.firstKey()));
