@@ -1,5 +1,3 @@
-package sim-scenarios.bench.planted-bugs;
-
 import com.sun.management.OperatingSystemMXBean;
 import io.ringsim.cli.terminal.LauncherAgent;
 import io.ringsim.file.ScenarioReader;
@@ -9,6 +7,7 @@ import io.ringsim.history.RunResult.Verdict;
 import io.ringsim.input.BadInput;
 import io.ringsim.input.Problems;
 import io.ringsim.input.Source;
+import io.ringsim.probe.Planted;
 import io.ringsim.probe.Probe;
 import io.ringsim.run.RingRunner;
 import io.ringsim.scenario.Scenario;

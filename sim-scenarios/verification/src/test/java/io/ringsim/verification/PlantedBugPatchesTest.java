@@ -3,10 +3,14 @@ package io.ringsim.verification;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
+import javax.tools.ToolProvider;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Checks the patches in {@code sim-scenarios/bench/planted-bugs} against the sources. */
 @Tag("full")
@@ -31,6 +35,25 @@ class PlantedBugPatchesTest {
         var output = new String(git.getInputStream().readAllBytes(), UTF_8);
 
         assertThat(git.waitFor()).as("git apply --check: %s", output).isZero();
+    }
+
+    @Test
+    void theDriverCompiles(@TempDir Path classes) {
+        var folder = Repository.ROOT.resolve("sim-scenarios/bench/planted-bugs");
+        var errors = new ByteArrayOutputStream();
+
+        int status = ToolProvider.getSystemJavaCompiler()
+                .run(
+                        null,
+                        errors,
+                        errors,
+                        "-proc:none",
+                        "-d",
+                        classes.toString(),
+                        folder.resolve("Planted.java").toString(),
+                        folder.resolve("PlantedBugs.java").toString());
+
+        assertThat(status).as(errors.toString(UTF_8)).isZero();
     }
 
     @Test
