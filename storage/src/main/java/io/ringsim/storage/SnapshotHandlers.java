@@ -219,11 +219,11 @@ final class SnapshotHandlers {
     }
 
     private void scheduleExpiry() {
-        io.runAfter(
+        engine.schedulePeriodic(() -> io.runAfter(
                 EXPIRY_INTERVAL,
                 Io.TaskQueue.FLUSH,
                 this::deleteObsolete,
-                Io.Outcome.of(done -> scheduleExpiry(), reason -> scheduleExpiry()));
+                Io.Outcome.of(done -> scheduleExpiry(), reason -> scheduleExpiry())));
     }
 
     private boolean deleteObsolete() throws IOException {

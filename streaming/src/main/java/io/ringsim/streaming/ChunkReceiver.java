@@ -24,8 +24,13 @@ final class ChunkReceiver {
      */
     private static final int CREDITS_PER_WINDOW = 2;
 
+    /** An element of the stream: a chunk, or the demand of the disk for a step of the pacer. */
+    sealed interface Element permits ReceivedChunk, Demand {}
+
+    private record Demand(long bytes) implements Element {}
+
     private final SessionStreams streams;
-    private final BoundedSourceQueue<ReceivedChunk> chunks;
+    private final BoundedSourceQueue<Element> chunks;
 
     // Used only by the session's actor.
     private @Nullable File current;
@@ -36,14 +41,17 @@ final class ChunkReceiver {
     private long consumed;
 
     /** Starts the stream, and grants the first window. */
-    ChunkReceiver(SessionStreams streams) {
+    ChunkReceiver(SessionStreams streams, Pacer pacer) {
         this.streams = streams;
         this.reception = new FileReception(streams.wire.peer(), streams.limits, streams::tell);
-        this.chunks = streams.run(SessionStreams.<ReceivedChunk>queue()
-                .map(this::returnCredit)
+        var flow = new Pacer.Flow(streams.id, streams.wire.peer(), streams.wire.self());
+        this.chunks = streams.run(SessionStreams.<Element>queue()
+                .map(this::grantCredit)
+                .collectType(ReceivedChunk.class)
                 .via(new AskStage<>(this::write, this::onStoreReply))
                 .via(new AskStage<>(this::rewindIfCorrupt, this::onStoreReply))
-                .to(streams.end(() -> {})));
+                .to(streams.end(() -> pacer.onReceiverStopped(flow))));
+        pacer.onReceiverStarted(flow, bytes -> chunks.offer(new Demand(bytes)));
         streams.wire.send(
                 new Credit(streams.id, streams.limits.settings().chunks().windowBytes()));
     }
@@ -78,14 +86,18 @@ final class ChunkReceiver {
         streams.tell(new ContentFailed(streams.wire.peer() + " violated the stream protocol: " + description));
     }
 
-    private ReceivedChunk returnCredit(ReceivedChunk arrival) {
-        var sizes = streams.limits.settings().chunks();
-        consumed += sizes.creditFor(arrival.chunk().length(), arrival.chunk().isPaced());
-        if (consumed >= sizes.windowBytes() / CREDITS_PER_WINDOW) {
-            streams.wire.send(new Credit(streams.id, consumed));
-            consumed = 0;
+    /** Runs when the stream pulls an element, which it does only after the disk has taken the previous chunk. */
+    private Element grantCredit(Element element) {
+        if (element instanceof Demand step) {
+            streams.wire.send(new Credit(streams.id, step.bytes(), true));
+        } else if (element instanceof ReceivedChunk arrival && !arrival.chunk().isPaced()) {
+            consumed += arrival.chunk().length();
+            if (consumed >= streams.limits.settings().chunks().windowBytes() / CREDITS_PER_WINDOW) {
+                streams.wire.send(new Credit(streams.id, consumed));
+                consumed = 0;
+            }
         }
-        return arrival;
+        return element;
     }
 
     /** Returns false for the rest of a corrupt file, which is not written. */

@@ -9,6 +9,7 @@ import io.ringsim.streaming.StreamMessage.Chunk;
 import io.ringsim.streaming.StreamMessage.Credit;
 import io.ringsim.streaming.StreamMessage.File;
 import io.ringsim.streaming.StreamMessage.Listening;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,12 +33,12 @@ final class ChunkedContent implements SessionContent {
     }
 
     @Override
-    public void begin(boolean sends, boolean receives) {
-        if (sends) {
+    public void begin(List<TableId> sent, List<TableId> received) {
+        if (!sent.isEmpty()) {
             sender = new ChunkSender(streams, pacer);
         }
-        if (receives) {
-            receiver = new ChunkReceiver(streams);
+        if (!received.isEmpty()) {
+            receiver = new ChunkReceiver(streams, pacer);
         }
     }
 

@@ -14,6 +14,7 @@ import io.ringsim.streaming.channel.DataChannels;
 import java.io.Closeable;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -64,11 +65,11 @@ final class DataChannelContent implements SessionContent {
     }
 
     @Override
-    public void begin(boolean sends, boolean receives) {
-        if (!sends && !receives) {
+    public void begin(List<TableId> sent, List<TableId> received) {
+        if (sent.isEmpty() && received.isEmpty()) {
             return;
         }
-        if (sends) {
+        if (!sent.isEmpty()) {
             try {
                 sender = new DataChannelSender(streams, channels.newConnector());
             } catch (IOException e) {
@@ -83,7 +84,7 @@ final class DataChannelContent implements SessionContent {
                     return Behaviors.same();
                 })
                 .build());
-        if (receives) {
+        if (!received.isEmpty()) {
             new DataChannelReceiver(streams, pieceBytes()).start(channels, this::tellAfterPeerReason);
         }
     }

@@ -1,5 +1,6 @@
 package io.ringsim.streaming;
 
+import io.ringsim.data.TableId;
 import io.ringsim.resource.Capacity;
 import io.ringsim.ring.NodeId;
 import io.ringsim.storage.StreamableFile;
@@ -8,30 +9,36 @@ import java.util.function.LongConsumer;
 import java.util.function.LongFunction;
 
 /**
- * Lets one chunk stand for a long, steady part of a transfer whose content is only a size. The pacer loads all resources
- * of the transfer at its rate. The chunk is sent when that time has passed, so it can end at any byte, and it is
- * {@linkplain StreamMessage.Chunk#isPaced marked} so that no resource takes time for it again.
+ * Lets one chunk stand for a <em>step</em>: a long, steady part of a transfer whose content is only a size. The pacer
+ * models the time that the resources of both ends take for a step, and reports to each end separately:
  *
- * <p>All calls come from the threads of the sessions.
+ * <ol>
+ *   <li>The sender gets the step when its throttles, its disk, its CPU and the network have had the time for it.
+ *   <li>The receiver grants credit for the step when its disk and its CPU have had the time for it.
+ *   <li>The sender sends the chunk when it has that credit. The chunk is {@linkplain StreamMessage.Chunk#isPaced marked},
+ *       so that no resource takes time for it again.
+ * </ol>
+ *
+ * <p>A step can end at any byte until its chunk is sent. All calls come from the threads of the sessions.
  */
 public interface Pacer {
     /** Paces nothing: every chunk waits for its resources itself. */
-    Pacer NONE = (rest, onEnd) -> false;
+    Pacer NONE = (rest, onReady) -> false;
+
+    /** The content of a session in one direction. */
+    record Flow(SessionId session, NodeId from, NodeId to) {}
 
     /**
      * The rest of a file that is being sent.
      *
-     * @param stream identifies the sending stream of one end of a session
      * @param offset the offset of the next chunk
      * @param isFirst whether that chunk starts the file, or a retry
      * @param chunkBytes the size of a chunk that is not paced
-     * @param streamBytes the size of all files that the stream has been given so far
+     * @param streamBytes the size of all files that the flow has been given so far
      * @param throttles returns the rate limits at a time
      */
     record Rest(
-            Object stream,
-            NodeId from,
-            NodeId to,
+            Flow flow,
             StreamableFile file,
             long offset,
             boolean isFirst,
@@ -45,12 +52,28 @@ public interface Pacer {
     }
 
     /**
-     * Starts to pace the next chunk of a stream, or returns false if the chunk has to wait for its resources itself.
+     * Starts the next step of a flow, or returns false if the next chunk has to wait for its resources itself.
      *
-     * @param onEnd later receives the length of a paced chunk, unless the stream is closed before
+     * @param onReady later receives the length of the step, unless the sender stops before. The credit can be less.
      */
-    boolean pace(Rest rest, LongConsumer onEnd);
+    boolean pace(Rest rest, LongConsumer onReady);
 
-    /** Forgets a stream that has ended. */
-    default void close(Object stream) {}
+    /** Returns whether a table has no bytes that a data channel could carry. */
+    default boolean isSizeOnly(TableId table) {
+        return false;
+    }
+
+    /**
+     * Registers the receiver of a flow.
+     *
+     * @param onDemand receives the length of each step for which the receiver's disk and CPU have had the time
+     */
+    default void onReceiverStarted(Flow flow, LongConsumer onDemand) {}
+
+    default void onReceiverStopped(Flow flow) {}
+
+    default void onSenderStopped(Flow flow) {}
+
+    /** Reports that a sender has just stopped waiting for credit, after the given nanoseconds. */
+    default void onCreditWait(Flow flow, long nanos) {}
 }

@@ -2,20 +2,29 @@ package io.ringsim.streaming;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
+import io.ringsim.runtime.Clock;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /** The credit that the receiver has granted and the sender has not used. One piece at a time may wait. Thread-safe. */
 final class SendWindow {
-    private record Waiting(Piece piece, CompletableFuture<Piece> allowed) {}
+    private record Waiting(Piece piece, long since, CompletableFuture<Piece> allowed) {}
 
-    private final StreamingSettings.Chunks chunks;
+    private final Clock clock;
+    private final LongConsumer onWaited;
     private long granted;
     private @Nullable Waiting waiting;
 
-    SendWindow(StreamingSettings.Chunks chunks) {
-        this.chunks = chunks;
+    /**
+     * Creates a window without credit.
+     *
+     * @param onWaited receives the nanoseconds for which a piece has waited
+     */
+    SendWindow(Clock clock, LongConsumer onWaited) {
+        this.clock = clock;
+        this.onWaited = onWaited;
     }
 
     /** Returns the piece when there is credit for it, and uses that credit. */
@@ -23,21 +32,37 @@ final class SendWindow {
         if (tryTake(piece)) {
             return completedFuture(piece);
         }
-        waiting = new Waiting(piece, new CompletableFuture<>());
+        waiting = new Waiting(piece, clock.nanos(), new CompletableFuture<>());
         return waiting.allowed();
     }
 
     synchronized void grant(long bytes) {
         granted += bytes;
         var next = waiting;
-        if (next != null && tryTake(next.piece())) {
+        if (next == null) {
+            return;
+        }
+        // A step can end early, and its credit is then all that it gets.
+        var piece = next.piece().isPaced()
+                ? next.piece().paced(Math.min(next.piece().length(), granted))
+                : next.piece();
+        if (tryTake(piece)) {
             waiting = null;
-            next.allowed().complete(next.piece());
+            onWaited.accept(clock.nanos() - next.since());
+            next.allowed().complete(piece);
+        }
+    }
+
+    /** Reports the wait of a piece that will get no credit. */
+    synchronized void close() {
+        if (waiting != null) {
+            onWaited.accept(clock.nanos() - waiting.since());
+            waiting = null;
         }
     }
 
     private boolean tryTake(Piece piece) {
-        long credit = chunks.creditFor(piece.length(), piece.isPaced());
+        long credit = piece.length();
         if (credit > granted) {
             return false;
         }

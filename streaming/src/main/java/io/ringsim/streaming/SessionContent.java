@@ -3,18 +3,19 @@ package io.ringsim.streaming;
 import akka.actor.typed.javadsl.ActorContext;
 import io.ringsim.data.TableId;
 import io.ringsim.storage.StreamableFile;
+import java.util.List;
 
 /**
  * The transport for the file content of one session, in both directions. Results are reported to the session as
  * messages. Content travels either as chunks over the messaging network ({@link ChunkedContent}) or over dedicated data
- * channels ({@link DataChannelContent}).
+ * channels ({@link DataChannelContent}). A simulated host uses both ({@link MixedContent}).
  */
 interface SessionContent {
     /**
-     * Starts the sending stream, the receiving stream, or both. Starting to receive allows the peer to send. Must be
+     * Starts the streams that send and receive the given tables, if there are any. Starting to receive allows the peer to send. Must be
      * called only once.
      */
-    void begin(boolean sends, boolean receives);
+    void begin(List<TableId> sent, List<TableId> received);
 
     /**
      * Queues a file for sending.
@@ -25,6 +26,9 @@ interface SessionContent {
 
     /** Handles a content message from the peer: a file header, a chunk, credit or a data channel address. */
     void onMessage(StreamMessage message);
+
+    /** Notes that all files of a table have been sent, or that all have been received. */
+    default void onTableDone(TableId table) {}
 
     /** Aborts both directions immediately. */
     void close();

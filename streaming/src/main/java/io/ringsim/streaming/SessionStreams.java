@@ -83,11 +83,9 @@ final class SessionStreams {
      */
     CompletionStage<Piece> throttle(Piece piece) {
         long wait = 0;
-        if (!piece.isPaced()) {
-            for (var throttle : limits.throttles().of(piece.file().file(), wire.toOtherDatacenter())) {
-                wait = Math.max(
-                        wait, throttle.reserve(piece.length(), limits.clock().nanos()));
-            }
+        for (var throttle : limits.throttles().of(piece.file().file(), wire.toOtherDatacenter())) {
+            wait = Math.max(
+                    wait, throttle.reserve(piece.length(), limits.clock().nanos()));
         }
         if (wait == 0) {
             return completedFuture(piece);

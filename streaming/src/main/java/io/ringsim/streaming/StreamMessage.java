@@ -278,8 +278,22 @@ public sealed interface StreamMessage extends WireMessage, StreamSession.Command
         }
     }
 
-    /** Allows the peer to send this many more bytes of content. */
-    record Credit(SessionId session, long bytes) implements StreamMessage {
+    /**
+     * Allows the peer to send this many more bytes of content.
+     *
+     * @param isPaced whether the credit is for one step of a {@link Pacer}, and not for ordinary chunks
+     */
+    record Credit(SessionId session, long bytes, boolean isPaced) implements StreamMessage {
+        public Credit(SessionId session, long bytes) {
+            this(session, bytes, false);
+        }
+
+        /** The credit of a step stands for the many that were sent during the step. */
+        @Override
+        public boolean hasArrived() {
+            return isPaced;
+        }
+
         @Override
         public long wireBytes() {
             return HEADER_BYTES + 8;

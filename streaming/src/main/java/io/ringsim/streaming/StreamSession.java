@@ -266,8 +266,10 @@ final class StreamSession implements Handshake.Session {
                         summary.table(), spawnReceiver(summary, work.receiving().size()));
             }
         }
-        content.begin(!files.isEmpty(), !work.receiving().isEmpty());
-        for (var table : OpenTasks.byTable(files).entrySet()) {
+        var outgoing = OpenTasks.byTable(files);
+        content.begin(
+                List.copyOf(outgoing.keySet()), List.copyOf(work.receiving().keySet()));
+        for (var table : outgoing.entrySet()) {
             var sender =
                     spawnSender(table.getKey(), table.getValue(), work.sending().size());
             if (work.sending().isEmpty() || !oneByOne) {
@@ -384,11 +386,13 @@ final class StreamSession implements Handshake.Session {
 
     private Behavior<Command> onTableSent(TableId table, OpenTasks work, boolean peerComplete) {
         lifecycle.report(SessionStep.Type.TRANSFER_TASK_COMPLETE, table + ": all files are acknowledged");
+        content.onTableDone(table);
         return advance(next(work.sent(table)), peerComplete);
     }
 
     private Behavior<Command> onTableReceived(TableId table, OpenTasks work, boolean peerComplete) {
         lifecycle.report(SessionStep.Type.RECEIVE_TASK_COMPLETE, table + ": the new SSTables are live");
+        content.onTableDone(table);
         return advance(work.received(table), peerComplete);
     }
 

@@ -44,7 +44,7 @@ public final class Streamer extends AbstractBehavior<RangeStreamer.Command> {
      *     ranges is rejected ({@code reject_out_of_token_range_requests})
      * @param subscriber receives the events of all sessions, including those that peers initiated
      * @param channels the data channels for file content; if empty, content goes over the messaging network
-     * @param pacer paces the chunks on the messaging network
+     * @param pacer paces the chunks of size-only tables, which use the messaging network even beside data channels
      * @param messages receives the messages of all sessions, on the thread that sends or receives them; must not block
      */
     public record Setup(
@@ -82,16 +82,7 @@ public final class Streamer extends AbstractBehavior<RangeStreamer.Command> {
         /** Returns a copy that sends content over data channels. */
         public Setup with(DataChannels through) {
             return new Setup(
-                    self,
-                    settings,
-                    network,
-                    store,
-                    isRemote,
-                    owned,
-                    subscriber,
-                    Optional.of(through),
-                    Pacer.NONE,
-                    messages);
+                    self, settings, network, store, isRemote, owned, subscriber, Optional.of(through), pacer, messages);
         }
 
         /** Returns a copy that accepts only the ranges that match the predicate. */
@@ -154,14 +145,23 @@ public final class Streamer extends AbstractBehavior<RangeStreamer.Command> {
         this.clock = Clock.of(context.getSystem());
         var limits = StreamLimits.of(setup.settings(), clock);
         this.throttles = limits.throttles();
-        this.content = setup.channels()
-                .map(channels -> DataChannelContent.over(channels, limits, setup.store()))
-                .orElseGet(() -> ChunkedContent.over(limits, setup.pacer(), setup.store()));
+        this.content = transport(setup, limits);
         setup.network()
                 .attach(
                         setup.self(),
                         SessionWire.CHANNEL,
                         Inbox.of(context.getSelf(), FromPeer::new, ConnectionLost::new));
+    }
+
+    private static SessionContent.Factory transport(Setup setup, StreamLimits limits) {
+        var chunks = ChunkedContent.over(limits, setup.pacer(), setup.store());
+        if (setup.channels().isEmpty()) {
+            return chunks;
+        }
+        var channels = DataChannelContent.over(setup.channels().get(), limits, setup.store());
+        return setup.pacer().equals(Pacer.NONE)
+                ? channels
+                : MixedContent.of(channels, chunks, setup.pacer()::isSizeOnly);
     }
 
     /** Creates the streamer, which attaches itself to the node's streaming channel. */

@@ -123,11 +123,6 @@ public record StreamingSettings(
             }
             return Math.min(chunk, bytesMax);
         }
-
-        /** Returns the credit that a chunk takes. Of a paced chunk, only the end is still in flight. */
-        long creditFor(long length, boolean isPaced) {
-            return isPaced ? Math.min(length, bytesMax) : length;
-        }
     }
 
     /**

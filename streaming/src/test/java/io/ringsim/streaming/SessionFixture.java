@@ -152,8 +152,8 @@ final class SessionFixture {
         final List<Object> reported = new ArrayList<>();
 
         @Override
-        public void begin(boolean sends, boolean receives) {
-            reported.add("sends " + sends + ", receives " + receives);
+        public void begin(List<TableId> sent, List<TableId> received) {
+            reported.add("sends " + !sent.isEmpty() + ", receives " + !received.isEmpty());
         }
 
         @Override

@@ -90,7 +90,7 @@ class TransferTaskTest {
 
     private final class Sent implements SessionContent {
         @Override
-        public void begin(boolean sends, boolean receives) {}
+        public void begin(List<TableId> tables, List<TableId> received) {}
 
         @Override
         public void send(TableId table, int sequence, long offset, StreamableFile file) {

@@ -85,6 +85,11 @@ public interface RequestListener {
     /** Called when a read asks another replica because those that it chose are late. */
     default void onSpeculated() {}
 
+    /** Returns the total time for which simulated clients have left out requests to send only a sample; by default 0. */
+    default long skippedNanos() {
+        return 0;
+    }
+
     /**
      * Called when a coordinator stops waiting for a replica's response to a read, even if the read has succeeded without it.
      *

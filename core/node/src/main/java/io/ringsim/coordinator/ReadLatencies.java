@@ -24,9 +24,14 @@ final class ReadLatencies {
     ReadLatencies(Coordinator.Setup setup, Clock clock) {
         this.setup = setup;
         this.clock = clock;
-        this.started = clock.nanos();
+        this.started = now();
         this.snitch = new DynamicSnitch(setup.settings().routing(), started);
         this.schema = setup.schema();
+    }
+
+    /** The latencies do not age while simulated clients leave out the reads that would have renewed them. */
+    private long now() {
+        return clock.nanos() - setup.requests().skippedNanos();
     }
 
     /** Applies altered policies, and forgets the tables that were dropped. */
@@ -44,15 +49,14 @@ final class ReadLatencies {
     }
 
     Proximity proximity() {
-        return (from, peers, locations) ->
-                snitch.sorted(Proximity.BY_LOCATION.sorted(from, peers, locations), clock.nanos());
+        return (from, peers, locations) -> snitch.sorted(Proximity.BY_LOCATION.sorted(from, peers, locations), now());
     }
 
     /** Returns how long a partition read waits before it asks one more replica, or empty if it never does. */
     Optional<Duration> speculationDelay(TableId table) {
         var delay = delays.computeIfAbsent(table.named(), this::newDelay);
         delay.setTimeout(setup.settings().readRequestTimeout());
-        return delay.at(clock.nanos());
+        return delay.at(now());
     }
 
     private SpeculationDelay newDelay(TableId table) {
@@ -63,7 +67,7 @@ final class ReadLatencies {
     }
 
     void add(Coordinator.ReadEnded read) {
-        long now = clock.nanos();
+        long now = now();
         read.speculating().map(table -> delays.get(table.named())).ifPresent(delay -> delay.add(read.nanos(), now));
         for (var timing : read.replicas()) {
             snitch.add(timing.replica(), timing.nanos(), now);

@@ -10,6 +10,11 @@ public interface WireMessage {
         return 0;
     }
 
+    /** Returns whether the latency of this message has passed within a paced transfer, so that it is delivered at once. */
+    default boolean hasArrived() {
+        return false;
+    }
+
     /**
      * Returns a copy with one payload bit flipped, to simulate undetected corruption. Returns this message if it has no
      * payload.

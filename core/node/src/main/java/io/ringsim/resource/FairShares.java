@@ -78,6 +78,17 @@ public final class FairShares {
         return rates;
     }
 
+    /** Returns the bytes per nanosecond that the last {@link #allocate} has left on some resources of a paced transfer. */
+    public double spareRate(List<Use> uses) {
+        double rate = Double.POSITIVE_INFINITY;
+        for (var use : uses) {
+            if (use.nanosPerByte() > 0) {
+                rate = Math.min(rate, Math.max(0, remainderOf(use).share) / use.nanosPerByte());
+            }
+        }
+        return rate;
+    }
+
     /** Returns the rate at which the first of the resources is full, if all rates that still rise are equal. */
     private double highestRate(List<Use> uses) {
         double rate = Double.POSITIVE_INFINITY;

@@ -1,6 +1,7 @@
 package io.ringsim.gossip.cassandra;
 
 import java.util.Arrays;
+import java.util.List;
 import java.util.function.IntConsumer;
 import org.jspecify.annotations.Nullable;
 
@@ -69,6 +70,28 @@ final class ArrivalWindows {
             if (peers[peer] != 0) {
                 report(peer, now);
             }
+        }
+    }
+
+    /**
+     * Adds a time in which the heartbeats of some peers arrived as usual. Their intervals are taken to be the mean over all
+     * those peers, because a new peer has few of its own.
+     */
+    void skip(List<Integer> peers, long millis) {
+        long measuredSum = 0;
+        long measured = 0;
+        for (int peer : peers) {
+            measuredSum += sum[peer] - initialInterval;
+            measured += count[peer] - 1;
+        }
+        double mean = measured > 0 ? (double) measuredSum / measured : initialInterval;
+        int intervals = (int) Math.min(settings.samples(), millis / mean);
+        for (int peer : peers) {
+            // The new intervals replace the oldest ones.
+            int kept = Math.min(count[peer], settings.samples() - intervals);
+            sum[peer] = (int) ((double) sum[peer] * kept / count[peer] + intervals * mean);
+            count[peer] = kept + intervals;
+            last[peer] += (int) millis;
         }
     }
 

@@ -56,9 +56,10 @@ final class Generation {
         history.add(EndpointState.EMPTY);
     }
 
-    /** Advances the heartbeat version. */
-    void beat() {
-        heartbeat = ++version;
+    /** Advances the heartbeat version by a number of rounds. */
+    void beat(int rounds) {
+        version += rounds;
+        heartbeat = rounds > 0 ? version : heartbeat;
     }
 
     /**

@@ -16,6 +16,7 @@ import io.ringsim.runtime.EventQueue;
 import io.ringsim.runtime.Randomness;
 import io.ringsim.runtime.Simulation;
 import io.ringsim.spi.Membership;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collection;
@@ -46,6 +47,7 @@ public final class Gossip implements SimulatedMembershipLayer {
     private final List<GossipEvent.Subscriber> subscribers = new ArrayList<>();
     private final SortedMap<NodeId, Generation> running = new TreeMap<>();
     private final SortedMap<NodeId, PeerVersions> views = new TreeMap<>();
+    private final QuietRounds quiet;
     private PreloadedRing preloadedRing = PreloadedRing.EMPTY;
 
     private Gossip(Simulation simulation, SimulatedNetwork network, GossipSettings settings) {
@@ -55,6 +57,7 @@ public final class Gossip implements SimulatedMembershipLayer {
         this.randomness = simulation.randomness().fork("gossip");
         this.settings = settings;
         this.exchange = new Exchange(directory, settings.rules().wire());
+        this.quiet = new QuietRounds(this, network, events, settings);
     }
 
     public static Gossip of(Simulation simulation, SimulatedNetwork network, GossipSettings settings) {
@@ -71,7 +74,7 @@ public final class Gossip implements SimulatedMembershipLayer {
             var self = new LocalState(incarnation, endpoint, settings.rules(), settings.timeouts());
             self.addInitialStates();
             self.announce(endpoint, epochMillis());
-            incarnation.beat();
+            incarnation.beat(1);
             directory.stateChanged(incarnation);
             generations.put(endpoint.node(), endpoint.generation());
             numbers.set(incarnation.number);
@@ -96,12 +99,29 @@ public final class Gossip implements SimulatedMembershipLayer {
                 builder -> builder.match(Membership.Command.class, Gossiper.LocalCommand::new));
     }
 
+    /**
+     * Lets the ring skip the rounds that can only raise heartbeats, from the given delay on. Changes still spread, and
+     * faults are detected, after the same times. Call this at most once; by default, every round runs.
+     */
+    public void skipQuietRoundsAfter(Duration delay) {
+        quiet.allowAfter(delay);
+    }
+
+    QuietRounds quiet() {
+        return quiet;
+    }
+
+    boolean isRunning(Generation incarnation) {
+        return incarnation.equals(running.get(incarnation.node));
+    }
+
     /** Subscribes to the future events of all gossipers. */
     void subscribe(GossipEvent.Subscriber subscriber) {
         subscribers.add(subscriber);
     }
 
     void publish(NodeId by, GossipEvent event) {
+        quiet.onChange();
         for (int i = 0; i < subscribers.size(); i++) {
             subscribers.get(i).onEvent(by, event);
         }

@@ -44,6 +44,8 @@ final class Gossiper extends AbstractBehavior<Gossiper.Message>
 
     enum Signal implements Message {
         ROUND,
+        /** The first round after {@linkplain QuietRounds skipped ones}. */
+        RESTART,
         SHADOW,
         STOP
     }
@@ -59,6 +61,7 @@ final class Gossiper extends AbstractBehavior<Gossiper.Message>
     private final PeerStates peers;
     private final PeerVersions view;
     private final LocalState self;
+    private final QuietRounds.Member member;
     private final boolean isPreloaded;
     private @Nullable ListenerState listener;
     private @Nullable ShadowRound shadow;
@@ -87,6 +90,7 @@ final class Gossiper extends AbstractBehavior<Gossiper.Message>
         this.otherSeeds = settings.seedsExcept(node);
         this.format = settings.rules().wire();
         this.isPreloaded = gossip.preloadedRing(node, self.generation()).isPresent();
+        gossip.quiet().onChange();
         var directory = gossip.directory();
         int number = directory.number(node);
         if (isPreloaded) {
@@ -100,6 +104,8 @@ final class Gossiper extends AbstractBehavior<Gossiper.Message>
         }
         this.view = new PeerVersions(number, settings.failureDetection(), directory.capacity());
         this.peers = new PeerStates(gossip, settings, node, view, this::echo);
+        this.member = new QuietRounds.Member(incarnation, view, peers);
+        gossip.quiet().add(node, member);
         gossip.addView(node, view);
         stateChanged();
     }
@@ -107,14 +113,20 @@ final class Gossiper extends AbstractBehavior<Gossiper.Message>
     @Override
     public Receive<Message> createReceive() {
         return newReceiveBuilder()
-                .onMessage(LocalCommand.class, local -> local.command().accept(this))
+                .onMessage(LocalCommand.class, this::onCommand)
                 .onMessage(Received.class, this::onReceived)
                 .onMessage(EchoReplied.class, this::onEchoReplied)
+                .onMessageEquals(Signal.RESTART, this::onRestart)
                 .onMessageEquals(Signal.ROUND, this::onRound)
                 .onMessageEquals(Signal.SHADOW, this::onShadow)
                 .onMessageEquals(Signal.STOP, this::onShutdownDelayElapsed)
                 .onSignal(PostStop.class, stopped -> onPostStop())
                 .build();
+    }
+
+    private Behavior<Message> onCommand(LocalCommand local) {
+        gossip.quiet().onChange();
+        return local.command().accept(this);
     }
 
     @Override
@@ -156,6 +168,11 @@ final class Gossiper extends AbstractBehavior<Gossiper.Message>
         discoveryComplete();
         timers.cancel(Signal.SHADOW);
         timers.startTimerWithFixedDelay(Signal.ROUND, Signal.ROUND, firstRound, settings.interval());
+    }
+
+    private Behavior<Message> onRestart() {
+        timers.startTimerWithFixedDelay(Signal.ROUND, settings.interval());
+        return onRound();
     }
 
     /** Sends the shadow round's empty Syn to the seeds, and schedules a retry. */
@@ -289,6 +306,7 @@ final class Gossiper extends AbstractBehavior<Gossiper.Message>
     }
 
     private Behavior<Message> onPostStop() {
+        gossip.quiet().remove(node, member);
         gossip.removeView(node, view);
         gossip.stopped(incarnation);
         return this;
@@ -296,7 +314,12 @@ final class Gossiper extends AbstractBehavior<Gossiper.Message>
 
     /** Runs one gossip round: advances the heartbeat, sends Syns, and checks the status of peers. */
     private Behavior<Message> onRound() {
-        incarnation.beat();
+        var actor = getContext().getSelf();
+        if (gossip.quiet().skipsRound(() -> actor.tell(Signal.RESTART))) {
+            timers.cancel(Signal.ROUND);
+            return this;
+        }
+        incarnation.beat(1);
         view.grow(gossip.directory().capacity());
         view.codes[view.self] = incarnation.code();
         sendSyns();
@@ -436,6 +459,7 @@ final class Gossiper extends AbstractBehavior<Gossiper.Message>
     }
 
     private void send(NodeId to, GossipMessage message) {
+        gossip.quiet().onSent(message);
         gossip.network().send(node, to, GossipMessage.CHANNEL, message);
     }
 }

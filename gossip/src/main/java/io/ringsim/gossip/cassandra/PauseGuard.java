@@ -33,4 +33,10 @@ final class PauseGuard {
         paused = false;
         return true;
     }
+
+    /** Ignores a time without checks that was no pause. */
+    void skip(int millis) {
+        lastCheck += millis;
+        pausedAt += millis;
+    }
 }

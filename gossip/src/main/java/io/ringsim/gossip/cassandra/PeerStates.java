@@ -345,6 +345,41 @@ final class PeerStates {
         }
     }
 
+    /**
+     * Returns the epoch milliseconds until which further rounds would change nothing but heartbeats, or 0 if they may
+     * change more.
+     *
+     * @param running the nodes that take part in gossip
+     */
+    long quietUntil(BitSet running) {
+        view.grow(directory.capacity());
+        long until = quarantine.isEmpty() ? Long.MAX_VALUE : 0;
+        for (int node = 0; node < directory.size(); node++) {
+            boolean isRunning = running.get(node);
+            if (node == view.self || (!isRunning && !view.knows(node))) {
+                continue;
+            }
+            var state = state(node);
+            boolean isStale = isRunning && view.codes[node] < directory.heartbeatOnlyFrom()[node];
+            boolean shouldBeUp = isRunning && !state.isDeadState() && !state.isShutdown();
+            boolean awaitsEviction = !isRunning && !state.isDeadState() && !state.isMember();
+            if (isStale || view.isLive(node) != shouldBeUp || awaitsEviction) {
+                return 0;
+            }
+            until = state.isDeadState() ? Math.min(until, state.expiresAtMillis()) : until;
+        }
+        return until;
+    }
+
+    /** Applies rounds that were skipped, in which the heartbeats of all live peers would have arrived as usual. */
+    void skip(int rounds, long millis) {
+        var live = live();
+        live.forEach(node -> view.codes[node] += rounds);
+        view.arrivals.skip(live, millis);
+        pauseGuard.skip((int) millis);
+        nextScanAt += (int) millis;
+    }
+
     /** Evicts a node that is no longer part of the ring. */
     void evict(int node) {
         if (node != view.self && view.knows(node)) {

@@ -23,6 +23,10 @@ final class Quarantine {
         begin(node, nanos);
     }
 
+    boolean isEmpty() {
+        return since.isEmpty();
+    }
+
     boolean contains(int node) {
         return !since.isEmpty()
                 && since.containsKey(node); // called for every received state, and the map is usually empty

@@ -92,7 +92,7 @@ class GossipRulesTest {
 
         @Test
         void sendsStatesNewerThanThePeers() {
-            life.beat();
+            life.beat(1);
             theirs.codes[0] = life.code() - 1;
             mine.codes[0] = life.code();
 
@@ -175,8 +175,8 @@ class GossipRulesTest {
 
         private Generation live(String name, int start) {
             var life = directory.begin(new NodeId(name), start, NOW);
-            life.beat();
-            life.beat();
+            life.beat(1);
+            life.beat(1);
             directory.stateChanged(life);
             return life;
         }
@@ -190,11 +190,11 @@ class GossipRulesTest {
         void aLaterGenerationHasHigherVersionCodes() {
             var first = directory.begin(new NodeId("n1"), 1, NOW);
             for (int i = 0; i < 1_000; i++) {
-                first.beat();
+                first.beat(1);
             }
             var second = directory.begin(new NodeId("n1"), 2, NOW);
             for (int i = 0; i < 100; i++) {
-                first.beat();
+                first.beat(1);
             }
 
             assertThat(second.generation).isGreaterThan(first.generation);
@@ -206,10 +206,10 @@ class GossipRulesTest {
         @Test
         void aCopyContainsAllStatesUpToItsVersion() {
             var life = directory.begin(new NodeId("n1"), 1, NOW);
-            life.beat();
+            life.beat(1);
             life.addStates(load("1.0"), version -> null);
             int then = life.code();
-            life.beat();
+            life.beat(1);
             int beat = life.code();
             life.addStates(load("2.0"), version -> null);
 

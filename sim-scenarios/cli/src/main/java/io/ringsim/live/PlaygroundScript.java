@@ -23,7 +23,9 @@ record PlaygroundScript(Scenario scenario) {
 
     /** Generates the random steps once, so that added steps do not change them. */
     static PlaygroundScript of(Scenario written, long seed) {
-        return new PlaygroundScript(ScenarioGenerator.of(written, seed).withSeed(seed));
+        var scenario = ScenarioGenerator.of(written, seed).withSeed(seed);
+        // Sampling ends some time before a step, so an added step would change what the user has seen.
+        return new PlaygroundScript(scenario.withModel(scenario.model().withoutSampling()));
     }
 
     /**

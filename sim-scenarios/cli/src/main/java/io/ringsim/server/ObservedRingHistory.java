@@ -39,7 +39,7 @@ final class ObservedRingHistory {
     /** The local nodes whose running operation has been recorded. */
     private final Set<NodeId> operating = new TreeSet<>();
 
-    private SessionLog sessions = new SessionLog(this::write, this::elapsed);
+    private SessionLog sessions = new SessionLog(this::write, this::elapsed, false);
     private RunRecord record = new RunRecord();
     private Map<NodeId, NodeRun> nodes = new LinkedHashMap<>();
     private Replication replication = Replication.NONE;
@@ -114,7 +114,7 @@ final class ObservedRingHistory {
         startTime = at;
         events = 0;
         operating.clear();
-        sessions = new SessionLog(this::write, this::elapsed);
+        sessions = new SessionLog(this::write, this::elapsed, false);
         record = new RunRecord();
         record.onStart(List.copyOf(seen.values()));
         nodes = new LinkedHashMap<>(seen);

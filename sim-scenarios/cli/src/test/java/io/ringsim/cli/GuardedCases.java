@@ -51,6 +51,8 @@ final class GuardedCases {
             new Case("hosts", 25, out -> run("hosts", 1, out)),
             new Case("bootstrap-100", 25, out -> run(file("bootstrap-100.yaml"), 42, out)),
             new Case("cql-writes", 25, out -> run(file("cql-writes.yaml"), 42, out)),
+            new Case("two-days", 25, out -> run(file("two-days.yaml"), 42, out)),
+            new Case("grow-under-load", 25, out -> run(file("grow-under-load.yaml"), 42, out)),
             // A scenario allocates too much per event to notice one more small object per message. These cases do.
             new Case("actor-messages", 25, out -> passBetweenActors()),
             new Case("network-messages", 5, out -> passBetweenNodes(Channel.Guarantee.RELIABLE)),

@@ -48,6 +48,8 @@ class SlowdownGuardTest {
                 .isEmpty();
         assertThat(events(measured, "bootstrap")).isLessThanOrEqualTo(40_000);
         assertThat(events(measured, "bootstrap-10x")).isLessThanOrEqualTo(2 * events(measured, "bootstrap"));
+        assertThat(events(measured, "two-days")).isLessThanOrEqualTo(200_000);
+        assertThat(events(measured, "grow-under-load")).isLessThanOrEqualTo(1_000_000);
     }
 
     @Test

@@ -19,7 +19,7 @@ import java.util.List;
 /** Checks the streaming invariants at the end of a run. */
 public record StreamChecks(
         Scenario scenario, RunningRing ring, RunLog log, StreamHistory streams, InvariantChecks invariants) {
-    public void check(SendingRates rates) {
+    public void check(SendingRates rates, SendWindows windows) {
         var settings = scenario.model().streaming();
         var ended = log.endedSessions();
         invariants.report(Check.STREAMS_FAIL_ONLY_AFTER_FAULTS, checkFailures(ended));
@@ -36,6 +36,7 @@ public record StreamChecks(
                 scenario.tunings().allMatch(tuning -> SendingRates.limit(tuning).isUnlimited())
                         ? CheckResult.notApplicable("stream throughput is unlimited")
                         : CheckResult.of(ended.size(), rates.violations(ended)));
+        invariants.report(Check.WINDOW_IS_RESPECTED, windows.result());
     }
 
     /** Checks that a rule covers each failed session. A retry of the operation would otherwise hide such failures. */

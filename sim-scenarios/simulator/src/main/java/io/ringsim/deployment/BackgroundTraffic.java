@@ -15,10 +15,12 @@ import io.ringsim.resource.ResourceQueue;
 import io.ringsim.resource.SharedArrivals;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.RingView;
+import io.ringsim.runtime.EventQueue;
 import io.ringsim.schema.Schema;
 import io.ringsim.setup.RingDesign;
 import io.ringsim.setup.RingSettings;
 import io.ringsim.setup.ServiceCosts;
+import io.ringsim.setup.Shortcut;
 import io.ringsim.setup.TableTraffic;
 import io.ringsim.storage.Coverage;
 import io.ringsim.storage.disk.DiskQueue;
@@ -35,11 +37,16 @@ import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.ToLongFunction;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Applies the {@link TableTraffic} of size-only tables to the nodes. Once per virtual second it routes the traffic,
- * advances hints, table growth and compaction, and sets the background load of each CPU, disk and network interface.
+ * Applies the {@link TableTraffic} of size-only tables to the nodes. An update routes the traffic, advances
+ * hints, table growth and compaction, and sets the background load of each CPU, disk and network interface.
+ *
+ * <p>Updates come once per virtual second, and less often the longer the ring is in a {@link SteadyState}. The load then
+ * stays as it is, until a rate changes by 1 %, a stream session starts or ends, or the steady state ends.
  */
 public final class BackgroundTraffic implements NetworkObserver {
     private static final long SECOND = 1_000_000_000;
@@ -50,6 +57,14 @@ public final class BackgroundTraffic implements NetworkObserver {
 
     private static final int SECONDS_PER_FLUSH = 10;
 
+    /**
+     * Backlogs and hints change the load without an event. The time between two updates is therefore at most this fraction
+     * of the steady state before it.
+     */
+    private static final int UPDATES_PER_STEADY_STATE = 50;
+
+    private static final long SECONDS_PER_UPDATE_MAX = 300;
+
     /** The inputs of the routing. */
     private record Topology(
             RingView view,
@@ -59,11 +74,28 @@ public final class BackgroundTraffic implements NetworkObserver {
             List<NodeId> slow,
             int partitions) {}
 
+    /**
+     * The compaction of one node, in bytes per second.
+     *
+     * @param lasts the seconds for which that rate holds at least, unless the load changes
+     */
+    private record Compacting(double limit, double rate, double lasts) {
+        static final Compacting NONE = new Compacting(0, 0, 0);
+
+        /** Returns the compaction of the next update. A rate that has just changed may be that of a backlog's last bytes. */
+        Compacting next(double nextLimit, double nextRate, double backlog) {
+            boolean hasChanged = Math.abs(nextRate - rate) > 0.1 * nextRate;
+            boolean isDraining = backlog > 0 && nextLimit > 0;
+            return new Compacting(
+                    nextLimit, nextRate, hasChanged ? 0 : isDraining ? backlog / nextLimit : Double.MAX_VALUE);
+        }
+    }
+
     /** The state of one table on one node. */
     private static final class Replica {
         private final CompactionBacklog backlog;
         private double hints;
-        private int secondsDown;
+        private long secondsDown;
         private double unflushed;
         private long rewritten;
 
@@ -72,7 +104,7 @@ public final class BackgroundTraffic implements NetworkObserver {
         }
     }
 
-    /** The work of one node in the coming second. */
+    /** The work of one node per second. */
     private static final class Work {
         private final List<Arrivals> disk = new ArrayList<>();
         private final List<CompactionBacklog> backlogs = new ArrayList<>();
@@ -114,7 +146,25 @@ public final class BackgroundTraffic implements NetworkObserver {
     private double requestRate;
     private double pendingHints;
     private int partitions;
+
+    /** The compaction of each node at the last update. */
+    private final Map<NodeId, Compacting> compacting = new HashMap<>();
+
+    /** The seconds for which the traffic has been applied. They end in the future, within a second of an update. */
     private long seconds;
+
+    private long skippedMax = SECONDS_PER_UPDATE_MAX;
+
+    /** Whether a flush has passed since the bytes of streams and cleanups were last added to the backlogs. */
+    private boolean areRewritesDue;
+
+    private long startedAt;
+    private Duration updatedAt = Duration.ZERO;
+    private EventQueue.@Nullable Event nextUpdate;
+
+    /** The seconds after which the next update is due. */
+    private long dueAfter;
+
     private boolean isStopped;
 
     BackgroundTraffic(RunningRing ring) {
@@ -163,17 +213,24 @@ public final class BackgroundTraffic implements NetworkObserver {
     void start() {
         if (isActive()) {
             ring.network().observe(this);
-            ring.simulation().events().schedule(1, this::tick);
+            startedAt = now() + 1;
+            scheduleUpdate(0);
         }
     }
 
     /** Ends the traffic of all tables, so that an overloaded ring can recover for the final checks. */
     public void stop() {
         if (isActive()) {
+            catchUp();
             isStopped = true;
             requestRate = 0;
             ring.nodes().forEach(node -> apply(node, new Work()));
         }
+    }
+
+    /** Keeps the time between two updates at or below a limit, but not below 1 s. */
+    public void limitPeriod(Duration limit) {
+        skippedMax = Math.min(skippedMax, Math.max(0, limit.toSeconds() - 1));
     }
 
     void onState(Node.State state) {
@@ -190,26 +247,103 @@ public final class BackgroundTraffic implements NetworkObserver {
         partitions++;
     }
 
-    private void tick() {
+    /** Applies the traffic of the coming second, and sets the load that it causes. */
+    private void update() {
         if (isStopped) {
             return;
         }
+        catchUp();
+        if (stageEnds(seconds - 1).anyMatch(end -> end <= seconds)) {
+            ring.steadyState().end();
+        }
         seconds++;
+        updatedAt = ring.now();
         requestRate = tables.stream()
                 .mapToDouble(table -> table.traffic().reads().at(elapsed())
                         + table.traffic().writes().at(elapsed()))
                 .sum();
         var topology = topology();
-        if (!topology.equals(routed) || !tables.stream().allMatch(this::hasCurrentShares)) {
+        if (!topology.equals(routed) || !hasCurrentShares(elapsed())) {
             topology.ifPresent(this::route);
         }
         routed = topology;
+        var work = advance(1);
+        if (areRewritesDue && routed.isPresent()) {
+            areRewritesDue = false;
+            tables.forEach(table -> addRewrites(table.id()));
+        }
+        work.forEach(this::apply);
+        scheduleUpdate(seconds + secondsToSkip());
+    }
+
+    private void scheduleUpdate(long after) {
+        dueAfter = after;
+        nextUpdate = ring.simulation().events().schedule(startedAt + after * SECOND - now(), this::update);
+    }
+
+    /** Returns the seconds that may pass without an update, after the one that has been applied. */
+    private long secondsToSkip() {
+        if (!ring.uses(Shortcut.SKIP_STEADY_UPDATES)) {
+            return 0;
+        }
+        long steady = ring.steadyState().length().toSeconds();
+        long untilNextStage = stageEnds(seconds - 1).min().orElse(Long.MAX_VALUE) - seconds;
+        long skipped = Math.min(Math.min(skippedMax, steady / UPDATES_PER_STEADY_STATE), untilNextStage);
+        for (var node : ring.nodes()) {
+            skipped = Math.min(skipped, (long)
+                    compacting.getOrDefault(node.id(), Compacting.NONE).lasts());
+        }
+        while (skipped > 0 && !hasCurrentShares(elapsed().plusSeconds(skipped))) {
+            skipped /= 2;
+        }
+        return skipped;
+    }
+
+    /** Returns the first end of a stage after the given second, for each rate that has one, in whole seconds. */
+    private LongStream stageEnds(long second) {
+        return tables.stream()
+                .flatMap(table ->
+                        Stream.of(table.traffic().reads(), table.traffic().writes()))
+                .flatMap(rate -> rate.nextStage(Duration.ofSeconds(second)).stream())
+                .mapToLong(end -> end.plusNanos(SECOND - 1).toSeconds());
+    }
+
+    /** Applies the seconds that have been skipped so far, and updates the load at the next whole second. */
+    void onLoadChanged() {
+        if (isActive() && nextUpdate != null && dueAfter > seconds) {
+            catchUp();
+            if (nextUpdate.cancel()) {
+                scheduleUpdate(seconds);
+            }
+        }
+    }
+
+    /** Applies the skipped seconds that have begun, with the routing and the compaction limits of the last update. */
+    private void catchUp() {
+        long skipped = Math.min(dueAfter, Math.floorDiv(now() - startedAt + SECOND - 1, SECOND)) - seconds;
+        if (skipped > 0) {
+            seconds += skipped;
+            advance(skipped)
+                    .forEach((node, work) -> compact(
+                            work.backlogs,
+                            skipped
+                                    * compacting
+                                            .getOrDefault(node.id(), Compacting.NONE)
+                                            .limit()));
+        }
+    }
+
+    /** Advances the tables by the last so many of the {@link #seconds}, and returns each node's work per second. */
+    private Map<RingNode, Work> advance(long length) {
         pendingHints = 0;
         var work = new LinkedHashMap<RingNode, Work>();
         ring.nodes().forEach(node -> work.put(node, new Work()));
-        topology.ifPresent(current -> tables.forEach(table -> advance(table, current, work)));
-        work.forEach(this::apply);
-        ring.simulation().events().schedule(SECOND, this::tick);
+        routed.ifPresent(topology -> tables.forEach(table -> advance(table, topology, work, length)));
+        return work;
+    }
+
+    private long now() {
+        return ring.simulation().clock().nanos();
     }
 
     /** Returns the time from the start of the traffic to the middle of the coming second. */
@@ -217,9 +351,14 @@ public final class BackgroundTraffic implements NetworkObserver {
         return Duration.ofSeconds(seconds).minusMillis(500);
     }
 
-    private boolean hasCurrentShares(RingDesign.Table table) {
-        var known = shares.get(table.id());
-        return known != null && known.isCurrent(table.traffic(), elapsed());
+    private boolean hasCurrentShares(Duration time) {
+        for (var table : tables) {
+            var known = shares.get(table.id());
+            if (known == null || !known.isCurrent(table.traffic(), time)) {
+                return false;
+            }
+        }
+        return true;
     }
 
     private static NodeRole roleOf(RingNode node) {
@@ -252,7 +391,7 @@ public final class BackgroundTraffic implements NetworkObserver {
         if (!settings.requests().routing().dynamicSnitch()) {
             return List.of();
         }
-        long now = ring.simulation().clock().nanos();
+        long now = now();
         ToLongFunction<NodeId> readTime =
                 node -> ring.node(node).sizedDisk().queue().readNanos(now, readNanos(ring.node(node), 0));
         long median = serving.stream().mapToLong(readTime).sorted().toArray()[(serving.size() - 1) / 2];
@@ -292,11 +431,11 @@ public final class BackgroundTraffic implements NetworkObserver {
                 .sum();
     }
 
-    private void advance(RingDesign.Table table, Topology topology, Map<RingNode, Work> all) {
+    private void advance(RingDesign.Table table, Topology topology, Map<RingNode, Work> all, long length) {
         int rowBytes = table.traffic().rowBytes();
         int entryBytes = rowBytes + HEADER_BYTES;
         var hints = topology.serving().stream()
-                .map(node -> ring.node(node).tuningAt(ring.now()).requests().hints())
+                .map(node -> ring.node(node).tuningAt(updatedAt).requests().hints())
                 .toList();
         double throttle = hints.stream()
                 .mapToDouble(own -> orUnlimited(own.bytesPerSecond()))
@@ -311,16 +450,17 @@ public final class BackgroundTraffic implements NetworkObserver {
             var share = ofTable.of(node.id());
             var replica = known.computeIfAbsent(
                     node.id(), any -> new Replica(new CompactionBacklog(table.compaction(), settings.engine())));
-            replica.secondsDown = share.missed > 0 ? replica.secondsDown + 1 : 0;
-            double hinted = share.missed > 0 ? share.missed * hinting(hints, replica.secondsDown) : 0;
+            replica.secondsDown = share.missed > 0 ? replica.secondsDown + length : 0;
+            double hinted = share.missed > 0 ? share.missed * hinting(hints, replica.secondsDown, length) : 0;
             boolean isReached = ofTable.hasWrites()
                     ? share.writes > 0
                     : topology.responding().contains(node.id());
             // Cassandra divides the throttle among the senders (HintsDispatchExecutor), so it limits each receiver.
-            double replayed =
-                    share.missed == 0 && isReached ? Math.min(replica.hints, throttle / entryBytes / tables.size()) : 0;
+            double replayed = share.missed == 0 && isReached
+                    ? Math.min(replica.hints / length, throttle / entryBytes / tables.size())
+                    : 0;
             // The hints for a node that has left the ring are discarded.
-            replica.hints = share.ranges.isEmpty() ? 0 : replica.hints + hinted - replayed;
+            replica.hints = share.ranges.isEmpty() ? 0 : Math.max(0, replica.hints + length * (hinted - replayed));
             pendingHints += replica.hints;
             stored += hinted;
             delivered += replayed;
@@ -337,14 +477,15 @@ public final class BackgroundTraffic implements NetworkObserver {
             work.bytesWritten += writes * (entryBytes + rowBytes); // the commit log, and the flush
             exchange(work.sent, work.received, share.rowsSent, entryBytes);
             exchange(work.received, work.sent, share.rowsReceived + replayed, entryBytes);
-            replica.unflushed += writes * rowBytes;
+            replica.unflushed += length * writes * rowBytes;
             var store = node.sizedDisk().store();
             replica.backlog.addFlushed(
-                    writes * rowBytes,
+                    length * writes * rowBytes,
                     store.table(table.id()).bytes()
                             + store.table(NodeDisks.newRowsOf(table.id())).bytes());
-            if (seconds % SECONDS_PER_FLUSH == 0) {
-                replica.backlog.addStreamed(flush(node, table.id(), share.ranges, replica));
+            if (seconds % SECONDS_PER_FLUSH < length) {
+                flush(node, table.id(), share.ranges, replica);
+                areRewritesDue = true;
             }
         }
         for (int i = 0; stored + delivered > 0 && i < topology.serving().size(); i++) {
@@ -356,12 +497,13 @@ public final class BackgroundTraffic implements NetworkObserver {
         }
     }
 
-    /** Returns the fraction of the coordinators that store hints for a replica that has been down for so long. */
-    private static double hinting(List<HintSettings> coordinators, int secondsDown) {
-        return (double) coordinators.stream()
-                        .filter(hints -> secondsDown <= hints.window().toSeconds())
-                        .count()
-                / coordinators.size();
+    /** Returns the fraction of the writes of the last seconds of a replica's downtime for which hints are stored. */
+    private static double hinting(List<HintSettings> coordinators, long secondsDown, long length) {
+        long hinted = 0;
+        for (var hints : coordinators) {
+            hinted += Math.max(0, Math.min(length, hints.window().toSeconds() - (secondsDown - length)));
+        }
+        return (double) hinted / length / coordinators.size();
     }
 
     private static void exchange(List<MessageRate> rows, List<MessageRate> headers, double perSecond, int bytes) {
@@ -371,8 +513,8 @@ public final class BackgroundTraffic implements NetworkObserver {
         }
     }
 
-    /** Grows the table, and returns the bytes that streams and cleanups have written since the previous flush. */
-    private long flush(RingNode node, TableId table, Coverage ranges, Replica replica) {
+    /** Grows the table. */
+    private void flush(RingNode node, TableId table, Coverage ranges, Replica replica) {
         var disk = node.sizedDisk();
         long bytes = Math.min(
                 (long) replica.unflushed, disk.free(node.settings().storage().capacityOf(node.id())));
@@ -383,13 +525,21 @@ public final class BackgroundTraffic implements NetworkObserver {
             failure = Optional.of(new FilledDisk(node.id(), table, ring.now()));
         }
         replica.unflushed %= 1;
-        long before = replica.rewritten;
-        replica.rewritten = disk.rewritten(table) + disk.rewritten(NodeDisks.newRowsOf(table));
-        return Math.max(0, replica.rewritten - before);
+    }
+
+    /** Adds the bytes that streams and cleanups have written to the backlogs. Skipped seconds would compact them unseen. */
+    private void addRewrites(TableId table) {
+        for (var node : ring.nodes()) {
+            var replica = requireNonNull(requireNonNull(replicas.get(table)).get(node.id()));
+            var disk = node.sizedDisk();
+            long before = replica.rewritten;
+            replica.rewritten = disk.rewritten(table) + disk.rewritten(NodeDisks.newRowsOf(table));
+            replica.backlog.addStreamed(Math.max(0, replica.rewritten - before));
+        }
     }
 
     private void apply(RingNode node, Work work) {
-        long now = ring.simulation().clock().nanos();
+        long now = now();
         var disk = node.sizedDisk().queue().resource();
         var cpu = node.cpu().queue();
         var storage = node.settings().storage();
@@ -404,7 +554,10 @@ public final class BackgroundTraffic implements NetworkObserver {
                 disk.availableToBackground(now) / (perRead + perWritten), cpu.availableToBackground(now) / cpuPerByte);
         double throttle =
                 orUnlimited(node.tuningAt(ring.now()).engine().compaction().throughput());
-        double compacted = roleOf(node) == NodeRole.STOPPED ? 0 : compact(work.backlogs, Math.min(possible, throttle));
+        double limit = roleOf(node) == NodeRole.STOPPED ? 0 : Math.min(possible, throttle);
+        double compacted = compact(work.backlogs, limit);
+        var before = compacting.getOrDefault(node.id(), Compacting.NONE);
+        compacting.put(node.id(), before.next(limit, compacted, (double) compactionBacklog(node.id())));
 
         // Unlike compaction, the commit log and flushes cannot be postponed, so they queue like requests.
         long slice = DiskQueue.nanosFor(ResourceQueue.SLICE_BYTES, storage.readBytesPerSecond());

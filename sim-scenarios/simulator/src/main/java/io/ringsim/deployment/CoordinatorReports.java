@@ -3,16 +3,20 @@ package io.ringsim.deployment;
 import io.ringsim.client.RequestListener;
 import io.ringsim.ring.NodeId;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.LongSupplier;
 
 /** Receives what the coordinators of a ring report besides the outcomes of requests. */
 public final class CoordinatorReports implements RequestListener {
     private final List<RingObserver> listeners;
     private final Map<NodeId, Integer> hints = new HashMap<>();
+    private final List<LongSupplier> pauses = new ArrayList<>();
     private long expiredHints;
     private long removedHints;
+    private long hintChanges;
 
     /** Creates the listener of all coordinators. The list may change later. */
     CoordinatorReports(List<RingObserver> listeners) {
@@ -34,6 +38,23 @@ public final class CoordinatorReports implements RequestListener {
         return removedHints;
     }
 
+    /** Returns a number that grows whenever a node stores or removes a hint. */
+    public long hintChanges() {
+        return hintChanges;
+    }
+
+    /** Adds a workload that samples, by the total nanoseconds of its pauses. */
+    public void addPauses(LongSupplier nanos) {
+        pauses.add(nanos);
+    }
+
+    @Override
+    public long skippedNanos() {
+        return pauses.isEmpty()
+                ? 0
+                : pauses.stream().mapToLong(LongSupplier::getAsLong).min().orElseThrow();
+    }
+
     @Override
     public void onDiscarded(Discard reason, int count) {
         if (reason == Discard.EXPIRED) {
@@ -47,6 +68,7 @@ public final class CoordinatorReports implements RequestListener {
     @Override
     public void onPendingHints(NodeId node, int count, long bytes) {
         removedHints += Math.max(0, pendingHints(node) - count);
+        hintChanges += count == pendingHints(node) ? 0 : 1;
         hints.put(node, count);
     }
 

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
+import akka.actor.typed.javadsl.Behaviors;
 import io.ringsim.client.ConsistencyLevel;
 import io.ringsim.client.ReadOutcome;
 import io.ringsim.client.WriteOutcome;
@@ -71,6 +72,7 @@ public final class RingNode {
     private final NodeId id;
     private final Location location;
     private final NodeCpu cpu;
+    private final CleanupSteps cleanupSteps;
     private final DiscardHistory discards = new DiscardHistory();
     private final RingSettings settings;
 
@@ -82,6 +84,7 @@ public final class RingNode {
     private Mode mode = Mode.STARTING;
     private int starts;
     private @Nullable ActorRef<Node.Command> process;
+    private @Nullable QuietStore quietStore;
     private @Nullable RingOperation operation;
     private @Nullable NodeId replaced;
     private @Nullable Request unfinishedJoin;
@@ -116,6 +119,7 @@ public final class RingNode {
         this.location = location;
         this.tokens = List.copyOf(tokens);
         this.disk = disk;
+        this.cleanupSteps = new CleanupSteps(ring, this);
         tunings.put(Duration.ZERO, ring.settings().tuning());
     }
 
@@ -444,13 +448,29 @@ public final class RingNode {
 
     /** Returns the store of a new process, behind this node's CPU. */
     Behavior<LocalStore.Command> running(Behavior<LocalStore.Command> store) {
-        return cpu.running(store, command -> {
+        sizedDisk().setCleanupPacer(cleanupSteps);
+        Behavior<LocalStore.Command> quiet = Behaviors.setup(context -> {
+            var holder = new QuietStore(ring, context);
+            quietStore = holder;
+            if (disk instanceof RowsNodeDisk rows) {
+                rows.scheduleChecksThrough(holder::scheduleCheck);
+            }
+            return Behaviors.intercept(() -> holder, store);
+        });
+        return cpu.running(quiet, command -> {
             if (command instanceof Maintenance.Discard discard) {
                 discards.add(ring.now(), discard, sizedDisk().store());
             } else if (command instanceof Maintenance.ServeDiscarded) {
                 discards.served(ring.now());
             }
         });
+    }
+
+    void onSteadyStateEnded() {
+        cleanupSteps.end();
+        if (quietStore != null) {
+            quietStore.onSteadyStateEnded();
+        }
     }
 
     public DiscardHistory discards() {
@@ -551,6 +571,7 @@ public final class RingNode {
 
     void stopped() {
         process = null;
+        quietStore = null;
         resetTuning();
         ring.onProcessChanged(this);
     }

@@ -6,6 +6,7 @@ import io.ringsim.node.Node;
 import io.ringsim.ring.NodeId;
 import io.ringsim.spi.Membership;
 import io.ringsim.spi.StartupLog;
+import io.ringsim.streaming.Pacer;
 import java.time.Duration;
 
 /**
@@ -69,4 +70,7 @@ public interface RingObserver {
 
     /** Called before the disk of a stopped node is replaced with an empty one. */
     default void beforeDiskLoss(RingNode node) {}
+
+    /** Called when a sender gets the credit for which it has waited for the given time. */
+    default void onCreditWait(Duration now, Pacer.Flow flow, Duration time) {}
 }

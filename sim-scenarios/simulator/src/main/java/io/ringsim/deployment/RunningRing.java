@@ -35,19 +35,24 @@ import io.ringsim.setup.HostLayout;
 import io.ringsim.setup.MembershipKind;
 import io.ringsim.setup.RingDesign;
 import io.ringsim.setup.RingSettings;
+import io.ringsim.setup.Shortcut;
 import io.ringsim.spi.Membership;
 import io.ringsim.spi.NodeRecord;
+import io.ringsim.spi.RangeStreamer;
 import io.ringsim.spi.StartupLog;
+import io.ringsim.streaming.Pacer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CancellationException;
@@ -105,12 +110,14 @@ public final class RunningRing implements AutoCloseable {
     private final List<PartitionId> clientPartitions = new ArrayList<>();
     private final BackgroundTraffic traffic;
     private final StreamPacer pacer;
+    private final SteadyState steadyState = new SteadyState(this::now);
     private final long seed;
     private final Map<Latency, LatencySampler> requestTimes = new HashMap<>();
     private BiFunction<NodeId, Location, RingSettings> overrides;
     private Consumer<RingNode> onEntered = node -> {};
     private IntConsumer onMembersStarted = count -> {};
     private BiFunction<NodeId, Node.Command, Node.Command> commandTap = (node, command) -> command;
+    private Set<Shortcut> shortcuts = EnumSet.of(Shortcut.LARGE_STEPS);
     private int helpers;
     private Duration began = Duration.ZERO;
     private Optional<DiskObserver> diskObserver = Optional.empty();
@@ -137,6 +144,8 @@ public final class RunningRing implements AutoCloseable {
                 Guardian.create(this::onNodeEvent, this::onNotStarted),
                 hasHosts() ? HostConfigs.SIMULATED.withFallback(LibraryConfig.DEFAULTS) : LibraryConfig.DEFAULTS);
         this.traffic = new BackgroundTraffic(this);
+        steadyState.onEnd(traffic::onLoadChanged);
+        steadyState.onEnd(() -> nodes.values().forEach(RingNode::onSteadyStateEnded));
         this.overrides = (node, location) -> settings;
         simulation.events().scheduleEvery(IDLE_TICK.toNanos(), IDLE_TICK.toNanos(), () -> {});
     }
@@ -364,6 +373,19 @@ public final class RunningRing implements AutoCloseable {
         onEntered = links;
     }
 
+    /** Replaces the shortcuts, of which only large steps are on by default. Call this before the ring starts. */
+    public void useShortcuts(Set<Shortcut> allowed) {
+        shortcuts = allowed;
+    }
+
+    boolean uses(Shortcut shortcut) {
+        return shortcuts.contains(shortcut);
+    }
+
+    public SteadyState steadyState() {
+        return steadyState;
+    }
+
     private RingSettings settingsOf(NodeId node, Location location) {
         return overrides.apply(node, location);
     }
@@ -387,8 +409,9 @@ public final class RunningRing implements AutoCloseable {
         return pacer;
     }
 
-    /** Makes the streams send the bytes that have passed in their current steps. Call this before injecting a fault. */
-    public void flushStreams() {
+    /** Ends the steady state, and makes the streams send the bytes that have passed in their steps. Call this before a fault. */
+    public void endShortcuts() {
+        steadyState.end();
         pacer.flush();
     }
 
@@ -408,7 +431,7 @@ public final class RunningRing implements AutoCloseable {
 
     /** Pauses the node's process and holds back its messages; returns the action that resumes it. */
     Runnable pause(RingNode node) {
-        flushStreams();
+        endShortcuts();
         var held = network.hold(
                 LinkSet.around(node.sharingProcess().stream().map(RingNode::id).toList()));
         var resume = deployment.pause(node);
@@ -419,7 +442,7 @@ public final class RunningRing implements AutoCloseable {
     }
 
     void crash(RingNode node, Shutdown shutdown) {
-        flushStreams();
+        endShortcuts();
         endProcess(node, shutdown, shutdown == Shutdown.ORDERLY ? "stopped" : "crashed");
         simulation.runFor(Duration.ZERO);
     }
@@ -521,9 +544,13 @@ public final class RunningRing implements AutoCloseable {
 
     void onNodeEvent(Node.Event event) {
         if (event instanceof Node.ModeChanged changed) {
+            steadyState.end();
             node(changed.node()).become(changed.mode());
         } else if (event instanceof Node.Streamed streamed) {
             streams.add(now(), streamed);
+            if (!(streamed.event() instanceof RangeStreamer.Progress)) {
+                traffic.onLoadChanged();
+            }
         } else if (event instanceof Node.OperationProgressed moved) {
             operations.trackIfAutomatic(moved);
             if (moved.event() instanceof Checkpoint saved) {
@@ -534,6 +561,10 @@ public final class RunningRing implements AutoCloseable {
             operations.onStreamedForPeer(part);
         }
         listeners.forEach(listener -> listener.onEvent(now(), event));
+    }
+
+    void onCreditWait(Pacer.Flow flow, Duration time) {
+        listeners.forEach(listener -> listener.onCreditWait(now(), flow, time));
     }
 
     void onStartupStep(StartupLog.Entry step) {
@@ -557,10 +588,14 @@ public final class RunningRing implements AutoCloseable {
     }
 
     void onProcessChanged(RingNode node) {
+        steadyState.end();
         listeners.forEach(listener -> listener.onProcessChanged(now(), node));
     }
 
     void onMembershipEvent(RingNode node, Membership.Event membershipEvent) {
+        if (membershipEvent instanceof Membership.PeersUp || membershipEvent instanceof Membership.PeersDown) {
+            steadyState.end();
+        }
         node.onMembershipEvent(membershipEvent);
         listeners.forEach(listener -> listener.onMembershipEvent(now(), node.id(), membershipEvent));
     }

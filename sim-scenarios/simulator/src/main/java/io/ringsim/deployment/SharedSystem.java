@@ -34,6 +34,7 @@ import io.ringsim.ring.NodeId;
 import io.ringsim.ring.RingView;
 import io.ringsim.setup.MembershipKind;
 import io.ringsim.setup.RingSettings;
+import io.ringsim.setup.Shortcut;
 import io.ringsim.spi.LocalStore;
 import io.ringsim.spi.Membership;
 import io.ringsim.spi.NodeRecord;
@@ -113,6 +114,9 @@ final class SharedSystem implements Deployment, Subsystems {
         }
         var known = List.copyOf(peers);
         memberships.preload(known);
+        if (memberships instanceof Gossip gossip && ring.uses(Shortcut.SKIP_QUIET_GOSSIP)) {
+            gossip.skipQuietRoundsAfter(SteadyState.SHORT_RUN);
+        }
         var founders = design.members().stream()
                 .map(member -> new Founding.Founder(
                         member.node(), member.location(), member.node().value()))

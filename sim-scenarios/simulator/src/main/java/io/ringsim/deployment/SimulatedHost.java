@@ -448,7 +448,8 @@ public final class SimulatedHost implements HostDisks {
         }
 
         @Override
-        public ActorRef<RangeStreamer.Command> streamer(ActorContext<?> node, Streamer.Setup setup) {
+        public ActorRef<RangeStreamer.Command> streamer(ActorContext<?> node, Streamer.Setup deployed) {
+            var setup = hosts.withPacer(deployed);
             return isStopping
                     ? NodeHooks.super.streamer(node, setup)
                     : ring.probes().spawnStreamer(node, setup);

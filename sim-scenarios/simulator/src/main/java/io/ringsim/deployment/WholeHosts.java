@@ -6,6 +6,7 @@ import akka.actor.typed.Behavior;
 import io.ringsim.host.HostSettings;
 import io.ringsim.host.config.HostConfig;
 import io.ringsim.network.Network;
+import io.ringsim.network.WireMessage;
 import io.ringsim.network.simulated.NetworkTap;
 import io.ringsim.node.Node;
 import io.ringsim.node.Subsystems;
@@ -14,6 +15,7 @@ import io.ringsim.ring.NodeId;
 import io.ringsim.setup.HostLayout;
 import io.ringsim.setup.RingDesign;
 import io.ringsim.streaming.StreamMessage;
+import io.ringsim.streaming.Streamer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,7 +28,7 @@ import java.util.function.UnaryOperator;
  * Runs the nodes on whole hosts, as {@code ringsim node} starts them: each host has an actor system with Akka Cluster,
  * Artery, data channels and CQL servers, on simulated sockets. Requires the Java agent.
  *
- * <p>Size-only tables have no bytes to send, so a ring that has some streams over the model of the network.
+ * <p>Size-only tables have no bytes to send, so their chunks cross the model of the network. All other tables use data channels.
  */
 final class WholeHosts implements Deployment {
     private static final Duration FOUNDING_MAX = Duration.ofMinutes(5);
@@ -49,7 +51,20 @@ final class WholeHosts implements Deployment {
         this.layout = layout;
         this.decorator = decorator;
         this.addresses = HostAddresses.install(ring);
-        this.tap = new NetworkTap(ring.network(), channel -> streamsSizes() && channel.type() == StreamMessage.class);
+        this.tap = new NetworkTap(
+                ring.network(),
+                channel -> streamsSizes() && channel.type() == StreamMessage.class,
+                WholeHosts::isOfSizeOnlyTable);
+    }
+
+    /** Ordinary credit stays on Artery, because it must not overtake the handshake. */
+    private static boolean isOfSizeOnlyTable(WireMessage message) {
+        return message instanceof StreamMessage.File || message instanceof StreamMessage.Chunk || message.hasArrived();
+    }
+
+    /** Adds the pacer, without which a streamer has only data channels. */
+    Streamer.Setup withPacer(Streamer.Setup setup) {
+        return streamsSizes() ? setup.with(ring.pacer()) : setup;
     }
 
     private boolean streamsSizes() {
@@ -143,12 +158,7 @@ final class WholeHosts implements Deployment {
                         design.keyspaces(),
                         design.rowMetadata()))
                 .with(ring.settings().tuning());
-        return new HostConfig(
-                config.name(),
-                streamsSizes() ? settings.withoutChannels() : settings,
-                config.admin(),
-                config.akka(),
-                config.warnings());
+        return new HostConfig(config.name(), settings, config.admin(), config.akka(), config.warnings());
     }
 
     Network tapped(Network transport) {

@@ -22,17 +22,20 @@ import io.ringsim.scenario.PluginSyntax;
 import io.ringsim.scenario.ScenarioSymbols;
 import io.ringsim.scenario.syntax.KeyType;
 import io.ringsim.setup.MembershipKind;
+import io.ringsim.setup.Shortcut;
 import io.ringsim.setup.TokenAllocation;
 import io.ringsim.yaml.Keys;
 import io.ringsim.yaml.MappingSchema;
 import io.ringsim.yaml.YamlText;
 import java.time.Duration;
+import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.regex.Pattern;
 
 /** Reads and writes {@code model:}. */
@@ -59,6 +62,7 @@ final class ModelReader {
             .optionalKey("stream_sources", "plugin")
             .and(HardwareKeys.schema())
             .optionalKey("scheduling", "{ \"enum\": [ \"seeded\", \"priorities\" ] }")
+            .optionalKey("shortcuts", shortcutsShape().json())
             .optionalKey("storage", STORAGE.json()));
 
     private final Problems problems;
@@ -103,7 +107,8 @@ final class ModelReader {
                 storage.flatMap(map -> map.read("gc_grace", Units::time)).orElse(model.gcGrace()),
                 plugins(keys, keyspaces),
                 new OverrideReader(known).read(keys, model),
-                keys.read("scheduling", ModelReader::scheduling).orElse(model.scheduling()));
+                keys.read("scheduling", ModelReader::scheduling).orElse(model.scheduling()),
+                keys.map("shortcuts").map(ModelReader::shortcuts).orElse(model.shortcuts()));
         storage.ifPresent(Keys::finish);
         keys.finish();
         var detector = read.plugins().failureDetector();
@@ -194,6 +199,21 @@ final class ModelReader {
         return tuning;
     }
 
+    private static MappingSchema shortcutsShape() {
+        var shape = MappingSchema.EMPTY;
+        for (var shortcut : Shortcut.values()) {
+            shape = shape.optionalKey(shortcut.key(), "{ \"type\": \"boolean\" }");
+        }
+        return shape;
+    }
+
+    private static Set<Shortcut> shortcuts(Keys keys) {
+        var allowed = EnumSet.allOf(Shortcut.class);
+        allowed.removeIf(shortcut -> !keys.read(shortcut.key(), Units::flag).orElse(true));
+        keys.finish();
+        return allowed;
+    }
+
     private static SchedulingPolicy scheduling(String text) {
         return switch (text) {
             case "seeded" -> SchedulingPolicy.SEEDED;
@@ -216,6 +236,10 @@ final class ModelReader {
         yaml.line(1, "gossip_interval", Units.formatDuration(model.gossipInterval()));
         yaml.line(1, "phi_convict_threshold", Double.toString(model.phiConvictThreshold()));
         yaml.line(1, "scheduling", model.scheduling().name().toLowerCase(Locale.ROOT));
+        yaml.line(1, "shortcuts", "");
+        for (var shortcut : Shortcut.values()) {
+            yaml.line(2, shortcut.key(), Boolean.toString(model.shortcuts().contains(shortcut)));
+        }
         HardwareKeys.write(model, yaml);
         yaml.line(1, "storage", "");
         STORAGE_SETTINGS.forEach((key, setting) -> yaml.line(2, key, setting.text(model.tuning())));

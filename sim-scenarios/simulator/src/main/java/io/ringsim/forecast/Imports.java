@@ -255,7 +255,8 @@ public final class Imports {
                                         allocationKeyspace)
                         : model.plugins(),
                 model.overrides(),
-                model.scheduling());
+                model.scheduling(),
+                model.shortcuts());
     }
 
     /** Returns a warning for each setting of the file that the profile cannot use. */

@@ -14,6 +14,7 @@ import io.ringsim.storage.disk.SimulatedDisk;
 import io.ringsim.storage.disk.SimulatedDiskSettings;
 import io.ringsim.storage.sized.SizedDisk;
 import io.ringsim.storage.sized.SizedStore;
+import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
@@ -32,6 +33,7 @@ public final class NodeDisks {
     private final boolean hasEngine;
 
     private final TokenRing members;
+    private final List<TableId> sizedTables;
     private final BiFunction<NodeId, Location, RingSettings> settingsOf;
     private final Simulation simulation;
     private final SortedMap<NodeId, SizedStore> initial;
@@ -45,6 +47,9 @@ public final class NodeDisks {
         this.design = design;
         this.hasEngine = hasEngine;
         this.members = design.ring();
+        this.sizedTables = design.tables().stream()
+                .flatMap(table -> Stream.of(table.id(), newRowsOf(table.id())))
+                .toList();
         this.settingsOf = settingsOf;
         this.simulation = simulation;
         this.initial = design.tables().isEmpty() ? new TreeMap<>() : design.stores();
@@ -61,15 +66,17 @@ public final class NodeDisks {
                         .withMemory(MEMORY)
                         .withStreamEntireSSTables(ring.storage().model().entireSSTables()),
                 tables,
-                design.tables().stream()
-                        .flatMap(table -> Stream.of(table.id(), newRowsOf(table.id())))
-                        .toList(),
+                sizedTables,
                 bytes -> ring.costs().readNanos(bytes, ring.storage()));
     }
 
     /** Returns the table for the rows that background traffic adds, so that checks of the initial data stay exact. */
     public static TableId newRowsOf(TableId table) {
         return new TableId(table.keyspace(), table.table() + "+new");
+    }
+
+    public boolean isSizeOnly(TableId table) {
+        return sizedTables.contains(table);
     }
 
     public static long orUnlimited(long bytesPerSecond) {

@@ -93,6 +93,7 @@ public final class RowsNodeDisk implements NodeDisk {
     private final DiskFaultHistory faultHistory;
     private final SizedNodeDisk sized;
     private SimulatedDisk disk;
+    private Consumer<Runnable> checkGate = Runnable::run;
     private boolean running;
     private Optional<StorageEngine> engine = Optional.empty();
     private Consumer<StorageEngine> onOpened = opened -> {};
@@ -141,6 +142,11 @@ public final class RowsNodeDisk implements NodeDisk {
         return store(log, SSTableWriter.Options.DEFAULT, opened -> {});
     }
 
+    /** Sets the {@linkplain StorageEngine#scheduleChecksThrough gate} of the engine that opens next. */
+    public void scheduleChecksThrough(Consumer<Runnable> gate) {
+        checkGate = gate;
+    }
+
     public SimulatedDisk files() {
         return disk;
     }
@@ -164,6 +170,7 @@ public final class RowsNodeDisk implements NodeDisk {
                             host.accept(opened);
                             if (mounted == disk) {
                                 engine = Optional.of(opened);
+                                opened.scheduleChecksThrough(checkGate);
                                 onOpened.accept(opened);
                             }
                         }),
@@ -445,9 +452,12 @@ public final class RowsNodeDisk implements NodeDisk {
         });
     }
 
-    /** Permanently flips bits throughout the given number of data files. */
+    /** Permanently flips bits throughout the given number of data files. A host may have only size-only tables. */
     @Override
     public void corruptFiles(int files) {
+        if (shared.tables().isEmpty() && shared.hasSizedTables()) {
+            sized.corruptFiles(files);
+        }
         untimed(() -> {
             var data = dataFiles();
             random.shuffle(data);

@@ -5,6 +5,7 @@ import io.ringsim.deployment.RingOperation;
 import io.ringsim.deployment.RunningRing;
 import io.ringsim.history.Limit.Kind;
 import io.ringsim.metric.Measurements;
+import io.ringsim.metric.Measurements.CreditWait;
 import io.ringsim.metric.Period;
 import io.ringsim.network.Channel;
 import io.ringsim.network.WireMessage;
@@ -16,6 +17,7 @@ import io.ringsim.operation.Replace;
 import io.ringsim.operation.Request;
 import io.ringsim.ring.NodeId;
 import io.ringsim.spi.RangeStreamer;
+import io.ringsim.streaming.Pacer;
 import io.ringsim.streaming.StreamMessage;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -32,6 +34,9 @@ public final class LimitLog implements RingObserver, NetworkObserver {
     /** A wait is reported if it accounts for at least this fraction of the operation's duration. */
     private static final double SHARE_MIN = 0.2;
 
+    /** The waits of a flow within this time are added up. */
+    private static final Duration WAITS_TOGETHER = Duration.ofSeconds(1);
+
     private final RunningRing ring;
     private final LoadLog load;
 
@@ -41,6 +46,11 @@ public final class LimitLog implements RingObserver, NetworkObserver {
     private final Map<String, List<StreamFlow>> flowsByPlan = new HashMap<>();
     private final Map<NodeId, List<StreamFlow>> flowsByNode = new HashMap<>();
     private final List<Measurements.Session> sessions = new ArrayList<>();
+
+    private final List<CreditWait> creditWaits = new ArrayList<>();
+
+    /** The index of each flow's last entry in {@link #creditWaits}. */
+    private final Map<Pacer.Flow, Integer> lastWaits = new HashMap<>();
 
     LimitLog(RunningRing ring, LoadLog load) {
         this.ring = ring;
@@ -82,6 +92,25 @@ public final class LimitLog implements RingObserver, NetworkObserver {
         if (message instanceof StreamMessage.File file) {
             flow(file.session().plan(), to, from).onFileSent(file.header().isEntire());
         }
+    }
+
+    @Override
+    public void onCreditWait(Duration now, Pacer.Flow flow, Duration time) {
+        var period = new Period(now.minus(time), now);
+        int index = lastWaits.getOrDefault(flow, -1);
+        var last = index < 0 ? null : creditWaits.get(index);
+        if (last != null && now.minus(last.period().from()).compareTo(WAITS_TOGETHER) <= 0) {
+            var both = new Period(last.period().from(), now);
+            creditWaits.set(index, new CreditWait(flow.from(), both, last.seconds() + period.seconds()));
+        } else {
+            lastWaits.put(flow, creditWaits.size());
+            creditWaits.add(new CreditWait(flow.from(), period, period.seconds()));
+        }
+    }
+
+    /** Returns an unmodifiable view of the waits of all senders for credit. */
+    public List<CreditWait> creditWaits() {
+        return Collections.unmodifiableList(creditWaits);
     }
 
     private StreamFlow flow(String plan, NodeId receiver, NodeId sender) {

@@ -365,10 +365,8 @@ public sealed interface RunEvent {
                                 (int) stats.succeeded(),
                                 (int) stats.failed(),
                                 stats.max().toMillis(),
-                                count(some.stream().map(MeasuredRequest::error).filter(error -> !error.isEmpty())),
-                                count(some.stream()
-                                        .map(MeasuredRequest::latency)
-                                        .map(RequestsCounted::bucket)));
+                                count(some.stream().filter(request -> !request.isSuccess()), MeasuredRequest::error),
+                                count(some.stream(), request -> bucket(request.latency())));
                     })
                     .toList();
         }
@@ -379,9 +377,10 @@ public sealed interface RunEvent {
             return (micros + width - 1) / width * width;
         }
 
-        private static <T extends Comparable<T>> List<String> count(Stream<T> values) {
+        private static <T extends Comparable<T>> List<String> count(
+                Stream<MeasuredRequest> requests, Function<MeasuredRequest, T> value) {
             var counts = new TreeMap<T, Long>();
-            values.forEach(value -> counts.merge(value, 1L, Long::sum));
+            requests.forEach(request -> counts.merge(value.apply(request), request.weight(), Long::sum));
             return counts.entrySet().stream()
                     .map(entry -> entry.getKey() + ":" + entry.getValue())
                     .toList();

@@ -75,7 +75,7 @@ public final class RunLog implements RingObserver {
         this.listener = listener;
         this.ring = ring;
         this.faults = new FaultHistory(ring::now);
-        this.sessions = new SessionLog(events, ring::now);
+        this.sessions = new SessionLog(events, ring::now, !ring.deployment().usesDataChannels());
         this.gossip = new GossipLog(events, ring::nodes);
         this.load = new LoadLog(events, ring, gauges);
         this.limits = new LimitLog(ring, load);
@@ -133,6 +133,7 @@ public final class RunLog implements RingObserver {
             gossip.onNodeChanged(changed.at());
             hasChanges = true;
         } else if (event instanceof RunEvent.StepReached) {
+            ring.steadyState().end();
             events.accept(event);
             hasChanges = true;
         } else if (event instanceof RunEvent.FileProgressed file) {
@@ -208,6 +209,7 @@ public final class RunLog implements RingObserver {
      * again.
      */
     public void requested(Duration now, String word, RingOperation operation) {
+        ring.steadyState().end();
         var entry = new RequestedOperation(word, operation);
         if (ids.putIfAbsent(operation, ids.size() + 1) != null) {
             adopted.add(entry);
@@ -220,6 +222,7 @@ public final class RunLog implements RingObserver {
     }
 
     public void ended(Duration now, RequestedOperation entry, Outcome outcome) {
+        ring.steadyState().end();
         open.remove(entry);
         events.accept(endOf(entry, now, outcome));
         gossip.onNodeChanged(now);

@@ -429,7 +429,8 @@ public record RunResult(
             RequestStats writes,
             RequestStats reads,
             List<RequestGroup> groups,
-            List<RequestCounts> requests) {
+            List<RequestCounts> requests,
+            @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean sampled) {
         /** The form in which the field {@code latencies} of the JSON repeats the groups by type. */
         record TypeLatency(String kind, Duration median, Duration p99, Duration longest) {}
 
@@ -443,12 +444,13 @@ public record RunResult(
             var total = RequestStats.of(measured, request -> true);
             var groups = RequestGroup.of(measured, steps);
             return new ClientsRun(
-                    summarize(total, groups, measured) + staleReads(measured),
+                    summarize(total, groups, measured) + staleReads(measured) + sampling(measured),
                     total,
                     RequestStats.of(measured, request -> request.type().isWrite()),
                     RequestStats.of(measured, request -> request.type().isRead()),
                     groups,
-                    attempts);
+                    attempts,
+                    measured.stream().anyMatch(request -> request.standsFor() > 0));
         }
 
         private static String summarize(RequestStats total, List<RequestGroup> groups, List<MeasuredRequest> measured) {
@@ -490,9 +492,26 @@ public record RunResult(
             }
             var times = stale.stream().map(MeasuredRequest::arrival).toList();
             var ages = stale.stream().flatMap(read -> read.staleness().stream()).toList();
-            return " " + Amounts.count(stale.size(), "stale read") + " between "
+            return " " + Amounts.count(MeasuredRequest.count(stale, any -> true), "stale read") + " between "
                     + Amounts.duration(Collections.min(times)) + " and " + Amounts.duration(Collections.max(times))
                     + ", up to " + Amounts.duration(Collections.max(ages)) + " old.";
+        }
+
+        private static String sampling(List<MeasuredRequest> measured) {
+            var times = measured.stream()
+                    .filter(request -> request.standsFor() > 0)
+                    .map(MeasuredRequest::arrival)
+                    .toList();
+            if (times.isEmpty()) {
+                return "";
+            }
+            long estimated =
+                    MeasuredRequest.count(measured, request -> request.standsFor() > 0 && !request.isSuccess());
+            return " Sampled between " + Amounts.duration(Collections.min(times)) + " and "
+                    + Amounts.duration(Collections.max(times)) + ": " + Amounts.count(measured.size() - times.size())
+                    + " were sent"
+                    + (estimated == 0 ? "" : ", and " + Amounts.count(estimated) + " of the failures are estimated")
+                    + " (model.shortcuts.sample_requests).";
         }
 
         private static long failedInOutages(List<RequestGroup> groups) {

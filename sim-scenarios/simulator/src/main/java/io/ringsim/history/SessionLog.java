@@ -62,15 +62,17 @@ public final class SessionLog implements NetworkObserver {
     private final SortedMap<String, int[]> filesLogged = new TreeMap<>();
     private final List<Silence> silences = new ArrayList<>();
 
-    /** Whether file content is visible on the network, which it is not if it travels over data channels. */
-    private boolean seesChunks;
+    /** Whether all file content is visible on the network, which it is not if some travels over data channels. */
+    private final boolean seesChunks;
 
     /**
      * Creates an empty log.
      *
      * @param clock supplies the time of the messages that it observes
+     * @param seesChunks whether the log observes a network that carries all file content
      */
-    public SessionLog(Consumer<RunEvent> events, Supplier<Duration> clock) {
+    public SessionLog(Consumer<RunEvent> events, Supplier<Duration> clock, boolean seesChunks) {
+        this.seesChunks = seesChunks;
         this.events = events;
         this.clock = clock;
     }
@@ -185,7 +187,6 @@ public final class SessionLog implements NetworkObserver {
     @Override
     public void sent(NodeId from, NodeId to, Channel<?> channel, WireMessage message) {
         if (message instanceof Chunk chunk) {
-            seesChunks = true;
             sessionOf(chunk, from, to).ifPresent(session -> onChunk(clock.get(), from, session, chunk));
             return;
         }
@@ -213,7 +214,9 @@ public final class SessionLog implements NetworkObserver {
 
     /** Counts sending a chunk as activity: a sender that can send is not waiting for its peer. */
     private void onChunk(Duration now, NodeId from, OpenSession session, Chunk chunk) {
-        session.add(now, from, chunk);
+        if (seesChunks) {
+            session.add(now, from, chunk);
+        }
         if (session.start.node().equals(from)) {
             onActivity(now, session);
         }

@@ -45,6 +45,10 @@ final class StreamFlow {
 
     private final int receiverStarts;
     private boolean isEntire;
+
+    /** Whether a file was announced on the messaging network, so that its content is in chunks. */
+    private boolean hasChunks;
+
     private int sessions;
     private boolean hasEnded;
     private final Map<String, Long> fileOffsets = new HashMap<>();
@@ -90,6 +94,7 @@ final class StreamFlow {
     }
 
     void onFileSent(boolean isEntireSSTable) {
+        hasChunks = true;
         if (isEntireSSTable != isEntire) {
             charge();
             isEntire = isEntireSSTable;
@@ -160,7 +165,7 @@ final class StreamFlow {
 
     /** Data channels bypass the model of the CPU, and have the flow control of TCP instead of a window of chunks. */
     private void chargeSession() {
-        if (ring.deployment().usesDataChannels()) {
+        if (!hasChunks) {
             return;
         }
         int parallel = Math.max(1, sessions);

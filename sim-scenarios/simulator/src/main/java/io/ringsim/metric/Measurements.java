@@ -19,6 +19,7 @@ public record Measurements(
         List<? extends StepTimes> steps,
         List<Operation> operations,
         List<Session> sessions,
+        List<CreditWait> creditWaits,
         Gauges gauges) {
 
     /** An operation. A running one ends now. */
@@ -31,6 +32,9 @@ public record Measurements(
             return isBetweenDatacenters ? bytesReceived : 0;
         }
     }
+
+    /** The seconds of a period in which the sender of one stream waited for credit. */
+    public record CreditWait(NodeId sender, Period period, double seconds) {}
 
     /** Returns the whole run so far, as the one period of a list. */
     public List<Period> whole() {

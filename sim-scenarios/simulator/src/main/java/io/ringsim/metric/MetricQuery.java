@@ -57,7 +57,9 @@ public record MetricQuery(MetricTable.Row row, Metric metric, String subject, So
     /** Passes the value in each window of a length to a consumer. The windows overlap. */
     public void slide(Duration length, Measurements run, BiConsumer<Period, Reading> consumer) {
         var step = length.dividedBy(WINDOWS_PER_LENGTH);
-        scope(run).forEachWindow(length, step, (window, scope) -> consumer.accept(window, read(scope)));
+        scope(run)
+                .withoutEstimatedFailures()
+                .forEachWindow(length, step, (window, scope) -> consumer.accept(window, read(scope)));
     }
 
     Reading read(Scope scope) {

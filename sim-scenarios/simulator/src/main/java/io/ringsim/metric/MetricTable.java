@@ -116,6 +116,8 @@ public final class MetricTable {
         addBytes("streamed_between_dcs", "Data received from another datacenter", Session::bytesFromOtherDatacenter);
         var retries = lower("file_retries", COUNT, "Streamed files that were sent again");
         rows.add(new Row(retries, Source.SESSIONS, TOTAL, Scope::retries));
+        var wait = lower("credit_wait", SECONDS, "Time that senders waited for credit, over all sessions");
+        rows.add(new Row(wait, Source.SESSIONS, TOTAL, Scope::creditWait));
     }
 
     private void addSafety() {

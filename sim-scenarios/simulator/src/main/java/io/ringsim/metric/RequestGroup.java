@@ -166,7 +166,9 @@ public record RequestGroup(Dimension by, String name, RequestStats stats, List<O
             if (i == ordered.size() || ordered.get(i).isSuccess()) {
                 if (i - first >= OUTAGE_REQUESTS_MIN) {
                     outages.add(new Outage(
-                            ordered.get(first).arrival(), ordered.get(i - 1).arrival(), i - first));
+                            ordered.get(first).arrival(),
+                            ordered.get(i - 1).arrival(),
+                            MeasuredRequest.count(ordered.subList(first, i), any -> true)));
                 }
                 first = i + 1;
             }
@@ -206,12 +208,12 @@ public record RequestGroup(Dimension by, String name, RequestStats stats, List<O
                 .toList();
         var from = Collections.min(failed);
         var until = Collections.max(failed);
-        long meanwhile = own.stream()
-                .map(MeasuredRequest::arrival)
-                .filter(arrival -> arrival.compareTo(from) >= 0 && arrival.compareTo(until) <= 0)
-                .count();
+        long meanwhile = MeasuredRequest.count(
+                own,
+                request -> request.arrival().compareTo(from) >= 0
+                        && request.arrival().compareTo(until) <= 0);
         return label() + " failed intermittently for " + seconds(until.minus(from)) + ", from " + seconds(from) + " to "
-                + seconds(until) + " (" + Amounts.percentage((double) failed.size() / meanwhile)
+                + seconds(until) + " (" + Amounts.percentage((double) stats.failed() / meanwhile)
                 + " of its requests in that time, longest outage " + seconds(longest.length()) + ")";
     }
 

@@ -100,6 +100,14 @@ final class Scope {
         }
     }
 
+    /** Returns this scope without the copies of failed requests. In a short window, one copy would be a high error rate. */
+    Scope withoutEstimatedFailures() {
+        var kept = requests.stream()
+                .filter(request -> request.isSuccess() || request.standsFor() == 0)
+                .toList();
+        return new Scope(run, periods, kept);
+    }
+
     /** Returns one window, with the requests that arrive from its start and before the given time. */
     Scope in(Period window, Duration arrivalsBefore) {
         return new Scope(run, List.of(window), requests.subList(indexOf(window.from()), indexOf(arrivalsBefore)));
@@ -178,6 +186,23 @@ final class Scope {
             if (node.isEmpty() || session.node().value().equals(node)) {
                 for (var period : periods) {
                     total += amount.applyAsDouble(session) * session.period().fractionIn(period);
+                }
+            }
+        }
+        return Reading.of(total);
+    }
+
+    /**
+     * Returns the sum of the times for which senders have waited for credit.
+     *
+     * @param node the only sender that counts, or an empty string for all
+     */
+    Reading creditWait(String node) {
+        double total = 0;
+        for (var wait : run.creditWaits()) {
+            if (node.isEmpty() || wait.sender().value().equals(node)) {
+                for (var period : periods) {
+                    total += wait.seconds() * wait.period().fractionIn(period);
                 }
             }
         }
@@ -263,11 +288,11 @@ final class Scope {
     }
 
     Reading requestCount() {
-        return Reading.of(requests.size());
+        return Reading.of((double) MeasuredRequest.count(requests, any -> true));
     }
 
     Reading throughput() {
-        long succeeded = requests.stream().filter(MeasuredRequest::isSuccess).count();
+        long succeeded = MeasuredRequest.count(requests, MeasuredRequest::isSuccess);
         return seconds(periods) > 0
                 ? Reading.of(succeeded / seconds(periods), "from " + Amounts.count(succeeded, "successful request"))
                 : Reading.none("the clients did not run in the selected time");
@@ -293,8 +318,8 @@ final class Scope {
                     && request.isSuccess()
                     && request.content().isPresent()) {
                 var age = request.staleness().orElse(Duration.ZERO);
-                reads++;
-                stale += request.staleness().isPresent() ? 1 : 0;
+                reads += request.weight();
+                stale += request.staleness().isPresent() ? request.weight() : 0;
                 oldest = age.compareTo(oldest) > 0 ? age : oldest;
             }
         }

@@ -162,7 +162,8 @@ public final class Answer {
                         : "")
                 + (value("file_retries") > 0
                         ? "; " + Amounts.count(Math.round(value("file_retries")), "file") + " sent again"
-                        : "");
+                        : "")
+                + (value("credit_wait") >= 1 ? "; senders waited " + format("credit_wait") + " in all for credit" : "");
     }
 
     /** Returns a line for each kind of operation and of limit, the longest first. The longest operation stands for its line. */

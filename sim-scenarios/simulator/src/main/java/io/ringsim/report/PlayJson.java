@@ -257,6 +257,7 @@ final class PlayJson {
         var columns = List.of(
                 hasCapacity ? "disk_used.peak_percent" : "disk_used.peak_bytes",
                 "missing_replicas.peak",
+                "credit_wait_s",
                 "clients.stale_reads");
         var charted = new ArrayList<Metric>();
         for (var column : columns) {

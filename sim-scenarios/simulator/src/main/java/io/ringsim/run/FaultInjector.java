@@ -142,7 +142,7 @@ final class FaultInjector implements InjectionContext {
         var outer = currentStep;
         currentStep = step;
         step.lastInjection = ring.now();
-        ring.flushStreams();
+        ring.endShortcuts();
         fault.inject(this);
         currentStep = outer;
     }
@@ -156,7 +156,7 @@ final class FaultInjector implements InjectionContext {
     Consumer<Duration> injectNow(Fault fault) {
         countPluginFault();
         var before = active();
-        ring.flushStreams();
+        ring.endShortcuts();
         fault.inject(this);
         var started = active.stream().filter(one -> !before.contains(one)).toList();
         return delay -> {
@@ -241,6 +241,7 @@ final class FaultInjector implements InjectionContext {
 
     private void end(ActiveFault one) {
         if (active.remove(one)) {
+            ring.steadyState().end();
             one.ended = Optional.of(ring.now());
             history.cleared(one.period);
             one.end.run();

@@ -6,6 +6,7 @@ import io.ringsim.check.LogAssertions;
 import io.ringsim.check.MetadataChecks;
 import io.ringsim.check.ProtocolChecks;
 import io.ringsim.check.Quarantines;
+import io.ringsim.check.SendWindows;
 import io.ringsim.check.SendingRates;
 import io.ringsim.check.StrictSources;
 import io.ringsim.check.membership.MembershipChecks;
@@ -24,7 +25,8 @@ record RingWatchers(
         MembershipChecks membership,
         Quarantines quarantines,
         StrictSources sources,
-        SendingRates sendingRates) {
+        SendingRates sendingRates,
+        SendWindows sendWindows) {
     static RingWatchers of(Scenario scenario, RunningRing ring, RunLog log, InvariantChecks invariants) {
         var settings = ring.settings();
         var ringDelay = scenario.model().ringDelay();
@@ -41,12 +43,14 @@ record RingWatchers(
                 new MembershipChecks(ring, settings, scenario.model(), log.faults(), invariants),
                 new Quarantines(ring, log, gossip.timeouts().quarantine().plus(ringDelay)),
                 new StrictSources(ring, invariants, settings.operations().consistentRangeMovement()),
-                new SendingRates(ring));
+                new SendingRates(ring),
+                new SendWindows(ring));
     }
 
     void subscribe(RunningRing ring, InvariantChecks invariants) {
         List.of(sources, quarantines, membership, hosts, metadata, log).forEach(ring::listen);
         protocol.subscribe(log, invariants);
         ring.network().observe(sendingRates);
+        ring.network().observe(sendWindows);
     }
 }

@@ -40,6 +40,7 @@ import io.ringsim.setup.TokenAllocation;
 import io.ringsim.sim.FaultPlugin;
 import io.ringsim.workload.Workload;
 import io.ringsim.workload.Workloads;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -99,6 +100,7 @@ final class RunParts {
                     setTokenOrigins(empty, scenario, seed, allocated);
                     empty.observeStart(RunListener.SetUp.STARTING_NODES.reportingTo(listener, members));
                     start.applyOverrides(scenario, empty);
+                    empty.useShortcuts(scenario.model().shortcuts());
                     assertions.observe(empty);
                     listener.beforeStart(empty);
                 });
@@ -109,11 +111,7 @@ final class RunParts {
         this.health = new RingHealth(history, scenario.model(), scenario.membership());
         this.streams = new StreamHistory(history, ring.deployment().usesDataChannels());
         this.faults = new FaultInjector(ring, agenda, log, scenario.model(), this::runPlugin);
-        this.sampler = new RingSampler(
-                ring,
-                log.load(),
-                log.gauges(),
-                () -> faults.isActive(fault -> fault.crashed().isEmpty()));
+        this.sampler = new RingSampler(ring, log.load(), log.gauges(), this::hasFaultOfRunningNodes);
         this.progress = new RunProgress(ring, log, sampler, listener, assertions::endsRun);
         this.metrics = CustomMetric.tableOf(scenario.metrics());
         limitSamplingPeriod();
@@ -203,13 +201,22 @@ final class RunParts {
         return availability.orElseThrow();
     }
 
+    private boolean hasFaultOfRunningNodes() {
+        return faults.isActive(fault -> fault.crashed().isEmpty());
+    }
+
+    private void limitPeriod(Duration limit) {
+        log.load().limitPeriod(limit);
+        ring.traffic().limitPeriod(limit);
+    }
+
     /** Samples often enough for the expectations and conditions that look at a part of the run. */
     private void limitSamplingPeriod() {
-        scenario.expect().forEach(expectation -> expectation.resolution().ifPresent(log.load()::limitPeriod));
+        scenario.expect().forEach(expectation -> expectation.resolution().ifPresent(this::limitPeriod));
         for (var step : scenario.timeline()) {
             if (step.start().guard().orElse(null) instanceof MetricCondition condition
                     && condition.query(metrics).row().source() == MetricTable.Source.GAUGES) {
-                log.load().limitPeriod(condition.interval());
+                limitPeriod(condition.interval());
             }
         }
     }
@@ -238,6 +245,7 @@ final class RunParts {
                 timeline.steps(),
                 measured,
                 log.limits().sessions(),
+                log.limits().creditWaits(),
                 log.gauges());
     }
 
@@ -250,11 +258,16 @@ final class RunParts {
         clients.add(started);
         started.clients().listen(event -> log.onEvent(ring.now(), event));
         started.clients().observe(judge());
+        if (SamplingRules.allow(scenario, ring)) {
+            // Such a fault can make a light workload heavy, so it counts as a step that is due now.
+            started.clients().sample(() -> hasFaultOfRunningNodes() ? Optional.of(ring.now()) : agenda.next());
+        }
         return started;
     }
 
     /** Hands a step to the object that executes its kind of action. */
     StepProgress act(Step step) {
+        ring.steadyState().end();
         sampler.sampleAtBoundary();
         if (step.action() instanceof Statement statement) {
             return statements.start(statement, step.retry())::get;

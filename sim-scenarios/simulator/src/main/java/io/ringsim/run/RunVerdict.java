@@ -61,7 +61,7 @@ final class RunVerdict {
      */
     RunResult conclude(Optional<EarlyEnd> limit, Optional<String> testFailure) {
         var ofTest = testFailure.map(this::failureOfTest);
-        ring.flushStreams();
+        ring.endShortcuts();
         parts.watchers.membership().finish();
         if (!parts.history.workloads().isEmpty()) {
             long successes = parts.availability().orElseThrow().serialSuccesses();
@@ -72,7 +72,7 @@ final class RunVerdict {
         parts.log.sessions().close(ring.now());
         parts.watchers.sources().finish();
         new StreamChecks(parts.scenario(), ring, parts.log, parts.streams, invariants)
-                .check(parts.watchers.sendingRates());
+                .check(parts.watchers.sendingRates(), parts.watchers.sendWindows());
         parts.clients.reportResponses();
         var counts = Stream.concat(
                         parts.availability().stream().flatMap(judged -> judged.counts().stream()),

@@ -68,7 +68,9 @@ public final class ScriptedRun implements RingControl, AutoCloseable {
     private boolean hasEnded;
 
     public ScriptedRun(Scenario scenario, long seed, RunListener listener) {
-        run = new RingRun(scenario, seed, listener, UnaryOperator.identity());
+        // The steps of a test are not known in advance, so its clients send every request.
+        var chosen = scenario.withProfileFor(seed);
+        run = new RingRun(chosen.withModel(chosen.model().withoutSampling()), seed, listener, UnaryOperator.identity());
         parts = run.parts();
         ring = parts.ring;
         handle = new RingHandle(this, () -> {});
@@ -183,6 +185,12 @@ public final class ScriptedRun implements RingControl, AutoCloseable {
         }
     }
 
+    /** The step of the recorded scenario will end the steady state before it does anything else. */
+    private void beforeOperation() {
+        beforeStep();
+        ring.steadyState().end();
+    }
+
     @Override
     public Consumer<Duration> inject(Fault fault) {
         return execute(List.of(fault));
@@ -265,7 +273,7 @@ public final class ScriptedRun implements RingControl, AutoCloseable {
     }
 
     RingNode add(NodeId node, Location location, List<Token> tokens) {
-        beforeStep();
+        beforeOperation();
         return ring.add(node, location, tokens);
     }
 
@@ -277,14 +285,14 @@ public final class ScriptedRun implements RingControl, AutoCloseable {
                     .flatMap(names -> Stream.of(names.split(",", -1)))
                     .forEach(this::datacenter);
         }
-        beforeStep();
+        beforeOperation();
         var operation = node.operate(request);
         run.started(action, operation);
         return operation;
     }
 
     RingOperation restart(RingNode node, Duration downtime) {
-        beforeStep();
+        beforeOperation();
         var operation = node.drainAndRestart(downtime);
         run.started(new OperatorAction.DrainAndRestart(node.id(), downtime), operation);
         return operation;

@@ -169,7 +169,8 @@ final class Statements {
                     retries,
                     call.response().errorKind(),
                     Optional.empty(),
-                    Optional.empty()));
+                    Optional.empty(),
+                    0));
             ended.run();
         });
     }

@@ -51,6 +51,11 @@ public interface Expectation {
         return false;
     }
 
+    /** Returns whether this expectation cannot be judged from a sample of the requests. */
+    default boolean needsEveryRequest() {
+        return false;
+    }
+
     /** Returns the longest time between two samples of the gauges with which this expectation can be judged. */
     default Optional<Duration> resolution() {
         return Optional.empty();

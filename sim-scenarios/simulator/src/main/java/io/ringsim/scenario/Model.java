@@ -11,10 +11,13 @@ import io.ringsim.runtime.SchedulingPolicy;
 import io.ringsim.runtime.copy.CopyStyle;
 import io.ringsim.setup.RingSettings;
 import io.ringsim.setup.ServiceCosts;
+import io.ringsim.setup.Shortcut;
 import io.ringsim.streaming.StreamingSettings;
 import java.time.Duration;
 import java.util.Collections;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
@@ -29,6 +32,7 @@ import org.jspecify.annotations.Nullable;
  * @param gcGrace the minimum time for which the tables with rows keep tombstones
  * @param overrides the exceptions from the CPU, disk and network settings; a later one takes precedence
  * @param scheduling the order in which the actors run that are ready at the same instant
+ * @param shortcuts the shortcuts that a run may take
  */
 @Value.Builder
 @CopyStyle
@@ -43,7 +47,8 @@ public record Model(
 
         ModelPlugins plugins,
         List<ModelOverride> overrides,
-        SchedulingPolicy scheduling)
+        SchedulingPolicy scheduling,
+        Set<Shortcut> shortcuts)
         implements WithModel {
     /**
      * The network between the nodes.
@@ -74,6 +79,14 @@ public record Model(
         public long capacityOf(NodeId node) {
             return capacities.getOrDefault(node, capacity);
         }
+    }
+
+    /** Returns a copy in which the clients send every request. */
+    public Model withoutSampling() {
+        var others = EnumSet.allOf(Shortcut.class);
+        others.retainAll(shortcuts);
+        others.remove(Shortcut.SAMPLE_REQUESTS);
+        return withShortcuts(others);
     }
 
     public Duration ringDelay() {
@@ -140,6 +153,7 @@ public record Model(
                 TableOptions.defaults().gcGrace(),
                 ModelPlugins.NONE,
                 List.of(),
-                SchedulingPolicy.SEEDED);
+                SchedulingPolicy.SEEDED,
+                EnumSet.allOf(Shortcut.class));
     }
 }

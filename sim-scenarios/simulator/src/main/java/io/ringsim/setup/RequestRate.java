@@ -73,6 +73,36 @@ public record RequestRate(List<Stage> stages) {
         return stages.get(stages.size() - 1).to;
     }
 
+    /** {@return the number of requests from the start of the first stage until a time} */
+    @API(status = API.Status.INTERNAL)
+    public double requestsBy(Duration time) {
+        double requests = 0;
+        var start = Duration.ZERO;
+        for (var stage : stages) {
+            var end = start.plus(stage.length);
+            if (time.compareTo(end) < 0) {
+                return requests
+                        + (stage.from + at(time)) / 2 * time.minus(start).toNanos() / 1e9;
+            }
+            requests += (stage.from + stage.to) / 2 * stage.length.toNanos() / 1e9;
+            start = end;
+        }
+        return requests + at(time) * time.minus(start).toNanos() / 1e9;
+    }
+
+    /** {@return the first end of a stage after a time, or empty if the rate stays as it is} */
+    @API(status = API.Status.INTERNAL)
+    public Optional<Duration> nextStage(Duration time) {
+        var end = Duration.ZERO;
+        for (var stage : stages) {
+            end = end.plus(stage.length);
+            if (time.compareTo(end) < 0) {
+                return Optional.of(end);
+            }
+        }
+        return Optional.empty();
+    }
+
     /** {@return a copy in which a function has replaced the rates of each stage} */
     public RequestRate map(DoubleUnaryOperator rates) {
         return new RequestRate(stages.stream()

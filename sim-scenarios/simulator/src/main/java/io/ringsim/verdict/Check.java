@@ -31,6 +31,8 @@ public enum Check {
     STREAMS_FAIL_ONLY_AFTER_FAULTS("streams fail only after a fault", "session", "no operation streamed"),
     STREAMS_TIME_OUT("stream sessions time out on silent peers", "session", "no operation streamed"),
     THROUGHPUT_IS_LIMITED("streaming respects the throughput limit", "session", "no operation streamed"),
+    WINDOW_IS_RESPECTED(
+            "the bytes in flight stay within the window", "chunk", "no operation streamed, or only over data channels"),
     SOURCES_ARE_STRICT(
             "bootstrap streams from the displaced replica", "range", "no bootstrap took a range from a replica"),
 

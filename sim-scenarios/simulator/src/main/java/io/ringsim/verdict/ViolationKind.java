@@ -47,6 +47,7 @@ public enum ViolationKind {
     STREAM_FAILED("a stream failed without a fault"),
     STREAM_HUNG("a stream kept waiting for a silent peer"),
     STREAM_TOO_FAST("a node streamed faster than its limit"),
+    WINDOW_EXCEEDED("a node streamed more than its receiver had allowed"),
     STREAM_BYTES_DIFFER("a stream received other bytes than were sent"),
     WRONG_SOURCE("a bootstrap streamed from the wrong replica"),
     TOO_FEW_SOURCES("a dead node's data was restored from too few replicas"),

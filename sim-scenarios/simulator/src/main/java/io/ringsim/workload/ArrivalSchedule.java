@@ -21,6 +21,7 @@ final class ArrivalSchedule {
     private final Randomness random;
     private final Duration start;
     private long slots;
+    private boolean isPaused;
     private Optional<Duration> next;
     private Optional<Duration> end = Optional.empty();
 
@@ -50,9 +51,9 @@ final class ArrivalSchedule {
         return offset.map(start::plus);
     }
 
-    /** Returns the next arrival. It is empty after the end, and while a closed-loop client waits for a response. */
+    /** Returns the next arrival. It is empty after the end, during a pause, and while a closed-loop client waits for a response. */
     Optional<Duration> next() {
-        return next.filter(time -> end.isEmpty() || time.compareTo(end.get()) < 0);
+        return isPaused ? Optional.empty() : next.filter(time -> end.isEmpty() || time.compareTo(end.get()) < 0);
     }
 
     /** Returns whether a request has arrived by the given time and has not been taken. */
@@ -72,6 +73,21 @@ final class ArrivalSchedule {
         if (arrivals == Workload.Arrivals.CLOSED) {
             var earliest = request.ended().plus(request.isSuccess() ? Duration.ZERO : BACKOFF);
             next = after(request.ended()).map(time -> Collections.max(List.of(earliest, time)));
+        }
+    }
+
+    /** Leaves out the arrivals of an open loop until {@link #resume}. */
+    void pause() {
+        isPaused = true;
+    }
+
+    /** Continues with the first arrival from the given time on. */
+    void resume(Duration now) {
+        isPaused = false;
+        double slotsSoFar = rate.requestsBy(now.minus(start)) / rate.peak() * 1e9 / intervalNanos;
+        slots = Math.max(slots, (long) slotsSoFar);
+        while (next.isPresent() && next.get().compareTo(now) < 0) {
+            next = after(now);
         }
     }
 

@@ -79,6 +79,11 @@ public final class Clients extends AbstractBehavior<Clients.Command> {
     /** A request has its final outcome. */
     record Completed(MeasuredRequest request) implements Command {}
 
+    /** Ends a pause of the {@link RequestSampling}. */
+    enum Resume implements Command {
+        INSTANCE
+    }
+
     private enum Count implements Command {
         INSTANCE
     }
@@ -179,6 +184,7 @@ public final class Clients extends AbstractBehavior<Clients.Command> {
                 .onMessage(Completed.class, completed -> onCompleted(completed.request()))
                 .onMessage(Disconnected.class, this::onDisconnected)
                 .onMessageEquals(Count.INSTANCE, this::onCount)
+                .onMessageEquals(Resume.INSTANCE, this::onResume)
                 .onMessageEquals(Stop.INSTANCE, this::onStop)
                 .onMessageEquals(Finish.INSTANCE, this::onFinish)
                 .onSignal(ChildFailed.class, failed -> {
@@ -211,10 +217,32 @@ public final class Clients extends AbstractBehavior<Clients.Command> {
         if (!readsLast) {
             uncounted.add(request);
         }
+        if (!isEnding) {
+            setup.handle()
+                    .sampling()
+                    .flatMap(sampling -> sampling.onCompleted(request))
+                    .ifPresent(this::pause);
+        }
+        return this;
+    }
+
+    private void pause(Duration length) {
+        running.forEach(client -> client.tell(WorkloadClient.Sampling.PAUSE));
+        timers.startSingleTimer(Resume.INSTANCE, length);
+    }
+
+    private Behavior<Command> onResume() {
+        setup.handle().sampling().filter(RequestSampling::isPaused).ifPresent(sampling -> {
+            uncounted.addAll(setup.handle().estimate());
+            sampling.beginBurst();
+            timers.cancel(Resume.INSTANCE);
+            running.forEach(client -> client.tell(WorkloadClient.Sampling.RESUME));
+        });
         return this;
     }
 
     private Behavior<Command> onCount() {
+        uncounted.addAll(setup.handle().estimate());
         if (!uncounted.isEmpty()) {
             setup.handle().onEvent(new Counted(now().minus(countedAt), List.copyOf(uncounted)));
         }
@@ -240,6 +268,7 @@ public final class Clients extends AbstractBehavior<Clients.Command> {
     private void end() {
         if (!isEnding) {
             isEnding = true;
+            onResume();
             running.forEach(client -> client.tell(WorkloadClient.Finish.INSTANCE));
             sideClients.forEach(client -> client.tell(SideClients.Finish.INSTANCE));
         }

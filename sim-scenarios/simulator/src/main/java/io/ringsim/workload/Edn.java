@@ -112,6 +112,9 @@ public final class Edn {
                         .add(attempt);
             }
             for (var request : history.requests()) {
+                if (request.standsFor() > 0) {
+                    continue; // a weighted copy was never sent
+                }
                 var own = request.content()
                         .map(content -> attempts.remove(content.number()))
                         .orElse(List.of());

@@ -6,7 +6,8 @@ import org.apiguardian.api.API;
 /**
  * All requests and responses of a workload's clients. Immutable and thread-safe.
  *
- * @param requests the requests that have a final outcome, without the final reads
+ * @param requests the requests that have a final outcome, without the final reads; in a run that
+ *     samples, also the {@linkplain MeasuredRequest#standsFor copies} that stand for the requests that were left out
  * @param keys the names of the keys; a request refers to its key by the index in this list
  * @param attempts the attempts in order of completion, followed by those that are still open
  * @param unread the keys whose final read failed

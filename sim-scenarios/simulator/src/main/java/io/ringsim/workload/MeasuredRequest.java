@@ -3,7 +3,9 @@ package io.ringsim.workload;
 import io.ringsim.client.ConsistencyLevel;
 import io.ringsim.client.RequestListener;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * A client request from its arrival to its final outcome, with all its retries and pages. All client metrics are
@@ -19,6 +21,8 @@ import java.util.Optional;
  * @param staleness present for a successful read with a {@code content} that returned an older value than a write or
  *     deletion that was acknowledged before the read was sent: the time from the first such acknowledgement until the
  *     read was sent. Writes are ordered by when their clients issued them, whatever their timestamps and levels.
+ * @param standsFor 0 for a request that was sent. Otherwise this is the copy of a sampled request, and stands for so many
+ *     requests that were left out.
  */
 public record MeasuredRequest(
         String workload,
@@ -30,7 +34,8 @@ public record MeasuredRequest(
         int retries,
         String error,
         Optional<WorkloadRequest> content,
-        Optional<Duration> staleness) {
+        Optional<Duration> staleness,
+        long standsFor) {
     /** The error of a request on which the client gave up before it had a response. */
     public static final String CLIENT_TIMEOUT = "client-timeout";
 
@@ -47,6 +52,35 @@ public record MeasuredRequest(
         return outcome.result() == RequestListener.Result.OK
                 ? ""
                 : outcome.result().toString();
+    }
+
+    /** Returns a copy that stands for requests that were left out around the given time. */
+    MeasuredRequest standingFor(long requests, Duration time) {
+        return new MeasuredRequest(
+                workload,
+                type,
+                level,
+                datacenter,
+                time,
+                time.plus(latency()),
+                retries,
+                error,
+                content,
+                staleness,
+                requests);
+    }
+
+    /** {@return the number of requests as which this one counts in every metric} */
+    public long weight() {
+        return Math.max(1, standsFor);
+    }
+
+    /** {@return the sum of the weights of the requests that a filter accepts} */
+    public static long count(List<MeasuredRequest> requests, Predicate<MeasuredRequest> filter) {
+        return requests.stream()
+                .filter(filter)
+                .mapToLong(MeasuredRequest::weight)
+                .sum();
     }
 
     /** {@return whether the request succeeded} */

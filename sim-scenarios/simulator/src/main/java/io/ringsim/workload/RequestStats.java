@@ -1,16 +1,20 @@
 package io.ringsim.workload;
 
+import static java.util.Objects.requireNonNullElse;
+
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Predicate;
 import org.apiguardian.api.API;
 
 /**
  * The counts and latencies of a set of {@linkplain MeasuredRequest requests}. Latencies are in virtual time, include the
- * failed requests, and are zero for an empty set. Percentiles are exact, by the nearest-rank method. Immutable.
+ * failed requests, and are zero for an empty set. Percentiles are exact, by the nearest-rank method; a sampled request counts with its {@linkplain MeasuredRequest#weight weight}. Immutable.
  *
  * @param count the number of requests; a request with its retries counts once
  * @param failed the number of requests whose last attempt failed
@@ -50,24 +54,55 @@ public record RequestStats(
     @API(status = API.Status.INTERNAL)
     public static RequestStats of(List<MeasuredRequest> requests, Predicate<MeasuredRequest> filter) {
         var selected = requests.stream().filter(filter).toList();
-        long[] nanos = selected.stream()
-                .mapToLong(request -> request.latency().toNanos())
-                .sorted()
-                .toArray();
+        long count = 0;
+        long failed = 0;
+        long retries = 0;
+        long totalNanos = 0;
+        var nanos = new long[selected.size()];
+        var extraWeights = new HashMap<Long, Long>();
+        for (int i = 0; i < nanos.length; i++) {
+            var request = selected.get(i);
+            long weight = request.weight();
+            nanos[i] = request.latency().toNanos();
+            count += weight;
+            failed += request.isSuccess() ? 0 : weight;
+            retries += weight * request.retries();
+            totalNanos += weight * nanos[i];
+            if (weight > 1) {
+                extraWeights.merge(nanos[i], weight - 1, Long::sum);
+            }
+        }
+        Arrays.sort(nanos);
+        var ranks = ranks(nanos, extraWeights);
         return new RequestStats(
-                nanos.length,
-                selected.stream().filter(request -> !request.isSuccess()).count(),
-                selected.stream().mapToLong(MeasuredRequest::retries).sum(),
-                Duration.ofNanos(Arrays.stream(nanos).sum() / Math.max(1, nanos.length)),
-                rank(nanos, 500),
-                rank(nanos, 950),
-                rank(nanos, 990),
-                rank(nanos, 999),
-                rank(nanos, 1000));
+                count,
+                failed,
+                retries,
+                Duration.ofNanos(totalNanos / Math.max(1, count)),
+                percentile(nanos, ranks, 500),
+                percentile(nanos, ranks, 950),
+                percentile(nanos, ranks, 990),
+                percentile(nanos, ranks, 999),
+                percentile(nanos, ranks, 1000));
     }
 
-    private static Duration rank(long[] sorted, long perMille) {
-        return Duration.ofNanos(sorted.length == 0 ? 0 : sorted[(int) ((sorted.length * perMille - 1) / 1000)]);
+    /** Returns the total weight up to each of the sorted latencies. Removes the weights beyond 1 from the map. */
+    private static long[] ranks(long[] sorted, Map<Long, Long> extraWeights) {
+        var ranks = new long[sorted.length];
+        long rank = 0;
+        for (int i = 0; i < sorted.length; i++) {
+            rank += 1 + requireNonNullElse(extraWeights.remove(sorted[i]), 0L);
+            ranks[i] = rank;
+        }
+        return ranks;
+    }
+
+    private static Duration percentile(long[] sorted, long[] ranks, long perMille) {
+        if (sorted.length == 0) {
+            return Duration.ZERO;
+        }
+        int found = Arrays.binarySearch(ranks, (ranks[ranks.length - 1] * perMille + 999) / 1000);
+        return Duration.ofNanos(sorted[found >= 0 ? found : -found - 1]);
     }
 
     /** {@return the number of requests that succeeded} */

@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,6 +41,8 @@ public final class RunningWorkload {
     private Consumer<Clients.Event> listener = event -> {};
     private @Nullable ActorRef<Clients.Command> actor;
     private Optional<Duration> finishedAt = Optional.empty();
+    private Optional<RequestSampling> sampling = Optional.empty();
+    private long sent;
     private long successes;
     private boolean isAtLimit;
     private boolean isStopped;
@@ -104,6 +107,33 @@ public final class RunningWorkload {
         return datacenter;
     }
 
+    /**
+     * Lets the clients send a sample of their requests in a steady state. Call this before the ring runs.
+     *
+     * @param nextStep returns the time of the next step or end of a fault, if one is scheduled
+     */
+    public void sample(Supplier<Optional<Duration>> nextStep) {
+        var started = new RequestSampling(ring, workload, nextStep);
+        sampling = Optional.of(started);
+        ring.requests().addPauses(started::pausedNanos);
+        ring.steadyState().onEnd(() -> {
+            if (started.isPaused()) {
+                tell(Clients.Resume.INSTANCE);
+            }
+        });
+    }
+
+    Optional<RequestSampling> sampling() {
+        return sampling;
+    }
+
+    /** Records and returns the estimates for the requests that have been left out since the previous call. */
+    List<MeasuredRequest> estimate() {
+        var estimates = sampling.map(RequestSampling::estimate).orElse(List.of());
+        requests.addAll(estimates);
+        return estimates;
+    }
+
     Staleness staleness() {
         return staleness;
     }
@@ -149,7 +179,8 @@ public final class RunningWorkload {
         return attempt.request() instanceof WorkloadRequest.Read read && read.number() > workload.requests();
     }
 
-    /** Returns an unmodifiable view of the requests that have ended, in that order, without the final reads. */
+    /** Returns an unmodifiable view of the requests that have ended, in that order, without the final reads. The copies of a
+     * {@link RequestSampling} are among them, in about that order. */
     public List<MeasuredRequest> requests() {
         return Collections.unmodifiableList(requests);
     }
@@ -207,7 +238,7 @@ public final class RunningWorkload {
         successes += request.isSuccess() ? 1 : 0;
         if (!isFinalRead) {
             requests.add(request);
-            if (requests.size() == Clients.REQUESTS_MAX && workload.requests() == Workload.UNLIMITED) {
+            if (++sent == Clients.REQUESTS_MAX && workload.requests() == Workload.UNLIMITED) {
                 onEvent(Clients.LimitReached.INSTANCE);
             }
         } else if (!request.isSuccess()) {

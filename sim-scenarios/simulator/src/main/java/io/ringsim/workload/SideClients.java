@@ -222,7 +222,8 @@ final class SideClients extends AbstractBehavior<SideClients.Command> {
                 active.retries(),
                 error,
                 Optional.empty(),
-                Optional.empty());
+                Optional.empty(),
+                0);
         schedules.get(active.client() - 1).completed(measured);
         counter.tell(new Clients.Completed(measured));
     }

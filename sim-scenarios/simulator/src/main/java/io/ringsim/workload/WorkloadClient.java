@@ -60,6 +60,12 @@ final class WorkloadClient extends AbstractBehavior<WorkloadClient.Command> {
         INSTANCE
     }
 
+    /** Starts or ends a pause of the {@link RequestSampling}. */
+    enum Sampling implements Command {
+        PAUSE,
+        RESUME
+    }
+
     private enum Arrived implements Command {
         INSTANCE
     }
@@ -135,6 +141,7 @@ final class WorkloadClient extends AbstractBehavior<WorkloadClient.Command> {
                 .onMessage(TimedOut.class, this::onTimedOut)
                 .onMessage(Disconnected.class, closed -> onDisconnected(closed.node()))
                 .onMessage(Retry.class, this::onRetry)
+                .onMessage(Sampling.class, this::onSampling)
                 .onMessageEquals(Finish.INSTANCE, this::onFinish)
                 .build();
     }
@@ -353,9 +360,19 @@ final class WorkloadClient extends AbstractBehavior<WorkloadClient.Command> {
                 active.retries(),
                 error,
                 Optional.of(request),
-                age);
+                age,
+                0);
         schedule.completed(measured);
         setup.clients().tell(new Clients.Completed(measured));
+    }
+
+    private Behavior<Command> onSampling(Sampling command) {
+        if (command == Sampling.PAUSE) {
+            schedule.pause();
+        } else {
+            schedule.resume(now());
+        }
+        return startDue();
     }
 
     private Behavior<Command> onFinish() {

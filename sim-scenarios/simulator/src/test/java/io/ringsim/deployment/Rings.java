@@ -145,7 +145,7 @@ public final class Rings {
     public static void isolate(RunningRing ring, String name) {
         var alone = ring.node(name).id();
         var others = ring.nodes().stream().map(RingNode::id).filter(id -> !id.equals(alone));
-        ring.flushStreams();
+        ring.endShortcuts();
         ring.network().partition(LinkSet.between(List.of(alone), others.toList()));
     }
 

@@ -11,7 +11,6 @@ import io.ringsim.history.RunResult;
 import io.ringsim.history.RunResult.SessionRun;
 import io.ringsim.input.Problems;
 import io.ringsim.input.Source;
-import io.ringsim.network.simulated.LinkSet;
 import io.ringsim.run.RingRunner;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -45,15 +44,9 @@ class StreamPacerTest {
     private static final String FAST = "stream_throughput_outbound: unlimited, cpu: { per_rewritten_mib: 1ms }";
 
     private static RunResult run(String text, boolean isPaced) {
-        var scenario = ScenarioReader.read(Source.of("steps.yaml", text), Path.of("."), List.of(), new Problems());
-        var result = new RingRunner().run(scenario, 1, new RunListener() {
-            @Override
-            public void beforeStart(RunningRing ring) {
-                if (!isPaced) {
-                    ring.network().corrupt(LinkSet.all(), 0); // a fault without any other effect
-                }
-            }
-        });
+        var setting = List.of("model.shortcuts.large_steps=" + isPaced);
+        var scenario = ScenarioReader.read(Source.of("steps.yaml", text), Path.of("."), setting, new Problems());
+        var result = new RingRunner().run(scenario, 1, RunListener.SILENT);
         assertThat(result.outcome()).as(result.reason()).isEqualTo(RunResult.Verdict.PASSED);
         return result;
     }
@@ -162,8 +155,16 @@ class StreamPacerTest {
                         .replace("ring_delay: 2s", "ring_delay: 30s")
                 + "profile: '3.11'\nexpect: [{ operation: bootstrap n7, outcome: failed }]";
 
-        assertThat(seconds(run(text, true).operations().get(0).ended()))
-                .isCloseTo(seconds(run(text, false).operations().get(0).ended()), within(0.5));
+        assertThat(firstFailure(run(text, true))).isCloseTo(firstFailure(run(text, false)), within(0.5));
+    }
+
+    /** A failed session frees its files, so the later failures depend on which sessions wrote at the same instant. */
+    private static double firstFailure(RunResult run) {
+        return run.operations().get(0).sessions().stream()
+                .filter(session -> !session.failure().isEmpty())
+                .mapToDouble(session -> seconds(session.ended()))
+                .min()
+                .orElseThrow();
     }
 
     @Test

@@ -58,6 +58,7 @@ import io.ringsim.scenario.fault.Verb;
 import io.ringsim.setup.MembershipKind;
 import io.ringsim.setup.RequestRate;
 import io.ringsim.setup.ServiceCosts;
+import io.ringsim.setup.Shortcut;
 import io.ringsim.setup.TableTraffic;
 import io.ringsim.spi.RangeStreamer.Direction;
 import io.ringsim.workload.ClientPolicy;
@@ -65,6 +66,7 @@ import io.ringsim.workload.KeyChoice;
 import io.ringsim.workload.Workload;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -220,7 +222,8 @@ final class AnyScenario {
                 time(),
                 ModelPlugins.NONE,
                 List.of(),
-                random.nextBoolean() ? SchedulingPolicy.SEEDED : SchedulingPolicy.PRIORITIES);
+                random.nextBoolean() ? SchedulingPolicy.SEEDED : SchedulingPolicy.PRIORITIES,
+                EnumSet.complementOf(EnumSet.of(random.pick(List.of(Shortcut.values())))));
     }
 
     /** Gives each setting the first of some random values that it accepts with the profile. */

@@ -27,7 +27,8 @@ class RequestGroupTest {
                         0,
                         fails.test(i) ? "unavailable" : "",
                         Optional.empty(),
-                        Optional.empty()))
+                        Optional.empty(),
+                        0))
                 .toList();
         return RequestGroup.of(requests, List.of()).stream()
                 .filter(group -> group.by() == RequestGroup.Dimension.LEVEL)

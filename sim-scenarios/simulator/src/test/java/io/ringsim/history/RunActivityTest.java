@@ -25,7 +25,7 @@ class RunActivityTest {
     private static final NodeId PEER = new NodeId("n3");
 
     private final RunActivity activity = new RunActivity();
-    private final SessionLog sessions = new SessionLog(activity::onEvent, () -> Duration.ZERO);
+    private final SessionLog sessions = new SessionLog(activity::onEvent, () -> Duration.ZERO, false);
 
     @Test
     void twoNodesOfAHostThatStreamWithOnePeerAreTwoStreams() {

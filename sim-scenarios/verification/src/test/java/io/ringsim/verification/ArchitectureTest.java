@@ -350,7 +350,11 @@ class ArchitectureTest {
         check: MetadataMessage$Abstain MetadataMessage$Agreed MetadataMessage$Await MetadataMessage$Commit
         check: MetadataMessage$Confirm MetadataMessage$Confirmed MetadataMessage$Diverged MetadataMessage$Fetch
         check: MetadataMessage$Fetched MetadataMessage$Propose MetadataMessage$Reject RangeStreamer$Finished
-        check: RangeStreamer$Progress
+        check: RangeStreamer$Progress StreamMessage$Complete StreamMessage$File StreamMessage$KeepAlive
+        check: StreamMessage$Listening StreamMessage$Prepare StreamMessage$PrepareAck StreamMessage$PrepareSyn
+        check: StreamMessage$PrepareSynAck StreamMessage$Received StreamMessage$Retry StreamMessage$SessionFailed
+        check: StreamMessage$StreamFinished StreamMessage$StreamInit StreamMessage$StreamInitiate
+        check: StreamMessage$StreamInitiateDone StreamMessage$StreamRequest
         check.availability: ClientCommand$GetTraces ClientCommand$StoreTrace
         check.availability: ClientCommand$Traced ClientCommand$Truncate
         check.availability: Membership$DiscoveryCompleted Membership$EndpointRemoved Membership$EndpointsChanged
@@ -365,7 +369,11 @@ class ArchitectureTest {
         deployment: ClientCommand$Count ClientCommand$ReadRange ClientCommand$Truncate ClientCommand$WriteIf
         deployment: ClientCommand$GetTraces ClientCommand$StoreTrace ClientCommand$Traced
         deployment: ClientCommand$Read ClientCommand$Write ClientCommand$WriteBatch
-        deployment: Operation$Ended RangeStreamer$Finished
+        deployment: Operation$Ended RangeStreamer$Finished StreamMessage$Complete StreamMessage$Credit
+        deployment: StreamMessage$KeepAlive StreamMessage$Listening StreamMessage$Prepare StreamMessage$PrepareAck
+        deployment: StreamMessage$PrepareSyn StreamMessage$PrepareSynAck StreamMessage$Received StreamMessage$Retry
+        deployment: StreamMessage$SessionFailed StreamMessage$StreamFinished StreamMessage$StreamInit
+        deployment: StreamMessage$StreamInitiate StreamMessage$StreamInitiateDone StreamMessage$StreamRequest
         deployment: Node$CancelOperation Node$ChangeSchema Node$ForceRemoval Node$GetState Node$PeerRequest Node$Reconfigure
         deployment: Node$AskMetadata Node$RecordLoaded Node$TransferHints
         deployment: Node$WrappedMembershipEvent Node$WrappedOperationEvent

@@ -73,6 +73,7 @@ public final class StorageEngine implements Closeable {
     private final FlushTriggers flushTriggers;
     private final ReplayReport replayed;
     private final Closeable lock;
+    private volatile Consumer<Runnable> checkGate = Runnable::run;
     private volatile boolean stopped;
     private volatile boolean syncsEveryWrite;
 
@@ -334,7 +335,22 @@ public final class StorageEngine implements Closeable {
                 scheduleCheck();
             }
         };
-        io.runAfter(CHECK_INTERVAL, Io.TaskQueue.LOG, this::check, Io.Outcome.of(checked, reason -> scheduleCheck()));
+        var outcome = Io.Outcome.of(checked, reason -> scheduleCheck());
+        schedulePeriodic(() -> io.runAfter(CHECK_INTERVAL, Io.TaskQueue.LOG, this::check, outcome));
+    }
+
+    /** Runs an action that schedules the next turn of a periodic check. A simulation may postpone it while the store is idle. */
+    public void schedulePeriodic(Runnable schedule) {
+        checkGate.accept(schedule);
+    }
+
+    /**
+     * Lets a simulation postpone the periodic checks of an idle store.
+     *
+     * @param gate receives each action of {@link #schedulePeriodic}, and must run it once, now or later
+     */
+    public void scheduleChecksThrough(Consumer<Runnable> gate) {
+        checkGate = gate;
     }
 
     /**

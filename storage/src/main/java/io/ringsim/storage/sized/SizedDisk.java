@@ -35,6 +35,7 @@ public final class SizedDisk {
     private long storedBytes;
     private long obsoleteBytes;
     private long cleanupBytes;
+    private CleanupPacer cleanupPacer = CleanupPacer.NONE;
     private long peak;
     private Consumer<Optional<ReceiveId>> observer = received -> {};
     private Runnable onNextChange = () -> {};
@@ -114,6 +115,15 @@ public final class SizedDisk {
                 bytes + same.map(SizedSSTable::bytes).orElse(0L),
                 coverage));
         replace(table, sstables);
+    }
+
+    /** Lets the cleanups of this disk take large steps. */
+    public void setCleanupPacer(CleanupPacer pacer) {
+        cleanupPacer = pacer;
+    }
+
+    CleanupPacer cleanupPacer() {
+        return cleanupPacer;
     }
 
     /** Returns the number of incoming files that are not committed yet. */

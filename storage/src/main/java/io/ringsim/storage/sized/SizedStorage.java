@@ -60,7 +60,7 @@ public final class SizedStorage extends AbstractBehavior<LocalStore.Command> {
     private record Cleaning(CleanupTask task, List<CleanupPlan.Rewrite> remaining, long copied, long freed) {}
 
     /** Signals that the disk has copied a slice for the cleanup with this number. */
-    record SliceCopied(int cleanup) implements LocalStore.Extension {}
+    record SliceCopied(int cleanup, long bytes) implements LocalStore.Extension {}
 
     /** The bytes that a cleanup copies at a time, so that it shares the disk with other work. */
     private static final long CLEANUP_SLICE = 16 << 20;
@@ -351,7 +351,11 @@ public final class SizedStorage extends AbstractBehavior<LocalStore.Command> {
     }
 
     private Behavior<LocalStore.Command> onSliceCopied(SliceCopied slice) {
-        return cleaning != null && slice.cleanup() == cleanups ? clean(cleaning) : this;
+        if (cleaning == null || slice.cleanup() != cleanups) {
+            return this;
+        }
+        return clean(new Cleaning(
+                cleaning.task(), cleaning.remaining(), cleaning.copied() + slice.bytes(), cleaning.freed()));
     }
 
     private Behavior<LocalStore.Command> onStopCleanup() {
@@ -385,12 +389,22 @@ public final class SizedStorage extends AbstractBehavior<LocalStore.Command> {
                             + next.sstable()));
         }
         disk.reserveForCleanup(next.kept());
-        long slice = Math.min(CLEANUP_SLICE, next.kept() - copied);
-        long nanos = Math.max(
-                settings.cleanupTime(slice).toNanos(), disk.queue().transfer(clock.nanos(), settings.copyNanos(slice)));
-        cleaning = new Cleaning(state.task(), remaining, copied + slice, freed);
-        getContext().scheduleOnce(Duration.ofNanos(nanos), getContext().getSelf(), new SliceCopied(cleanups));
+        cleaning = new Cleaning(state.task(), remaining, copied, freed);
+        copy(next.kept() - copied);
         return this;
+    }
+
+    /** Starts to copy a slice or a large step of the bytes that are left of an SSTable. */
+    private void copy(long bytes) {
+        var self = getContext().getSelf();
+        int cleanup = cleanups;
+        if (!disk.cleanupPacer().pace(bytes, settings, length -> self.tell(new SliceCopied(cleanup, length)))) {
+            long slice = Math.min(CLEANUP_SLICE, bytes);
+            long nanos = Math.max(
+                    settings.cleanupTime(slice).toNanos(),
+                    disk.queue().transfer(clock.nanos(), settings.copyNanos(slice)));
+            getContext().scheduleOnce(Duration.ofNanos(nanos), self, new SliceCopied(cleanup, slice));
+        }
     }
 
     /** Replaces an SSTable with its copy, and returns the bytes freed. Background writes may have grown it meanwhile. */

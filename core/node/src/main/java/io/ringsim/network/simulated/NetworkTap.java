@@ -19,7 +19,8 @@ public final class NetworkTap {
     private record Link(NodeId from, NodeId to, String channel) {}
 
     private final SimulatedNetwork network;
-    private final Predicate<Channel<?>> isSimulated;
+    private final Predicate<Channel<?>> hasSimulated;
+    private final Predicate<WireMessage> isSimulated;
 
     /** The messages that were sent and have not arrived. Observers expect the same instance at both ends. */
     private final Map<Link, Deque<WireMessage>> inFlight = new HashMap<>();
@@ -27,9 +28,12 @@ public final class NetworkTap {
     /**
      * Creates the tap of one simulation.
      *
-     * @param isSimulated selects the channels that the simulated network carries instead of the transports
+     * @param hasSimulated selects the channels that have messages for the simulated network
+     * @param isSimulated selects the messages that the simulated network carries instead of the transports
      */
-    public NetworkTap(SimulatedNetwork network, Predicate<Channel<?>> isSimulated) {
+    public NetworkTap(
+            SimulatedNetwork network, Predicate<Channel<?>> hasSimulated, Predicate<WireMessage> isSimulated) {
+        this.hasSimulated = hasSimulated;
         this.network = network;
         this.isSimulated = isSimulated;
     }
@@ -39,11 +43,10 @@ public final class NetworkTap {
         return new Network() {
             @Override
             public <M extends WireMessage> void attach(NodeId node, Channel<M> channel, Inbox<M> inbox) {
-                if (isSimulated.test(channel)) {
+                if (hasSimulated.test(channel)) {
                     network.attach(node, channel, inbox);
-                } else {
-                    transport.attach(node, channel, new TappedInbox<>(node, channel, inbox));
                 }
+                transport.attach(node, channel, new TappedInbox<>(node, channel, inbox));
             }
 
             @Override
@@ -54,7 +57,7 @@ public final class NetworkTap {
 
             @Override
             public <M extends WireMessage> void send(NodeId from, NodeId to, Channel<M> channel, M message) {
-                if (isSimulated.test(channel)) {
+                if (isSimulated.test(message)) {
                     network.send(from, to, channel, message);
                     return;
                 }

@@ -55,13 +55,31 @@ public final class Route<M extends WireMessage> {
         if (!from.up || !isReceiverListening() || isCut() || isHeld()) {
             return LOST;
         }
+        var link = wire.links.between(from, to);
+        boolean isSteady = link.isSteady(maxNanos, jitterNanos) && !isCongested() && !wire.links.mayDisturb(from, to);
+        return isSteady ? link.median() : VARIABLE;
+    }
+
+    /**
+     * Returns whether no fault and no congestion can affect a datagram until {@linkplain SimulatedNetwork#onRouteChange
+     * the routes change}, and the link itself is within the given limits.
+     *
+     * @param maxNanos the limit of the 99th percentile of the latency
+     * @param maxLoss the limit of the probability that a datagram is lost
+     */
+    public boolean isClear(long maxNanos, double maxLoss) {
+        var link = wire.links.between(from, to);
+        boolean isGood = link.sampler().p99() <= maxNanos && link.quality().loss() <= maxLoss;
+        return isGood && !isCongested() && wire.links.isClear(from, to);
+    }
+
+    private boolean isCongested() {
         for (var bottleneck : wire.bottlenecks) {
             if (bottleneck.isCongested() && bottleneck.covers.test(from.node, to.node)) {
-                return VARIABLE;
+                return true;
             }
         }
-        var link = wire.links.between(from, to);
-        return link.isSteady(maxNanos, jitterNanos) && !wire.links.mayDisturb(from, to) ? link.median() : VARIABLE;
+        return false;
     }
 
     /**

@@ -124,6 +124,12 @@ public final class SimulatedNetwork implements Network {
         for (int i = 0; i < wire.observers.size(); i++) {
             wire.observers.get(i).sent(from, to, channel, message);
         }
+        if (message.hasArrived() && wire.links.isClear(sender, receiver)) {
+            traffic.count(message.kind(), 1, message.wireBytes());
+            wire.observers.forEach(observer -> observer.delivered(from, to, channel, message));
+            wire.schedule(wire.now(), () -> wire.deliver(from, receiver, open, message));
+            return;
+        }
         var flow = sender.flow(wire, receiver, open);
         var packet = new Packet(flow, message);
         if (wire.codec != null) {

@@ -4,6 +4,7 @@ import io.ringsim.cli.terminal.Interrupt;
 import io.ringsim.cli.terminal.ProgressStyle;
 import io.ringsim.cli.terminal.Shell;
 import io.ringsim.data.Amounts;
+import io.ringsim.deployment.SteadyState;
 import io.ringsim.history.RunEvent;
 import io.ringsim.history.RunListener;
 import io.ringsim.runtime.RealWorld;
@@ -12,6 +13,7 @@ import io.ringsim.scenario.Scenario;
 import io.ringsim.workload.Workload;
 import java.time.Duration;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.function.LongFunction;
 import java.util.function.Supplier;
 
@@ -26,6 +28,9 @@ final class ProgressLine implements RunListener, AutoCloseable {
     /** The delay before plain progress lines start, so that short runs add nothing to logs. */
     private static final long QUIET_NANOS = 2 * NANOS_PER_SECOND;
 
+    /** The longest time between two plain lines. */
+    private static final long SILENCE_NANOS = 10 * NANOS_PER_SECOND;
+
     private static final int STEP_PERCENT = 5;
     private static final int BAR_WIDTH = 16;
 
@@ -35,13 +40,16 @@ final class ProgressLine implements RunListener, AutoCloseable {
     private final Interrupt interrupt;
     private final String name;
     private final long operations;
+    private final boolean hasOneKindOfOperation;
     /** The virtual time for which clients send requests at least. */
     private final Duration clientTime;
 
     private final long startNanos = System.nanoTime();
     private String phase = "";
     private long phaseNanos = startNanos;
-    private long lastDrawn;
+    private RemainingTime remaining = new RemainingTime();
+    private Optional<Duration> estimate = Optional.empty();
+    private long lastDrawn = startNanos - REDRAW_NANOS;
     private long ended;
     private int lastPercent;
 
@@ -51,9 +59,12 @@ final class ProgressLine implements RunListener, AutoCloseable {
         this.style = style;
         this.interrupt = interrupt;
         name = scenario.name();
-        operations = scenario.timeline().stream()
+        var kinds = scenario.timeline().stream()
                 .filter(step -> step.action() instanceof OperatorAction)
-                .count();
+                .map(step -> step.action().name())
+                .toList();
+        operations = kinds.size();
+        hasOneKindOfOperation = kinds.stream().distinct().count() <= 1;
         clientTime = scenario.workloads().stream()
                 .filter(workload -> workload.requests() == Workload.UNLIMITED)
                 .map(Workload::duration)
@@ -76,23 +87,28 @@ final class ProgressLine implements RunListener, AutoCloseable {
         return show(
                 activity,
                 fraction,
+                true,
                 now -> "  set-up: " + activity + ", " + Amounts.count(done) + " of " + Amounts.count(nodes, "node")
-                        + remaining(fraction, now));
+                        + remaining());
     }
 
     @Override
     public boolean onProgress(Progress progress) {
-        return show("", fraction(progress), now -> text(progress, now));
+        double fraction = fraction(progress);
+        return show("", fraction, isPredictable(progress, fraction), now -> text(progress, now));
     }
 
     /** Prints the line if it is due. Each phase of the set-up, and then the run, counts from 0%. */
-    private boolean show(String currentPhase, double fraction, LongFunction<String> details) {
+    private boolean show(String currentPhase, double fraction, boolean isPredictable, LongFunction<String> details) {
         long now = System.nanoTime();
         if (!currentPhase.equals(phase)) {
             phase = currentPhase;
             phaseNanos = now;
+            remaining = new RemainingTime();
             lastPercent = 0;
         }
+        var predicted = remaining.update(Duration.ofNanos(now - phaseNanos), fraction);
+        estimate = isPredictable ? predicted : Optional.empty();
         int percent = (int) (fraction * 100);
         Supplier<String> line = () -> String.format(Locale.ROOT, "%3d%%", percent) + details.apply(now);
         if (style == ProgressStyle.BAR && now - lastDrawn >= REDRAW_NANOS) {
@@ -100,20 +116,28 @@ final class ProgressLine implements RunListener, AutoCloseable {
             status.draw(bar(fraction) + " " + line.get());
         } else if (style == ProgressStyle.PLAIN
                 && now - startNanos >= QUIET_NANOS
-                && percent >= lastPercent + STEP_PERCENT) {
+                && (percent >= lastPercent + STEP_PERCENT || now - lastDrawn >= SILENCE_NANOS)) {
+            lastDrawn = now;
             lastPercent = percent - percent % STEP_PERCENT;
             shell.printErr(name + ": " + line.get());
         }
         return !interrupt.isRequested();
     }
 
-    private String remaining(double fraction, long now) {
-        return fraction > 0.01 && now > phaseNanos
-                ? "; "
-                        + Amounts.estimate(
-                                Duration.ofMillis(Math.round((now - phaseNanos) / 1e6 * (1 - fraction) / fraction)))
-                        + " remaining"
-                : "";
+    /**
+     * Returns whether the past speed says anything about the rest of the run. Operations of different kinds differ in cost,
+     * and a long run becomes much faster once it may take its shortcuts.
+     */
+    private boolean isPredictable(Progress progress, double fraction) {
+        var shortRun = SteadyState.SHORT_RUN;
+        boolean willSpeedUp = progress.virtualTime().compareTo(shortRun) < 0
+                && progress.virtualTime().toNanos() > fraction * shortRun.toNanos();
+        return hasOneKindOfOperation && !willSpeedUp;
+    }
+
+    private String remaining() {
+        return estimate.map(time -> "; " + Amounts.estimate(time) + " remaining")
+                .orElse("");
     }
 
     private double fraction(Progress progress) {
@@ -151,7 +175,7 @@ final class ProgressLine implements RunListener, AutoCloseable {
                 text.append(", " + Amounts.bytes(first.bytes()) + " of " + Amounts.bytes(first.total()));
             }
         });
-        text.append(remaining(fraction(progress), now));
+        text.append(remaining());
         operation.ifPresent(first -> text.append(first.phase().isEmpty() ? "" : "; " + first.phase()));
         return text + "; " + Amounts.count(Math.round(progress.events() / seconds)) + " events/s";
     }

@@ -122,7 +122,7 @@ final class ScenarioSweep {
                 .forEach(member -> ended.accept(member.results()));
         var pending =
                 runs.stream().limit(count).filter(run -> !run.isFinished()).toList();
-        try (var progress = new SweepProgress(shell, style, name(), pending.size(), executor.jobs())) {
+        try (var progress = new SweepProgress(shell, style, name(), pending.size())) {
             int last = (int) executor.stream(
                     number -> trial(pending.get((int) number)),
                     pending.size(),

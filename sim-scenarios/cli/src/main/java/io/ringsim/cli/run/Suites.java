@@ -30,6 +30,7 @@ final class Suites {
             "abandoned",
             "long-absence",
             "rebuild",
+            "slow-receiver",
             "story-join",
             "story-leave",
             "story-partition",

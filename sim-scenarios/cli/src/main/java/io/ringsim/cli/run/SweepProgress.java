@@ -21,24 +21,26 @@ final class SweepProgress implements AutoCloseable {
     private final ProgressStyle style;
     private final String name;
     private final long total;
-    private final int jobs;
     private final long startNanos = System.nanoTime();
     private final Set<FailurePattern> reportedFailures = new HashSet<>();
+    private final RemainingTime remaining = new RemainingTime();
+    private Optional<Duration> estimate = Optional.empty();
     private long done;
 
-    SweepProgress(Shell shell, ProgressStyle style, String name, long total, int jobs) {
+    SweepProgress(Shell shell, ProgressStyle style, String name, long total) {
         this.shell = shell;
         status = new StatusLine(shell);
         this.style = style;
         this.name = name;
         this.total = total;
-        this.jobs = jobs;
         draw(name + ": 0%, 0 of " + total + " runs");
     }
 
     /** Counts a run. Its failure is not announced if {@code label} is empty. */
     void onResult(Optional<String> label, RunResult result) {
         done++;
+        var elapsed = Duration.ofNanos(System.nanoTime() - startNanos);
+        estimate = done == total ? Optional.empty() : remaining.update(elapsed, (double) done / total);
         if (style == ProgressStyle.NONE) {
             return;
         }
@@ -60,11 +62,9 @@ final class SweepProgress implements AutoCloseable {
 
     private String text() {
         double seconds = Math.max(1e-3, (System.nanoTime() - startNanos) / 1e9);
-        // When the first run ends, the runs that started with it are nearly done too.
-        long left = (long) Math.ceil(seconds * (total - done) / Math.max(done, jobs));
         return name + ": " + done * 100 / total + "%, " + done + " of " + total + " runs, "
                 + Amounts.decimal(done / seconds, done < seconds ? 2 : 1) + "/s"
-                + (left == 0 ? "" : ", ETA " + Amounts.estimate(Duration.ofSeconds(left)));
+                + estimate.map(time -> ", ETA " + Amounts.estimate(time)).orElse("");
     }
 
     private void draw(String line) {

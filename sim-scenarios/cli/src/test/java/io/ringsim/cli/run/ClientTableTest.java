@@ -74,7 +74,8 @@ class ClientTableTest {
                         0,
                         isSuccess ? "" : "timeout",
                         Optional.empty(),
-                        Optional.empty()));
+                        Optional.empty(),
+                        0));
             }
         }
         return RunResult.ClientsRun.of(measured, List.of(), List.of(requests));

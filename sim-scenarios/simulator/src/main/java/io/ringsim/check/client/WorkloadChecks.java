@@ -81,12 +81,12 @@ public final class WorkloadChecks implements AttemptObserver {
         this.history = history;
         this.clients = workloads.prepare(workload, joining);
         this.table = clients.table();
-        this.tokens = ring.design().ring().size() + joining.size();
+        var initial = ring.design().ring();
+        this.tokens = initial.size() + joining.size();
         this.rules = new ReadRules(history);
         this.replicas = new Replicas(ring, history.rings());
         this.writes = new RegisterWrites(table, workload.clients());
-        Supplier<ReplicaOverlap> overlap =
-                () -> new ReplicaOverlap(List.of(replication()), ring.design().ring());
+        Supplier<ReplicaOverlap> overlap = () -> new ReplicaOverlap(List.of(replication()), initial);
         var names = table.keys().stream().map(DataLocation::name).toList();
         this.registers = new ConsistencyChecker(names, overlap, new RegisterLosses());
 

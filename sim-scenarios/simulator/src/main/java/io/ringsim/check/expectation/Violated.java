@@ -38,6 +38,11 @@ record Violated(String invariant) implements Expectation {
     }
 
     @Override
+    public boolean needsEveryRequest() {
+        return true;
+    }
+
+    @Override
     public Finding evaluate(Observations run) {
         var result = run.checks().getOrDefault(invariant, CheckResult.of(0, List.of()));
         var found = result.violations();

@@ -37,6 +37,11 @@ public record WritesLost(Bounds bounds) implements Expectation {
     }
 
     @Override
+    public boolean needsEveryRequest() {
+        return true;
+    }
+
+    @Override
     public Finding evaluate(Observations run) {
         var clients = run.clients();
         var lost = run.lostWrites();

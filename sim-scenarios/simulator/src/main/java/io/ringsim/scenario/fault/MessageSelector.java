@@ -51,8 +51,7 @@ public record MessageSelector(Verb verb, Optional<Integer> next) {
 
     Optional<Fault.Need> need() {
         if (verb == Verb.CHUNK || verb == Verb.CREDIT) {
-            return Optional.of(
-                    Fault.Need.modelledNetwork("hosts send file content over data channels, and no " + verb));
+            return Optional.of(Fault.Need.modelledNetwork("hosts send rows over data channels, without " + verb));
         }
         return verb.membership()
                 .map(sender -> new Fault.Need(List.of(sender), "only membership " + sender + " sends " + verb));

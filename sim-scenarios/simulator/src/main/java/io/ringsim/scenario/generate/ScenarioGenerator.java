@@ -27,7 +27,14 @@ public final class ScenarioGenerator {
     public static Scenario of(Scenario written, long seed) {
 
         var scenario = ConfigurationGenerator.of(written, seed);
-        var random = Randomness.of(seed);
+        boolean seeksBugs = written.operations().isPresent()
+                || written.faults().isPresent()
+                || !written.drawn().isEmpty();
+        return withRandomSteps(
+                seeksBugs ? scenario.withModel(scenario.model().withoutSampling()) : scenario, Randomness.of(seed));
+    }
+
+    private static Scenario withRandomSteps(Scenario scenario, Randomness random) {
         var generated = new ArrayList<Step>();
         generated.addAll(founding(scenario, random.fork("founding")));
         scenario.operations()

@@ -1,0 +1,69 @@
+package io.ringsim.check;
+
+import io.ringsim.data.Amounts;
+import io.ringsim.deployment.RunningRing;
+import io.ringsim.network.Channel;
+import io.ringsim.network.WireMessage;
+import io.ringsim.network.simulated.NetworkObserver;
+import io.ringsim.ring.NodeId;
+import io.ringsim.streaming.Pacer.Flow;
+import io.ringsim.streaming.StreamMessage.Chunk;
+import io.ringsim.streaming.StreamMessage.Credit;
+import io.ringsim.verdict.CheckResult;
+import io.ringsim.verdict.Violation;
+import io.ringsim.verdict.ViolationKind;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Checks that the bytes in flight stay within the window. An ordinary chunk must fit into the credit that the receiver
+ * has returned, which never exceeds one window. The chunk of a large step stands for many windows, so the receiver must
+ * have granted credit for that whole step.
+ */
+public final class SendWindows implements NetworkObserver {
+    /** The two kinds of credit are not interchangeable. */
+    private record Window(Flow flow, boolean isPaced) {}
+
+    private final RunningRing ring;
+    private final long windowBytes;
+    private final Map<Window, Long> unused = new HashMap<>();
+
+    /** The first violation of each window. */
+    private final Map<Window, Violation> violations = new LinkedHashMap<>();
+
+    private long chunks;
+
+    public SendWindows(RunningRing ring) {
+        this.ring = ring;
+        this.windowBytes = ring.settings().streaming().chunks().windowBytes();
+    }
+
+    @Override
+    public void sent(NodeId from, NodeId to, Channel<?> channel, WireMessage message) {
+        if (message instanceof Credit credit) {
+            var window = new Window(new Flow(credit.session(), to, from), credit.isPaced());
+            long total = unused.getOrDefault(window, 0L) + credit.bytes();
+            unused.put(window, credit.isPaced() ? credit.bytes() : Math.min(windowBytes, total));
+        } else if (message instanceof Chunk chunk) {
+            onChunk(new Flow(chunk.session(), from, to), chunk);
+        }
+    }
+
+    private void onChunk(Flow flow, Chunk chunk) {
+        chunks++;
+        var window = new Window(flow, chunk.isPaced());
+        long left = unused.merge(window, -chunk.length(), Long::sum);
+        if (left < 0 && !violations.containsKey(window)) {
+            var message = flow.from() + " sent " + (chunk.isPaced() ? "a large step" : "a chunk") + " of "
+                    + Amounts.bytes(chunk.length()) + " to " + flow.to() + " at " + Amounts.timestamp(ring.now())
+                    + ", with credit for " + Amounts.bytes(left + chunk.length());
+            violations.put(window, Violation.of(ViolationKind.WINDOW_EXCEEDED, message, flow.from(), flow.to()));
+        }
+    }
+
+    CheckResult result() {
+        return CheckResult.of(chunks, List.copyOf(violations.values()));
+    }
+}
