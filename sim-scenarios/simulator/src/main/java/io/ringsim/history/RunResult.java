@@ -420,6 +420,7 @@ public record RunResult(
      * @param summary one sentence on what the clients saw
      * @param groups the breakdowns; no group is empty
      * @param requests the availability check's verdicts on the single attempts
+     * @param sampled whether a workload sent only a sample of its requests; the JSON omits the field if it is false
      */
     @JsonPropertyOrder({"summary", "total", "writes", "reads", "groups", "requests"})
     @JsonIgnoreProperties(value = "latencies", allowGetters = true)
@@ -430,7 +431,9 @@ public record RunResult(
             RequestStats reads,
             List<RequestGroup> groups,
             List<RequestCounts> requests,
-            @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean sampled) {
+
+            @JsonInclude(JsonInclude.Include.NON_DEFAULT) @JsonSetter(nulls = Nulls.AS_EMPTY)
+            boolean sampled) {
         /** The form in which the field {@code latencies} of the JSON repeats the groups by type. */
         record TypeLatency(String kind, Duration median, Duration p99, Duration longest) {}
 
