@@ -85,10 +85,12 @@ public record AnnouncedState(
     }
 
     private static long tokenBytes(List<Token> tokens) {
+        if (tokens.isEmpty() || tokens.get(0) instanceof Token.LongToken) {
+            return 4 + (4L + Long.BYTES) * tokens.size();
+        }
         long bytes = 4;
         for (var token : tokens) {
-            bytes +=
-                    4 + (token instanceof Token.LongToken ? 8 : token.toString().length());
+            bytes += 4 + token.toString().length();
         }
         return bytes;
     }

@@ -1,6 +1,7 @@
 package io.ringsim.ring;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -19,15 +20,19 @@ public final class NaiveReplicas {
     private final TokenRing ring;
     private final List<Location> locations;
     private final List<Token> tokens = new ArrayList<>();
-    private final List<NodeId> owners = new ArrayList<>();
+
+    /** The owners of the tokens for two turns of the ring, so that each walk is a part of this list. */
+    private final List<NodeId> ownersTwice = new ArrayList<>();
 
     private NaiveReplicas(TokenRing ring) {
         this.ring = ring;
         this.locations = ring.nodes().stream().map(ring::location).toList();
-        var sorted = new TreeMap<Token, NodeId>();
-        ring.members().forEach(member -> member.tokens().forEach(owned -> sorted.put(owned, member.node())));
-        tokens.addAll(sorted.keySet());
-        owners.addAll(sorted.values());
+        var sorted = new ArrayList<Map.Entry<Token, NodeId>>();
+        ring.members().forEach(member -> member.tokens().forEach(owned -> sorted.add(Map.entry(owned, member.node()))));
+        sorted.sort(Map.Entry.comparingByKey());
+        sorted.forEach(owned -> tokens.add(owned.getKey()));
+        sorted.forEach(owned -> ownersTwice.add(owned.getValue()));
+        ownersTwice.addAll(List.copyOf(ownersTwice));
     }
 
     /** Prepares replica lookups for a ring. */
@@ -100,13 +105,9 @@ public final class NaiveReplicas {
 
     /** Returns the owners of all tokens in clockwise order, starting at the first token at or after the given one. */
     private List<NodeId> walk(Token token) {
-        int start = 0;
-        while (start < tokens.size() && tokens.get(start).compareTo(token) < 0) {
-            start++;
-        }
-        var walk = new ArrayList<>(owners.subList(start, owners.size()));
-        walk.addAll(owners.subList(0, start));
-        return walk;
+        int found = Collections.binarySearch(tokens, token);
+        int start = found >= 0 ? found : -found - 1;
+        return ownersTwice.subList(start, start + tokens.size());
     }
 
     private List<NodeId> rackAware(List<NodeId> walk, int count) {

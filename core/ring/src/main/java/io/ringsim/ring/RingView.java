@@ -50,6 +50,10 @@ public final class RingView {
             new ConcurrentHashMap<>();
 
     private volatile @Nullable Transition last;
+
+    /** The last update of each node that changed nothing. The nodes of a simulation share a view and its updates. */
+    private final Map<NodeId, Endpoint> unchanged = new ConcurrentHashMap<>();
+
     private volatile @Nullable Transition lastGenerations;
     private volatile @Nullable SortedMap<NodeId, TokenRing> futureRings;
     private volatile @Nullable List<Endpoint> members;
@@ -111,13 +115,21 @@ public final class RingView {
     }
 
     /** A fast path for the most common updates, load reports and repeats, which leave a member unchanged. */
+    @SuppressWarnings("ReferenceEquality")
     private boolean isUnchanged(Endpoint endpoint) {
         var node = endpoint.node();
-        return endpoint.status() == Status.NORMAL
+        if (unchanged.get(node) == endpoint) {
+            return true;
+        }
+        boolean isUnchanged = endpoint.status() == Status.NORMAL
                 && Integer.valueOf(endpoint.generation()).equals(generations.get(node))
                 && !leaving.contains(node)
                 && !moving.containsKey(node)
                 && ring.has(node, endpoint.location(), endpoint.tokens());
+        if (isUnchanged) {
+            unchanged.put(node, endpoint);
+        }
+        return isUnchanged;
     }
 
     /**

@@ -2,7 +2,6 @@ package io.ringsim.ring;
 
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.List;
 
 /**
@@ -123,10 +122,11 @@ public record TokenRange(Token left, Token right) implements Comparable<TokenRan
      * @param ranges the ranges, which may overlap or wrap around
      */
     public static List<TokenRange> normalise(Collection<TokenRange> ranges) {
-        var sorted = ranges.stream()
-                .flatMap(range -> range.unwrap().stream())
-                .sorted(Comparator.comparing(TokenRange::left))
-                .toList();
+        var sorted = new ArrayList<TokenRange>(ranges.size() + 1);
+        for (var range : ranges) {
+            sorted.addAll(range.unwrap());
+        }
+        sorted.sort((one, other) -> one.left.compareTo(other.left));
         var merged = new ArrayList<TokenRange>();
         for (var next : sorted) {
             var last = merged.isEmpty() ? null : merged.get(merged.size() - 1);

@@ -1,5 +1,8 @@
 package io.ringsim.check;
 
+import static java.util.Objects.requireNonNull;
+
+import io.ringsim.data.TableId;
 import io.ringsim.deployment.RingOperation;
 import io.ringsim.deployment.RunningRing;
 import io.ringsim.operation.Cleanup;
@@ -17,7 +20,7 @@ import io.ringsim.verdict.Violation;
 import io.ringsim.verdict.ViolationKind;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.LinkedHashMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
@@ -90,18 +93,11 @@ final class ByteConservation {
         var pieces = pieces(table);
         var current = bytesIn(pieces, table);
         var isPartlyCleaned = partlyCleaned(node, keyspace.name());
-        var originals = new TreeMap<NodeId, Map<TokenRange, Long>>();
+        var originals = originals(keyspace, table.id(), pieces);
         for (var piece : pieces) {
             var covered = Coverage.of(List.of(piece));
             var copies = keyspace.replication().replicas(initialRing, piece.right()).stream()
-                    .map(replica -> originals
-                            .computeIfAbsent(
-                                    replica,
-                                    any -> bytesIn(
-                                            pieces,
-                                            initial.getOrDefault(replica, SizedStore.EMPTY)
-                                                    .table(table.id())))
-                            .getOrDefault(piece, 0L))
+                    .map(replica -> requireNonNull(originals.get(replica)).getOrDefault(piece, 0L))
                     .toList();
             long held = current.getOrDefault(piece, 0L);
 
@@ -151,11 +147,36 @@ final class ByteConservation {
                                 any.replication().replicas(members, token).contains(node));
     }
 
-    /** Returns the table's bytes in each piece. An SSTable is compared only with the pieces that it spans. */
+    /** Returns the bytes with which each initial replica started, in those of the pieces that it replicated. */
+    private Map<NodeId, Map<TokenRange, Long>> originals(Keyspace keyspace, TableId table, List<TokenRange> pieces) {
+        var replicated = new TreeMap<NodeId, List<TokenRange>>();
+        for (var piece : pieces) {
+            for (var replica : keyspace.replication().replicas(initialRing, piece.right())) {
+                replicated.computeIfAbsent(replica, any -> new ArrayList<>()).add(piece);
+            }
+        }
+        var originals = new TreeMap<NodeId, Map<TokenRange, Long>>();
+        replicated.forEach((replica, own) -> originals.put(
+                replica,
+                bytesIn(own, initial.getOrDefault(replica, SizedStore.EMPTY).table(table))));
+        return originals;
+    }
+
+    /** Returns the table's bytes in each piece. Alike SSTables are compared once, and only with the pieces that they span. */
     private static Map<TokenRange, Long> bytesIn(List<TokenRange> pieces, SizedTable table) {
         var starts = pieces.stream().map(TokenRange::left).toList();
-        var bytes = new LinkedHashMap<TokenRange, Long>();
-        for (var sstable : table.sstables()) {
+        var coverages =
+                pieces.stream().map(piece -> Coverage.of(List.of(piece))).toList();
+        var sstables = table.sstables();
+        var bytes = new HashMap<TokenRange, Long>();
+        int next = 0;
+        while (next < sstables.size()) {
+            var sstable = sstables.get(next);
+            int alike = 0;
+            do {
+                alike++;
+                next++;
+            } while (next < sstables.size() && table.repeats(next));
             var ranges = sstable.coverage().ranges();
             var end = ranges.get(ranges.size() - 1).right();
             int found = Collections.binarySearch(starts, ranges.get(0).left());
@@ -163,7 +184,7 @@ final class ByteConservation {
             for (int i = first;
                     i < pieces.size() && (end.isMinimum() || starts.get(i).compareTo(end) < 0);
                     i++) {
-                bytes.merge(pieces.get(i), sstable.bytesIn(Coverage.of(List.of(pieces.get(i)))), Long::sum);
+                bytes.merge(pieces.get(i), alike * sstable.bytesIn(coverages.get(i)), Long::sum);
             }
         }
         return bytes;

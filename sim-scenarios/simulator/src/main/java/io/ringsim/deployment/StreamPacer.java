@@ -33,6 +33,9 @@ final class StreamPacer implements Pacer {
     /** The number of steps of a large stream, which is the resolution of its progress. */
     private static final int STEPS = 100;
 
+    /** The end of each step recomputes the rates of all streams, so many concurrent streams share this number of steps. */
+    private static final int STEPS_OF_ALL = 1_200;
+
     private static final long STEP_BYTES_MIN = 32 << 20;
 
     /** The number of ordinary chunks after which a stream that its link limits tests whether that is still so. */
@@ -55,6 +58,8 @@ final class StreamPacer implements Pacer {
     /** The sending end of a flow. */
     private final class Sender implements PacedSteps.Transfer {
         private final Flow flow;
+        private final RingNode sender;
+        private final RingNode receiver;
 
         /** The stream uses one thread on each node. */
         private final Capacity thread = new Capacity(now -> 1);
@@ -82,6 +87,8 @@ final class StreamPacer implements Pacer {
 
         Sender(Rest rest) {
             this.flow = rest.flow();
+            this.sender = ring.node(flow.from());
+            this.receiver = ring.node(flow.to());
             this.rest = rest;
         }
 
@@ -118,9 +125,9 @@ final class StreamPacer implements Pacer {
          * sender may not be written yet; with a quarter of the free space, the steps still never overshoot.
          */
         private long stepBytes() {
-            var receiver = ring.node(flow.to());
             long free = receiver.sizedDisk().free(receiver.settings().storage().capacityOf(receiver.id()));
-            long planned = Math.max(STEP_BYTES_MIN, rest.streamBytes() / STEPS);
+            int count = Math.max(1, Math.min(STEPS, STEPS_OF_ALL / senders.size()));
+            long planned = Math.max(STEP_BYTES_MIN, rest.streamBytes() / count);
             return Math.max(rest.chunkBytes(), Math.min(planned, free / (4L * senders.size())));
         }
 
@@ -130,7 +137,6 @@ final class StreamPacer implements Pacer {
 
         @Override
         public List<Use> uses() {
-            var receiver = ring.node(flow.to());
             var uses = ownUses();
             uses.add(new Use(thread, threadNanosPerByte()));
             uses.add(receiver.cpu().queue().use(now(), receivingNanosPerByte()));
@@ -140,7 +146,6 @@ final class StreamPacer implements Pacer {
 
         /** Returns the shared resources that a byte passes before it reaches the receiver. */
         private List<Use> ownUses() {
-            var sender = ring.node(flow.from());
             var uses = new ArrayList<>(ring.network().uses(flow.from(), flow.to()));
             uses.addAll(rest.throttles().apply(now()));
             uses.add(sender.cpu().queue().use(now(), sendingNanosPerByte()));
@@ -153,13 +158,11 @@ final class StreamPacer implements Pacer {
         }
 
         private double sendingNanosPerByte() {
-            return Math.max(1.0, (double)
-                            ring.node(flow.from()).settings().costs().cpuNanos(MEBIBYTE))
-                    / MEBIBYTE;
+            return Math.max(1.0, (double) sender.settings().costs().cpuNanos(MEBIBYTE)) / MEBIBYTE;
         }
 
         private double receivingNanosPerByte() {
-            var costs = ring.node(flow.to()).settings().costs();
+            var costs = receiver.settings().costs();
             return (double) costs.receiveNanos(MEBIBYTE, rest.file().isEntire()) / MEBIBYTE;
         }
 

@@ -7,7 +7,6 @@ import io.ringsim.data.Key;
 import io.ringsim.data.Partition;
 import io.ringsim.data.TableId;
 import io.ringsim.ring.NodeId;
-import io.ringsim.ring.TokenRange;
 import io.ringsim.runtime.Clock;
 import io.ringsim.spi.LocalStore;
 import io.ringsim.spi.NodeRecord;
@@ -18,7 +17,6 @@ import io.ringsim.storage.sized.SizedDisk;
 import io.ringsim.storage.sized.SizedStorage;
 import io.ringsim.storage.sized.StorageSettings;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Optional;
 import java.util.function.Predicate;
 
@@ -97,12 +95,7 @@ public final class SizedNodeDisk implements NodeDisk {
 
     /** Returns the ranges that the SSTables of a table cover. */
     public Coverage held(TableId table) {
-        var held = new ArrayList<TokenRange>();
-        disk.store()
-                .table(table)
-                .sstables()
-                .forEach(sstable -> held.addAll(sstable.coverage().ranges()));
-        return Coverage.of(held);
+        return disk.store().table(table).coverage();
     }
 
     /** Returns empty, because a size-only disk has no files. */

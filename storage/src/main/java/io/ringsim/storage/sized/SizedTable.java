@@ -98,8 +98,21 @@ public record SizedTable(TableId id, List<SizedSSTable> sstables) {
         return sum;
     }
 
+    /** Returns the ranges that any SSTable covers. */
+    public Coverage coverage() {
+        var ranges = new ArrayList<TokenRange>();
+        var previous = Coverage.NONE;
+        for (var sstable : sstables) {
+            if (!sstable.coverage().equals(previous)) {
+                previous = sstable.coverage();
+                ranges.addAll(previous.ranges());
+            }
+        }
+        return ranges.size() == previous.ranges().size() ? previous : Coverage.of(ranges);
+    }
+
     /** Returns whether an SSTable is like its predecessor. Most are, and reusing a result saves the exact arithmetic. */
-    boolean repeats(int index) {
+    public boolean repeats(int index) {
         return index > 0 && sstables.get(index).isLike(sstables.get(index - 1));
     }
 
@@ -108,9 +121,7 @@ public record SizedTable(TableId id, List<SizedSSTable> sstables) {
      * parts of the range.
      */
     List<MerkleTree> trees(List<TokenRange> ranges) {
-        var covered = Coverage.of(sstables.stream()
-                .flatMap(sstable -> sstable.coverage().ranges().stream())
-                .toList());
+        var covered = coverage();
         var trees = new ArrayList<MerkleTree>();
         for (var range : ranges) {
             var tree = MerkleTree.leaf(range);
