@@ -7,6 +7,7 @@ import io.ringsim.operation.Operation.Command;
 import io.ringsim.operation.Operation.Completed;
 import io.ringsim.operation.Operation.RingChanged;
 import io.ringsim.operation.Operation.StoreReplied;
+import io.ringsim.probe.Assertion;
 import io.ringsim.ring.KeyspaceRanges;
 import io.ringsim.ring.movement.Refusal;
 import io.ringsim.spi.Maintenance;
@@ -29,6 +30,14 @@ record CleanupSteps(OperationContext operation, Steps steps, Cleanup request) {
         var refusal = unsafeReason(now);
         if (refusal.isPresent()) {
             return steps.refused(refusal.get());
+        }
+        boolean gainsNothing = now.keyspaces().stream()
+                .allMatch(keyspace -> now.view()
+                        .futureRangesOf(operation.node(), keyspace.replication())
+                        .isEmpty());
+        if (!Assertion.CLEANUP_KEEPS_GAINED_RANGES.check(
+                gainsNothing, "%s would delete streamed rows", operation.node())) {
+            return steps.failed("the node is about to gain ranges. Run cleanup again afterwards.");
         }
         var owned = owned(now);
         return Behaviors.setup(context -> {

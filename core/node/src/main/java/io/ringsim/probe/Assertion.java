@@ -28,6 +28,7 @@ public enum Assertion {
     MESSAGES_CARRY_EPOCH("topology", "Each message between a coordinator and a replica carries its sender's epoch"),
     GAINED_RANGES_ARE_DISCARDED("topology", "A node therefore discards whatever it has in a range"),
     HELD_RANGES_ARE_KEPT("topology", "A node never discards a range of which it is already a replica"),
+    CLEANUP_KEEPS_GAINED_RANGES("topology", "A node that is about to gain a range runs no cleanup"),
     DISCARD_PRECEDES_CONFIRMATION("topology", "The node confirms the barrier after the discard"),
     REFUSED_CHANGE_NOT_IN_LOG("topology", "A refused change is not in the log"),
     COMPLETED_CHANGE_IN_LOG("topology", "A completed change is in the log"),
