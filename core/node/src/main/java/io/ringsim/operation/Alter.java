@@ -23,6 +23,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -64,6 +65,15 @@ public record Alter(NodeId node, Optional<String> keyspace, int replicas, Option
     @API(status = API.Status.INTERNAL)
     public OperationKind kind() {
         return OperationKind.ALTER;
+    }
+
+    @Override
+    @API(status = API.Status.INTERNAL)
+    public List<Map.Entry<String, String>> fieldValues() {
+        return List.of(
+                Map.entry(FACTOR, Integer.toString(replicas)),
+                Map.entry("dc", datacenter.orElse("")),
+                Map.entry("keyspace", keyspace.orElse("")));
     }
 
     /** Returns the transfers that later repairs need in order to populate the new replicas. */

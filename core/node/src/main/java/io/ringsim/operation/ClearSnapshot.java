@@ -3,7 +3,9 @@ package io.ringsim.operation;
 import akka.actor.typed.Behavior;
 import io.ringsim.ring.NodeId;
 import io.ringsim.spi.Snapshots;
+import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.apiguardian.api.API;
 
@@ -20,6 +22,12 @@ public record ClearSnapshot(NodeId node, SnapshotScope scope) implements Request
     @API(status = API.Status.INTERNAL)
     public OperationKind kind() {
         return OperationKind.CLEAR_SNAPSHOT;
+    }
+
+    @Override
+    @API(status = API.Status.INTERNAL)
+    public List<Map.Entry<String, String>> fieldValues() {
+        return scope.fieldValues(Duration.ZERO);
     }
 
     @Override

@@ -11,6 +11,7 @@ import io.ringsim.ring.movement.RangeMovement;
 import io.ringsim.ring.movement.SourceChoice;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.apiguardian.api.API;
 
@@ -36,6 +37,12 @@ public record Decommission(NodeId node, boolean force) implements Request {
     @API(status = API.Status.INTERNAL)
     public OperationKind kind() {
         return OperationKind.DECOMMISSION;
+    }
+
+    @Override
+    @API(status = API.Status.INTERNAL)
+    public List<Map.Entry<String, String>> fieldValues() {
+        return List.of(FormValues.flag("force", force));
     }
 
     @Override

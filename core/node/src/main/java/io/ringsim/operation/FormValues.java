@@ -6,7 +6,9 @@ import io.ringsim.input.Units;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Partitioner;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
+import java.util.stream.Collectors;
 
 /** Validates the field values of a {@link RequestForm} against the target cluster. */
 public record FormValues(Partitioner partitioner, List<String> datacenters, List<String> keyspaces) {
@@ -60,5 +62,15 @@ public record FormValues(Partitioner partitioner, List<String> datacenters, List
     /** Builds the request from field values that have already been validated. */
     public Request read(RequestForm form, NodeId node, SortedMap<String, String> values) {
         return form.request(new RequestForm.Arguments(node, partitioner, values));
+    }
+
+    /** Returns the entry of a flag for {@link Request#fieldValues}. */
+    static Map.Entry<String, String> flag(String field, boolean isSet) {
+        return Map.entry(field, isSet ? "true" : "");
+    }
+
+    /** Returns the entry of a list for {@link Request#fieldValues}. */
+    static Map.Entry<String, String> list(String field, List<?> items) {
+        return Map.entry(field, items.stream().map(Object::toString).collect(Collectors.joining(",")));
     }
 }

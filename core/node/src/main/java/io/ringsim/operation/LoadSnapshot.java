@@ -7,8 +7,10 @@ import io.ringsim.ring.TokenRing;
 import io.ringsim.ring.movement.MissingData;
 import io.ringsim.spi.Snapshots;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.apiguardian.api.API;
 
@@ -30,6 +32,12 @@ public record LoadSnapshot(NodeId node, SnapshotScope scope, Optional<Path> dire
     @API(status = API.Status.INTERNAL)
     public OperationKind kind() {
         return OperationKind.LOAD_SNAPSHOT;
+    }
+
+    @Override
+    @API(status = API.Status.INTERNAL)
+    public List<Map.Entry<String, String>> fieldValues() {
+        return scope.fieldValues(Duration.ZERO);
     }
 
     /**

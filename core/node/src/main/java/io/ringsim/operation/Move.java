@@ -13,6 +13,7 @@ import io.ringsim.ring.movement.RangeMovement;
 import io.ringsim.ring.movement.SourceChoice;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.apiguardian.api.API;
 
@@ -38,6 +39,12 @@ public record Move(NodeId node, Token token) implements Request {
     @API(status = API.Status.INTERNAL)
     public OperationKind kind() {
         return OperationKind.MOVE;
+    }
+
+    @Override
+    @API(status = API.Status.INTERNAL)
+    public List<Map.Entry<String, String>> fieldValues() {
+        return List.of(Map.entry("token", token.toString()));
     }
 
     @Override

@@ -159,12 +159,13 @@ public interface Operation {
      *
      * @param text the description of the step, worded like Cassandra's log line
      * @param missing the data that a logged topology change will not stream, if the step reports that; immutable
+     * @param isWarning whether the text warns of a risk of the planned streams
      */
     @API(status = API.Status.EXPERIMENTAL)
-    record Step(String text, List<MissingData> missing) implements Event {
-        /** Creates a step that reports no missing data. */
+    record Step(String text, List<MissingData> missing, boolean isWarning) implements Event {
+        /** Creates a step that is no warning, and reports no missing data. */
         public Step(String text) {
-            this(text, List.of());
+            this(text, List.of(), false);
         }
     }
 

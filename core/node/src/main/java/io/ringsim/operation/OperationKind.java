@@ -16,8 +16,8 @@ import java.util.Locale;
 import org.apiguardian.api.API;
 
 /**
- * The kinds of operations, with their gossip statuses and their effects. The planner, the checks and the shrinker derive
- * their rules from the effects or switch on the kind, so the compiler lists the decisions that a new kind needs.
+ * The kinds of operations, with their gossip statuses and their effects. Plans, checks and the shrinker derive
+ * their rules from the effects, so a new kind needs no change there.
  */
 @API(status = API.Status.INTERNAL)
 public enum OperationKind {

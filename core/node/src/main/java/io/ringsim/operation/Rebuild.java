@@ -11,6 +11,7 @@ import io.ringsim.ring.movement.RangeMovement;
 import io.ringsim.ring.movement.Refusal;
 import io.ringsim.ring.movement.SourceChoice;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.apiguardian.api.API;
 
@@ -35,6 +36,12 @@ public record Rebuild(NodeId node, Optional<String> fromDatacenter, Optional<Str
     @API(status = API.Status.INTERNAL)
     public OperationKind kind() {
         return OperationKind.REBUILD;
+    }
+
+    @Override
+    @API(status = API.Status.INTERNAL)
+    public List<Map.Entry<String, String>> fieldValues() {
+        return List.of(Map.entry("from", fromDatacenter.orElse("")), Map.entry("keyspace", keyspace.orElse("")));
     }
 
     @Override

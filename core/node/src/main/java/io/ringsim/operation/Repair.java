@@ -13,6 +13,7 @@ import io.ringsim.ring.movement.RangeMovement;
 import io.ringsim.ring.movement.Refusal;
 import io.ringsim.ring.movement.SourceChoice;
 import java.util.List;
+import java.util.Map;
 import org.apiguardian.api.API;
 
 /**
@@ -71,6 +72,22 @@ public record Repair(NodeId node, RepairOptions options) implements Request {
     @API(status = API.Status.INTERNAL)
     public OperationKind kind() {
         return OperationKind.REPAIR;
+    }
+
+    @Override
+    @API(status = API.Status.INTERNAL)
+    public List<Map.Entry<String, String>> fieldValues() {
+        return List.of(
+                FormValues.list("keyspace", options.keyspaces()),
+                FormValues.list("dc", options.datacenters()),
+                FormValues.list("hosts", options.hosts()),
+                FormValues.list("start_token", options.start()),
+                FormValues.list("end_token", options.end()),
+                FormValues.flag("primary_range", options.isPrimaryOnly()),
+                FormValues.flag("sequential", options.parallelism() == RepairOptions.Parallelism.SEQUENTIAL),
+                FormValues.flag("dc_parallel", options.parallelism() == RepairOptions.Parallelism.DATACENTER_PARALLEL),
+                FormValues.flag("preview", options.isPreview()),
+                FormValues.flag("incremental", options.isIncremental()));
     }
 
     /**

@@ -13,12 +13,13 @@ import io.ringsim.ring.movement.Refusal;
 import io.ringsim.ring.movement.SourceChoice;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.apiguardian.api.API;
 
 /**
- * An operator's request for an operation on a node, such as a bootstrap or a repair. Nodes execute requests, the
- * planner estimates them, hosts forward them, and observers use them to identify the running operation. Implementations
+ * An operator's request for an operation on a node, such as a bootstrap or a repair. Nodes execute requests,
+ * hosts forward them, and observers use them to identify the running operation. Implementations
  * are immutable.
  *
  * <p>A new kind of operation needs a record that implements this interface, an {@link OperationKind}, a class with its
@@ -107,6 +108,12 @@ public interface Request {
      * empty}
      */
     default List<String> notes() {
+        return List.of();
+    }
+
+    /** {@return the value of each field of the {@link RequestForm}, as text} An empty text is an absent field. */
+    @API(status = API.Status.INTERNAL)
+    default List<Map.Entry<String, String>> fieldValues() {
         return List.of();
     }
 

@@ -1,8 +1,12 @@
 package io.ringsim.operation;
 
 import io.ringsim.data.TableId;
+import io.ringsim.input.Units;
 import io.ringsim.operation.RequestForm.Field;
 import io.ringsim.operation.RequestForm.Kind;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.apiguardian.api.API;
 
@@ -42,5 +46,13 @@ public record SnapshotScope(String name, Optional<String> keyspace, Optional<Str
     /** Returns the tables as in a message, such as {@code shop.*}. */
     String tables() {
         return keyspace.orElse("*") + "." + table.orElse("*");
+    }
+
+    List<Map.Entry<String, String>> fieldValues(Duration ttl) {
+        return List.of(
+                Map.entry("tag", name),
+                Map.entry("keyspace", keyspace.orElse("")),
+                Map.entry("table", table.orElse("")),
+                Map.entry("ttl", ttl.isZero() ? "" : Units.formatDuration(ttl)));
     }
 }

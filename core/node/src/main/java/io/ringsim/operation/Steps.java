@@ -89,12 +89,12 @@ final class Steps {
     }
 
     void report(MovementWarning warning) {
-        report(warning.toString());
+        operation.owner().tell(new Step(warning.toString(), List.of(), true));
     }
 
     /** Warns that the change will leave data missing, while the operator can still stop it. */
     void reportMissing(List<MissingData> missing) {
-        missing.forEach(data -> operation.owner().tell(new Step("After this change, " + data, List.of(data))));
+        missing.forEach(data -> operation.owner().tell(new Step("After this change, " + data, List.of(data), false)));
     }
 
     ActorContext<Command> context() {

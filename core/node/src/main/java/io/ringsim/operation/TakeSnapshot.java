@@ -8,6 +8,7 @@ import io.ringsim.ring.NodeId;
 import io.ringsim.spi.Snapshots;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.apiguardian.api.API;
 
@@ -36,6 +37,12 @@ public record TakeSnapshot(NodeId node, SnapshotScope scope, Duration ttl) imple
     @API(status = API.Status.INTERNAL)
     public OperationKind kind() {
         return OperationKind.SNAPSHOT;
+    }
+
+    @Override
+    @API(status = API.Status.INTERNAL)
+    public List<Map.Entry<String, String>> fieldValues() {
+        return scope.fieldValues(ttl);
     }
 
     @Override

@@ -6,6 +6,7 @@ import io.ringsim.operation.RequestForm.Field;
 import io.ringsim.ring.NodeId;
 import io.ringsim.schema.SchemaOutcome;
 import java.util.List;
+import java.util.Map;
 import org.apiguardian.api.API;
 
 /**
@@ -31,6 +32,12 @@ public record UnsafeRecover(NodeId node, boolean force) implements Request {
     @API(status = API.Status.INTERNAL)
     public OperationKind kind() {
         return OperationKind.UNSAFE_RECOVER;
+    }
+
+    @Override
+    @API(status = API.Status.INTERNAL)
+    public List<Map.Entry<String, String>> fieldValues() {
+        return List.of(FormValues.flag("force", force));
     }
 
     @Override

@@ -109,6 +109,7 @@ final class CdsTrainingRun {
                         "plan",
                         "decommission",
                         "--force",
+                        "--no-report",
                         "--ring",
                         ring.toString(),
                         "--replication",

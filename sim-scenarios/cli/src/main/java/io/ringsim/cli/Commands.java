@@ -48,6 +48,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
+import java.util.concurrent.CancellationException;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Help.Ansi;
@@ -294,6 +295,10 @@ public final class Commands {
         }
         if (failure instanceof BadInput bad) {
             return reportBadInput(bad, name, shell);
+        }
+        if (failure instanceof CancellationException) {
+            shell.printErr("Interrupted, without a result.");
+            return ExitCode.INTERRUPTED;
         }
         if (failure instanceof InvalidPathException invalid) {
             return reportBadInput(

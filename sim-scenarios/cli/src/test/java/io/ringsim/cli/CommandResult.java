@@ -14,6 +14,8 @@ import java.io.PrintStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 
 /** The exit code and the output of an executed command line. */
 public record CommandResult(int exitCode, String out, String err) {
@@ -36,7 +38,11 @@ public record CommandResult(int exitCode, String out, String err) {
                 new ByteArrayInputStream(input.getBytes(StandardCharsets.UTF_8)),
                 Terminal.NONE,
                 () -> runner);
-        int exitCode = Commands.execute(shell, args);
+        var line = new ArrayList<>(List.of(args));
+        if (line.indexOf("plan") == 0 && !line.contains("--out")) {
+            line.add("--no-report"); // tests share their working directory
+        }
+        int exitCode = Commands.execute(shell, line.toArray(String[]::new));
         return new CommandResult(exitCode, out.toString(StandardCharsets.UTF_8), err.toString(StandardCharsets.UTF_8));
     }
 

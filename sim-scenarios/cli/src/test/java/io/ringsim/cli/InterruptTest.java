@@ -72,6 +72,21 @@ class InterruptTest {
 
     @Tag("full")
     @Test
+    void aLongPlanShowsProgressAndStopsOnASignal() throws Exception {
+        var process = java("plan", "endless.yaml", "--set", "model.shortcuts.large_steps=false");
+        awaitText(folder.resolve("stderr.log"), "plan, the change: ");
+
+        assertThat(process.terminate()).isEqualTo(130);
+
+        assertThat(folder.resolve("stdout.log")).isEmptyFile();
+        assertThat(folder.resolve("stderr.log"))
+                .content()
+                .contains("Interrupted")
+                .doesNotContain("\tat ");
+    }
+
+    @Tag("full")
+    @Test
     void anInterruptedSweepStartsNoMoreSeedsAndSavesTheRunningOnes() throws Exception {
         var process = start("--seeds", "1..500", "--jobs", "2");
         awaitEvents("1");

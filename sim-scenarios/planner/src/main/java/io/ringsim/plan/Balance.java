@@ -59,7 +59,7 @@ public record Balance(String keyspace, String datacenter, int nodes, double min,
         return of("", ring, ring.ownership());
     }
 
-    private static List<Balance> of(String keyspace, TokenRing ring, SortedMap<NodeId, Double> shares) {
+    static List<Balance> of(String keyspace, TokenRing ring, SortedMap<NodeId, Double> shares) {
         var byDatacenter = new TreeMap<String, List<Double>>();
         shares.forEach((node, share) -> byDatacenter
                 .computeIfAbsent(ring.location(node).datacenter(), any -> new ArrayList<>())

@@ -1,10 +1,17 @@
 package io.ringsim.plan;
 
+import io.ringsim.operation.Alter;
+import io.ringsim.operation.Bootstrap;
+import io.ringsim.operation.Join;
+import io.ringsim.operation.Move;
+import io.ringsim.operation.Request;
 import io.ringsim.ring.Keyspace;
 import io.ringsim.ring.Location;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.ReplicationStrategy;
+import io.ringsim.ring.Token;
 import io.ringsim.ring.TokenRing;
+import io.ringsim.ring.TopologyRules;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -24,7 +31,7 @@ public final class Topology {
     private final Map<ReplicationStrategy, SortedMap<NodeId, Double>> ownership = new LinkedHashMap<>();
     private final Map<ReplicationStrategy, Availability> availability = new LinkedHashMap<>();
 
-    Topology(TokenRing ring, List<Keyspace> keyspaces, Collection<NodeId> down) {
+    public Topology(TokenRing ring, List<Keyspace> keyspaces, Collection<NodeId> down) {
         this.ring = ring;
         this.keyspaces = List.copyOf(keyspaces);
         this.down = Collections.unmodifiableSortedSet(new TreeSet<>(down));
@@ -66,13 +73,13 @@ public final class Topology {
         return userKeyspaces().stream().findFirst().map(this::ownership).orElseGet(ring::ownership);
     }
 
-    SortedMap<NodeId, Double> ownership(Keyspace keyspace) {
+    public SortedMap<NodeId, Double> ownership(Keyspace keyspace) {
         return ownership.computeIfAbsent(keyspace.replication(), ring::ownership);
     }
 
     public List<Balance> balance() {
         return userKeyspaces().stream()
-                .flatMap(keyspace -> Balance.of(keyspace, ring).stream())
+                .flatMap(keyspace -> Balance.of(keyspace.name(), ring, ownership(keyspace)).stream())
                 .toList();
     }
 
@@ -106,7 +113,7 @@ public final class Topology {
     }
 
     /** Describes each user keyspace that has fewer nodes than replicas. */
-    List<String> missingReplicas() {
+    public List<String> missingReplicas() {
         var missing = new ArrayList<String>();
         for (var keyspace : ring.size() == 0 ? List.<Keyspace>of() : userKeyspaces()) {
             int copies =
@@ -124,10 +131,71 @@ public final class Topology {
         return down.stream().anyMatch(ring::isMember) || !missingReplicas().isEmpty();
     }
 
-    /** Returns this instance, with its computed values, if nothing differs. */
-    Topology with(TokenRing newRing, List<Keyspace> newKeyspaces, SortedSet<NodeId> newDown) {
-        return ring.equals(newRing) && keyspaces.equals(newKeyspaces) && down.equals(newDown)
-                ? this
-                : new Topology(newRing, newKeyspaces, newDown);
+    /** Returns the nodes that replicate some range of a keyspace. */
+    public List<NodeId> replicasOf(String keyspace) {
+        var nodes = new ArrayList<NodeId>();
+        for (var each : keyspaces) {
+            if (each.name().equals(keyspace)) {
+                nodes.addAll(ring.nodes());
+                nodes.removeIf(node -> ownership(each).getOrDefault(node, 0.0) == 0);
+            }
+        }
+        return nodes;
+    }
+
+    /** Returns the replicas of a token, or none if the keyspace is unknown. */
+    public List<NodeId> replicas(String keyspace, Token token) {
+        for (var each : keyspaces) {
+            if (each.name().equals(keyspace)) {
+                return each.replication().replicas(ring, token);
+            }
+        }
+        return List.of();
+    }
+
+    /** Returns the nodes that replicate some range of a user keyspace here, and do not in a later topology. */
+    public SortedSet<NodeId> losersIn(Topology later) {
+        var losers = new TreeSet<NodeId>();
+        if (ring.equals(later.ring) && keyspaces.equals(later.keyspaces)) {
+            return losers;
+        }
+        for (var keyspace : userKeyspaces()) {
+            for (var tokens : List.of(ring.tokens(), later.ring.tokens())) {
+                for (var token : tokens) {
+                    var lost = new ArrayList<>(replicas(keyspace.name(), token));
+                    lost.removeAll(later.replicas(keyspace.name(), token));
+                    losers.addAll(lost);
+                }
+            }
+        }
+        return losers;
+    }
+
+    /**
+     * Returns the topology after a request has completed. A change that the topology already has, or that conflicts with it,
+     * is left out.
+     *
+     * @param tokens the tokens of the request's node, if it joins
+     */
+    public Topology after(Request request, List<Token> tokens, TopologyRules rules) {
+        if (request instanceof Alter alter) {
+            return new Topology(ring, alter.applyTo(keyspaces, rules), down);
+        }
+        NodeId node = request.node();
+        var next = ring;
+        if (request instanceof Bootstrap || request instanceof Join) {
+            var location = request instanceof Join join ? join.location() : ((Bootstrap) request).location();
+            boolean areFree = !tokens.isEmpty() && tokens.stream().allMatch(token -> ring.holder(token) == null);
+            next = areFree && !ring.isMember(node) ? ring.with(node, location, tokens) : ring;
+        } else if (ring.isMember(request.dead().orElse(node))
+                && !(request instanceof Move move && ring.holder(move.token()) != null)) {
+            next = request.after(ring);
+        }
+        return next.equals(ring) ? this : new Topology(next, keyspaces, down);
+    }
+
+    /** Returns a topology with other dead nodes, or this instance with its computed values if they are the same. */
+    public Topology withDown(SortedSet<NodeId> nodes) {
+        return down.equals(nodes) ? this : new Topology(ring, keyspaces, nodes);
     }
 }

@@ -1,7 +1,4 @@
-/**
- * Predicts the data that a topology change streams, its duration, and the data that needs cleanup afterwards.
- * {@link io.ringsim.plan.Planner} uses the same logic as the simulated nodes, so a plan and a run agree.
- */
+/** Analyses a ring at one time: its balance, its availability, and whether the reported loads fit its ownership. */
 @API(status = API.Status.INTERNAL)
 @NullMarked
 package io.ringsim.plan;

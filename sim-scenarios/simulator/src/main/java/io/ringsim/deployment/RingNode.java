@@ -710,4 +710,10 @@ public final class RingNode {
     public boolean isCleaning() {
         return sizedDisk().isCleaning();
     }
+
+    /** {@return the size of the node's disk in bytes, or empty if it is unknown} */
+    public Optional<Long> capacity() {
+        long capacity = settings().storage().capacityOf(id());
+        return capacity == Long.MAX_VALUE ? Optional.empty() : Optional.of(capacity);
+    }
 }

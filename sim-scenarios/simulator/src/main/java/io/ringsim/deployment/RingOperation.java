@@ -12,6 +12,7 @@ import io.ringsim.operation.Request;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Status;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -27,6 +28,7 @@ public final class RingOperation {
     private final NodeId node;
     private final Duration started;
     private final StreamProgress progress = new StreamProgress();
+    private final List<String> warnings = new ArrayList<>();
     private boolean wasInterrupted;
     private boolean isAutomatic;
     private String step = "";
@@ -211,6 +213,18 @@ public final class RingOperation {
         return step;
     }
 
+    /** {@return the warnings that the node has logged about the planned streams, as an unmodifiable list} */
+    public List<String> warnings() {
+        return List.copyOf(warnings);
+    }
+
+    /** {@return a text such as {@code decommission n4} or {@code alter shop}} */
+    public String label() {
+        return request(Alter.class)
+                .map(alter -> name + " " + alter.keyspace().orElse("keyspaces"))
+                .orElseGet(this::toString);
+    }
+
     /** {@return the live progress of the operation's streams} */
     public StreamProgress progress() {
         return progress;
@@ -219,6 +233,9 @@ public final class RingOperation {
     void onEvent(Duration now, Operation.Event event) {
         if (event instanceof Operation.Step reached) {
             step = reached.text();
+            if (reached.isWarning()) {
+                warnings.add(step);
+            }
         } else if (event instanceof Operation.Streaming streaming) {
             progress.add(now, streaming.event());
         }

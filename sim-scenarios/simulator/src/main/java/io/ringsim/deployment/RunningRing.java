@@ -118,6 +118,7 @@ public final class RunningRing implements AutoCloseable {
     private IntConsumer onMembersStarted = count -> {};
     private BiFunction<NodeId, Node.Command, Node.Command> commandTap = (node, command) -> command;
     private Set<Shortcut> shortcuts = EnumSet.of(Shortcut.LARGE_STEPS);
+    private List<NodeId> nonVoters = List.of();
     private int helpers;
     private Duration began = Duration.ZERO;
     private Optional<DiskObserver> diskObserver = Optional.empty();
@@ -376,6 +377,19 @@ public final class RunningRing implements AutoCloseable {
     /** Replaces the shortcuts, of which only large steps are on by default. Call this before the ring starts. */
     public void useShortcuts(Set<Shortcut> allowed) {
         shortcuts = allowed;
+    }
+
+    /**
+     * Keeps members from voting on the first entries of the metadata log, unless no other member is left. Call this before
+     * the ring starts.
+     */
+    public void excludeFromVoters(Collection<NodeId> members) {
+        nonVoters = List.copyOf(members);
+    }
+
+    boolean mayVote(NodeId member) {
+        return !nonVoters.contains(member)
+                || nonVoters.size() == design.members().size();
     }
 
     boolean uses(Shortcut shortcut) {

@@ -118,6 +118,7 @@ final class SharedSystem implements Deployment, Subsystems {
             gossip.skipQuietRoundsAfter(SteadyState.SHORT_RUN);
         }
         var founders = design.members().stream()
+                .filter(member -> ring.mayVote(member.node()))
                 .map(member -> new Founding.Founder(
                         member.node(), member.location(), member.node().value()))
                 .toList();

@@ -1,12 +1,15 @@
 package io.ringsim.deployment;
 
 import io.ringsim.data.Amounts;
+import io.ringsim.ring.NodeId;
+import io.ringsim.ring.movement.Transfer;
 import io.ringsim.spi.RangeStreamer;
 import io.ringsim.spi.RangeStreamer.Event;
 import io.ringsim.spi.RangeStreamer.Prepared;
 import io.ringsim.spi.RangeStreamer.Progress;
 import io.ringsim.spi.RangeStreamer.SessionEnded;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -18,6 +21,8 @@ public final class StreamProgress {
     /** The sessions by plan and peer. In a removal several nodes stream, each with its own plan. */
     private final SortedMap<String, Sessions> sessions = new TreeMap<>();
 
+    private final List<Transfer> transfers = new ArrayList<>();
+    private boolean hasFailedSession;
     private @Nullable Duration began;
 
     StreamProgress() {}
@@ -26,6 +31,7 @@ public final class StreamProgress {
     private static final class Sessions {
         private final SortedMap<String, Long> files = new TreeMap<>();
         private long total;
+        private long toSend;
         private long inFiles;
         private long inEnded;
         private long receivedInFiles;
@@ -64,6 +70,7 @@ public final class StreamProgress {
         if (event instanceof Prepared prepared) {
             var known = with(event, prepared.peer().value());
             known.total += prepared.bytesToReceive() + prepared.bytesToSend();
+            known.toSend += prepared.bytesToSend();
             known.open++;
         } else if (event instanceof Progress progress) {
             with(event, progress.peer().value()).moved(progress);
@@ -72,11 +79,31 @@ public final class StreamProgress {
             known.inEnded += ended.result().bytesSent() + ended.result().bytesReceived();
             known.receivedInEnded += ended.result().bytesReceived();
             known.open--;
+            hasFailedSession |= !ended.result().completed();
+            transfers.addAll(ended.result().done());
         }
     }
 
     private Sessions with(Event event, String peer) {
         return sessions.computeIfAbsent(event.plan() + " " + peer, any -> new Sessions(peer));
+    }
+
+    /** {@return the transfers that the ended sessions have completed, as an unmodifiable list} */
+    public List<Transfer> transfers() {
+        return List.copyOf(transfers);
+    }
+
+    /** {@return the bytes that the prepared sessions are to send to a peer} */
+    public long totalTo(NodeId peer) {
+        return sessions.values().stream()
+                .filter(known -> known.peer.equals(peer.value()))
+                .mapToLong(known -> known.toSend)
+                .sum();
+    }
+
+    /** {@return whether any session has failed} */
+    public boolean hasFailedSession() {
+        return hasFailedSession;
     }
 
     /** {@return the part of {@link #bytes} that the operation has received} */

@@ -9,6 +9,7 @@ import io.ringsim.scenario.Scenario;
 import io.ringsim.setup.TokenAllocation;
 import io.ringsim.verdict.Check;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -18,7 +19,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * The signs of trouble that do not fail a run: a fault that matched nothing, an outage of the clients, overload, and a nearly full disk.
+ * The signs of trouble that do not fail a run: the risks of its operations, a fault that matched nothing, an outage of the clients, overload, and a nearly full disk.
  * Of several runs, keeps the worst case of each kind. Not thread-safe.
  */
 public final class RunWarnings {
@@ -41,12 +42,17 @@ public final class RunWarnings {
 
     RunWarnings() {}
 
+    /** Returns the warnings of one run. */
+    public static List<String> of(RunResult run) {
+        var warnings = new RunWarnings();
+        warnings.add(run, any -> true, true);
+        return warnings.messages();
+    }
+
     /** Returns the warnings of one run that its {@link Answer} does not have. */
     public static List<String> besidesAnswer(RunResult run) {
-        var warnings = new RunWarnings();
         var others = run.overloads().stream().sorted(Answer.LONGEST_FIRST).skip(1);
-        warnings.add(run.withOverloads(others.toList()).withFullestDisk(Optional.empty()), any -> true, true);
-        return warnings.messages();
+        return of(run.withOverloads(others.toList()).withFullestDisk(Optional.empty()));
     }
 
     /**
@@ -55,12 +61,16 @@ public final class RunWarnings {
      */
     void add(RunResult run, Scenario scenario) {
         if (scenario.faults().isEmpty()) {
-            add(run, any -> true, scenario.operations().isEmpty());
+            boolean isWritten = scenario.operations().isEmpty();
+            add(isWritten ? run : run.withWarnings(List.of()), any -> true, isWritten);
             return;
         }
         var written =
                 scenario.timeline().stream().map(step -> step.action().name()).toList();
-        add(run.withOverloads(List.of()).withFullestDisk(Optional.empty()), written::contains, false);
+        add(
+                run.withOverloads(List.of()).withFullestDisk(Optional.empty()).withWarnings(List.of()),
+                written::contains,
+                false);
     }
 
     private void add(RunResult run, Predicate<String> isWrittenFault, boolean warnsOfOutage) {
@@ -71,6 +81,12 @@ public final class RunWarnings {
                 .map(fault -> fault.fault() + " " + fault.detail())
                 .forEach(text -> own.put(text, new Warning(text, 0, run.seed(), 1)));
         unmatchedFaults.addAll(own.keySet());
+        // A risk that differs between seeds only in its numbers is one warning.
+        var repeats = new HashMap<String, Integer>();
+        for (var risk : run.warnings()) {
+            var kind = risk.replaceAll("[0-9.]+", "");
+            own.put(kind + repeats.merge(kind, 1, Integer::sum), new Warning(risk, 0, run.seed(), 1));
+        }
         run.tokenAllocation().ifPresent(any -> own.put(BALANCED, new Warning(BALANCED, 0, run.seed(), 1)));
         if (warnsOfOutage) {
             outage(run).ifPresent(warning -> own.put("outage", warning));

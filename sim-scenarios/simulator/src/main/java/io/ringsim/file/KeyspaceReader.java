@@ -29,7 +29,6 @@ import java.util.stream.Stream;
 final class KeyspaceReader {
     static final int DEFAULT_SSTABLES = 8;
     private static final int MAX_ROWS = 1_000_000;
-    private static final int MAX_ROW_BYTES = 256 << 10;
     private static final long MAX_TABLE_BYTES = 1L << 30;
     private static final List<String> USUAL_STRATEGIES = List.of("SimpleStrategy", "NetworkTopologyStrategy");
     private static final String OTHERS = "others";
@@ -160,8 +159,15 @@ final class KeyspaceReader {
         if (!keys.has("rows") && (keys.has("data_per_node") || keys.has("data") || !keys.has("row"))) {
             return false;
         }
-        for (var size : keys.present(
-                List.of("data_per_node", "data", "sstables", "compaction", "reads", "writes", "consistency"))) {
+        for (var size : keys.present(List.of(
+                "data_per_node",
+                "data",
+                "sstables",
+                "compaction",
+                "needs_cleanup",
+                "reads",
+                "writes",
+                "consistency"))) {
             keys.error(
                     size,
                     size + " applies only to size-only tables, but this table has rows",
@@ -183,7 +189,7 @@ final class KeyspaceReader {
         return new TableTraffic(
                 RequestRates.read(keys, "reads").orElse(none.reads()),
                 RequestRates.read(keys, "writes").orElse(none.writes()),
-                keys.read("row", KeyspaceReader::rowBytes).orElse(none.rowBytes()),
+                keys.read("row", RequestRates::rowBytes).orElse(none.rowBytes()),
                 keys.read("consistency", KeyspaceReader::level).orElse(none.level()));
     }
 
@@ -204,7 +210,7 @@ final class KeyspaceReader {
                 ? keys.read("rows", text -> Units.count(text, 1, MAX_ROWS))
                 : Optional.empty();
         Optional<Integer> bytes = keys.require("row", "use row: 1KiB, the size of each row")
-                ? keys.read("row", KeyspaceReader::rowBytes)
+                ? keys.read("row", RequestRates::rowBytes)
                 : Optional.empty();
         keys.finish();
         if (rows.isEmpty() || bytes.isEmpty()) {
@@ -220,14 +226,6 @@ final class KeyspaceReader {
             return Optional.empty();
         }
         return Optional.of(new KeyspaceSpec.RowTable(name, rows.get(), bytes.get()));
-    }
-
-    private static int rowBytes(String text) {
-        long bytes = Units.size(text);
-        if (bytes < 1 || bytes > MAX_ROW_BYTES) {
-            throw new MalformedText("'" + text + "' is out of range", "use a size from 1B to 256KiB");
-        }
-        return (int) bytes;
     }
 
     private Optional<KeyspaceSpec.Table> table(String name, Keys keys, Optional<KeyspaceSpec.Replication> replication) {
@@ -251,10 +249,11 @@ final class KeyspaceReader {
                     "sstables has no effect with " + compaction + ", where the size determines the number of SSTables",
                     "remove the key");
         }
+        boolean needsCleanup = keys.read("needs_cleanup", Units::flag).orElse(false);
         keys.finish();
         return data.flatMap(value -> sized(name, value, sstables))
                 .or(() -> total.flatMap(bytes -> replication.map(copies -> divided(name, bytes, copies, sstables))))
-                .map(table -> table.with(traffic).with(compaction));
+                .map(table -> table.with(traffic).with(compaction).needingCleanup(needsCleanup));
     }
 
     /** Divides the replicas of a table evenly among the initial members, for each datacenter if the strategy does. */

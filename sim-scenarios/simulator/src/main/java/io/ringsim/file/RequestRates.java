@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Reads and writes a {@link RequestRate}: a constant, one stage, or a list of stages. */
-final class RequestRates {
+public final class RequestRates {
     private static final Pattern RATE =
             Pattern.compile("(\\d+(?:\\.\\d+)?)\\s*([kKM]?)\\s*(?:ops|req)?\\s*/\\s*s(?:ec|econd)?");
     private static final Pattern CALL = Pattern.compile("(hold|ramp)\\s*\\(([^()]*)\\)");
@@ -23,6 +23,8 @@ final class RequestRates {
 
     private static final String REMEDY =
             "use 500/s, 20k/s, \"ramp(10k/s, 80k/s, 1h)\", or a list such as [\"hold(10k/s, 5m)\", 20k/s]";
+
+    private static final int MAX_ROW_BYTES = 256 << 10;
 
     private RequestRates() {}
 
@@ -41,7 +43,8 @@ final class RequestRates {
                 : keys.read(key, RequestRates::parse);
     }
 
-    private static RequestRate parse(String text) {
+    /** Parses a rate or its stages, and throws {@link MalformedText} if the text is invalid. */
+    public static RequestRate parse(String text) {
         var stages = Stream.of(SEPARATOR.split(text, -1))
                 .map(stage -> stage(stage.strip()))
                 .toList();
@@ -97,5 +100,14 @@ final class RequestRates {
 
     private static String write(double perSecond) {
         return BigDecimal.valueOf(perSecond).stripTrailingZeros().toPlainString() + "/s";
+    }
+
+    /** Parses the size of a row, and throws {@link MalformedText} if it is out of range. */
+    public static int rowBytes(String text) {
+        long bytes = Units.size(text);
+        if (bytes < 1 || bytes > MAX_ROW_BYTES) {
+            throw new MalformedText("'" + text + "' is out of range", "use a size from 1B to 256KiB");
+        }
+        return (int) bytes;
     }
 }

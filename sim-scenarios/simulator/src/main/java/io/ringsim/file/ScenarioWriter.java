@@ -192,6 +192,7 @@ public final class ScenarioWriter {
         var traffic = table.traffic();
         if (table.compaction() == Compaction.SIZE_TIERED
                 && table.exceptions().isEmpty()
+                && !table.needsCleanup()
                 && traffic.equals(TableTraffic.NONE)) {
             yaml.line(
                     3,
@@ -206,6 +207,9 @@ public final class ScenarioWriter {
         }
         if (!table.compaction().isSharded()) {
             yaml.line(4, "sstables", Integer.toString(table.sstables()));
+        }
+        if (table.needsCleanup()) {
+            yaml.line(4, "needs_cleanup", "true");
         }
         if (!traffic.equals(TableTraffic.NONE)) {
             yaml.line(4, "reads", RequestRates.write(traffic.reads()));

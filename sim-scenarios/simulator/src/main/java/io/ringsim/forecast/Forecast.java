@@ -1,63 +1,76 @@
 package io.ringsim.forecast;
 
+import io.ringsim.experiment.RunWarnings;
+import io.ringsim.history.EmptySources;
+import io.ringsim.history.Risks;
 import io.ringsim.host.Profile;
 import io.ringsim.input.BadInput;
 import io.ringsim.operation.Bootstrap;
-import io.ringsim.operation.Cleanup;
 import io.ringsim.operation.OperationKind;
-import io.ringsim.operation.UnsafeRecover;
-import io.ringsim.plan.Estimate;
-import io.ringsim.plan.Plan;
-import io.ringsim.plan.PlanVerdict;
-import io.ringsim.plan.Risks;
+import io.ringsim.operation.Rebuild;
+import io.ringsim.operation.Request;
 import io.ringsim.plan.Topology;
 import io.ringsim.ring.NodeId;
-import io.ringsim.scenario.Limits;
 import io.ringsim.scenario.OperatorAction;
-import io.ringsim.scenario.RingSpec;
 import io.ringsim.scenario.Scenario;
-import io.ringsim.scenario.plan.TimelinePlan;
-import io.ringsim.scenario.plan.TimelinePlan.Entry;
+import io.ringsim.scenario.Step;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * The prediction for a whole change.
+ * The prediction for a whole change, from several simulations of its scenario. The first finds where the change ends and
+ * which nodes need a cleanup. The second has those cleanups, and gives every number except the spread. The others vary the
+ * uncertain inputs: the amount of data, and the tokens.
  *
- * @param cleanup the cleanups that follow the last step
+ * @param likely the simulation with the inputs as given
+ * @param variations the simulations with less and with more data; empty if the change does not work
  * @param samples the spread of the results, if tokens are random or fitted
+ * @param remedy the forecast of a change that avoids the failure of this one, if RingSim knows such a change
  */
 public record Forecast(
-        Change change,
-        List<Entry> steps,
-        List<Plan> cleanup,
-        Topology before,
-        Topology after,
+        Rehearsal likely,
+        List<Rehearsal> variations,
         Optional<Samples> samples,
         List<String> warnings,
-        List<String> notes) {
-    private static final int MAX_SAMPLES = 51;
+        List<String> notes,
+        Optional<Forecast> remedy) {
+    /** The factor of the data for the low duration. A real join streamed 83% of what the loads predicted. */
+    private static final double LOW = 0.8;
+
+    /** The factor for the high duration. Twice the data takes as long as half of every rate. */
+    private static final double HIGH = 2;
+
+    private static final int MAX_SAMPLES = 7;
     private static final int MIN_SAMPLES = 3;
     private static final int MAX_ITEMS = 20;
 
-    /** Divided by the square root of a plan's size, this is its number of samples: about 20 for one join with 256 tokens. */
-    private static final int SAMPLE_BUDGET = 2_000;
+    /** The tokens of the ring times the steps, summed over all samples. A ring counts as at least {@link #SMALL_RING} tokens. */
+    private static final int SAMPLE_BUDGET = 7_000;
 
-    public record Durations(Duration low, Duration likely, Duration high) {}
+    private static final int SMALL_RING = 1_000;
+
+    public record Durations(Duration low, Duration likely, Duration high) {
+        static Durations of(Duration likely, List<Duration> varied) {
+            var all = new ArrayList<>(varied);
+            all.add(likely);
+            return new Durations(Collections.min(all), likely, Collections.max(all));
+        }
+    }
 
     public record Spread<T>(T lowest, T median, T highest) {
-        static <T extends Comparable<T>> Spread<T> of(List<T> values) {
-            var sorted = values.stream().sorted().toList();
+        static <T extends Comparable<T>> Spread<T> of(List<Rehearsal> runs, Function<Rehearsal, T> value) {
+            var sorted = runs.stream().map(value).sorted().toList();
             return new Spread<>(sorted.get(0), sorted.get(sorted.size() / 2), sorted.get(sorted.size() - 1));
         }
 
@@ -67,124 +80,196 @@ public record Forecast(
     }
 
     public record Samples(
-            int count, int failing, Spread<Long> totalBytes, Spread<Duration> duration, Spread<Double> balance) {}
+            int count, int failing, Spread<Long> totalBytes, Spread<Duration> duration, Spread<Double> balance) {
+        static Samples of(List<Rehearsal> runs) {
+            return new Samples(
+                    runs.size(),
+                    (int) runs.stream().filter(run -> !run.works()).count(),
+                    Spread.of(runs, Rehearsal::totalBytes),
+                    Spread.of(runs, Rehearsal::duration),
+                    Spread.of(runs, run -> run.last().after().rackSkew()));
+        }
+    }
 
-    public static Forecast of(Change change, LoadedRing ring) {
-        TimelinePlan plan = change.plan(change.scenario().seed());
-        List<Entry> steps = change.reported(plan);
-        if (steps.isEmpty()) {
+    /**
+     * Simulates a change, and blocks until all runs have ended.
+     *
+     * @throws BadInput if the change has no operation, or its simulation reaches a limit
+     * @throws java.util.concurrent.CancellationException if a run is interrupted
+     */
+    public static Forecast of(Change written, LoadedRing ring, Rehearsal.Runner runner) {
+        requireOperations(written.scenario(), ring);
+        return of(written, ring, runner, true);
+    }
+
+    private static Forecast of(Change written, LoadedRing ring, Rehearsal.Runner runner, boolean isFinal) {
+        var notes = new LinkedHashSet<String>();
+        Change change = written.simplified(notes::add);
+        var first = Rehearsal.of(change, runner, "the change", false);
+        var otherSizes = new ArrayList<Supplier<Rehearsal>>();
+        if (first.works()) {
+            otherSizes.add(Rehearsal.start(change.withDataTimes(HIGH), runner, "high estimate"));
+            otherSizes.add(Rehearsal.start(change.withDataTimes(LOW), runner, "low estimate"));
+            notes.add(
+                    "low: a fifth of each load is obsolete, and is not streamed; high: twice the data, which takes as long as half of every rate");
+        }
+        var otherTokens = startSamples(change, ring, runner);
+
+        // A cleanup would delete the old copies of the data that the new replicas lack.
+        boolean mayCleanUp = first.works() && first.withoutData().isEmpty();
+        var whole =
+                mayCleanUp ? first.change().withCleanup(first.needCleanup(), first.last(), notes::add) : first.change();
+        var likely = Rehearsal.of(whole, runner, "final run", isFinal);
+
+        var variations = otherSizes.stream().map(Supplier::get).toList();
+        var runs = new ArrayList<>(List.of(first));
+        otherTokens.forEach(sample -> runs.add(sample.get()));
+        var samples = otherTokens.isEmpty() ? Optional.<Samples>empty() : Optional.of(Samples.of(runs));
+        addAdvice(likely, notes);
+        var remedy = withSourceDatacenter(likely).filter(any -> isFinal).map(better -> of(better, ring, runner, false));
+        var warnings = new LinkedHashSet<>(warnings(likely, variations, samples, ring));
+        remedy.ifPresent(better -> warnings.addAll(better.warnings()));
+        return new Forecast(likely, variations, samples, List.copyOf(warnings), List.copyOf(notes), remedy);
+    }
+
+    private static void requireOperations(Scenario scenario, LoadedRing ring) {
+        var actions = scenario.timeline().stream()
+                .map(Step::action)
+                .filter(OperatorAction.class::isInstance)
+                .toList();
+        if (actions.isEmpty()) {
             throw BadInput.in(
                     ring.file(),
                     "the timeline has no operation to plan",
                     "add one, or name it: ringsim plan add --ring FILE");
         }
-        Profile profile = change.scenario().profile();
-        if (profile != Profile.RINGSIM
-                && steps.stream().anyMatch(step -> step.plan().operation() instanceof UnsafeRecover)) {
+        boolean recovers =
+                actions.stream().anyMatch(action -> action.name().equals(OperationKind.UNSAFE_RECOVER.toString()));
+        if (recovers && scenario.profile() != Profile.RINGSIM) {
             throw BadInput.in(
                     ring.file(),
-                    "Cassandra " + profile + " has no " + OperationKind.UNSAFE_RECOVER,
+                    "Cassandra " + scenario.profile() + " has no " + OperationKind.UNSAFE_RECOVER,
                     "use replace or remove for lost nodes, or profile ringsim for a ring of RingSim hosts");
         }
-        Topology before = steps.get(0).plan().before();
-        Topology after = plan.end().topology();
-        var warnings = new LinkedHashSet<String>();
-        var notes = new LinkedHashSet<String>();
-        for (var step : steps) {
-            step.plan()
-                    .warnings()
-                    .forEach(warning ->
-                            warnings.add((steps.size() > 1 ? step.plan().label() + ": " : "") + warning));
-            // The runbook repeats the advice for each bootstrap.
-            notes.addAll(
-                    step.plan().operation() instanceof Bootstrap || change.kind() == Change.Kind.SEQUENCE
-                            ? List.of()
-                            : step.plan().notes());
-        }
-        var cleanup = works(steps) ? plan.finalCleanup() : List.<Plan>of();
-        if (works(steps)) {
-            warnings.addAll(Risks.ofResult(before, after));
-            notes.addAll(before.ring().equals(after.ring()) ? List.of() : Risks.unevenRacks(after));
-            cleanup.stream()
-                    .filter(each -> !each.verdict().works())
-                    .forEach(each -> warnings.add(each.label() + ": " + each.reason()));
-            if (!plan.unfilled().isEmpty()
-                    && steps.stream().anyMatch(step -> !step.plan().unfilled().isEmpty())) {
-                warnings.add("reads can miss data until rebuild or repair has run on " + names(plan.unfilled()));
-            }
-        }
-        if (!plan.unplanned().isEmpty()) {
-            warnings.add("only ringsim run shows the effect of these faults: " + String.join(", ", plan.unplanned()));
-        }
-        change.scenario().unplannedLoad().ifPresent(notes::add);
-        var samples = samples(change, ring, steps);
-        samples.filter(all -> all.failing > 0 && all.failing < all.count)
-                .ifPresent(all -> warnings.add(
-                        "the outcome depends on the tokens: " + all.failing + " of " + all.count + " samples fail"));
-        return new Forecast(change, steps, cleanup, before, after, samples, List.copyOf(warnings), List.copyOf(notes));
     }
 
-    private static Optional<Samples> samples(Change change, LoadedRing ring, List<Entry> first) {
-        var rings = ring.samples();
-        if (!change.hasRandomTokens() && rings.size() == 1) {
+    /** Returns the change in which a rebuild from empty nodes names the datacenter that has the data. */
+    private static Optional<Change> withSourceDatacenter(Rehearsal run) {
+        Plan last = run.last();
+        var rebuild = last.operation().request(Rebuild.class);
+        var source = last.facts().emptySources().flatMap(EmptySources::datacenter);
+        if (rebuild.isEmpty() || source.isEmpty() || run.change().kind() != Change.Kind.OPERATION) {
             return Optional.empty();
         }
-        long work = first.stream()
-                .map(Entry::plan)
-                .mapToLong(plan -> plan.before().ring().size()
-                        + 10L
-                                * plan.peers().stream()
-                                        .mapToInt(Plan.PeerPlan::ranges)
-                                        .sum())
-                .sum();
-        int count = (int) Math.min(
-                change.hasRandomTokens() ? MAX_SAMPLES : rings.size(),
-                Math.max(MIN_SAMPLES, SAMPLE_BUDGET / Math.sqrt((double) work)));
-        var bytes = new ArrayList<Long>();
-        var durations = new ArrayList<Duration>();
-        var balances = new ArrayList<Double>();
-        int failing = 0;
-        for (int i = 0; i < count; i++) {
-            var steps = i == 0
-                    ? first
-                    : change.reported(
-                            change.on(rings.get(i % rings.size()).view().ring())
-                                    .plan(change.scenario().seed() + i));
-            bytes.add(totalBytes(steps));
-            durations.add(time(steps, Estimate::likely));
-            balances.add(steps.get(steps.size() - 1).plan().after().rackSkew());
-            failing += works(steps) ? 0 : 1;
+        var action = OperatorAction.Requested.of(
+                new Rebuild(last.node(), source, rebuild.get().keyspace()));
+        return Optional.of(run.change().withSubject(action));
+    }
+
+    private static List<String> warnings(
+            Rehearsal likely, List<Rehearsal> variations, Optional<Samples> samples, LoadedRing ring) {
+        var operations = likely.steps().stream().map(Plan::facts).toList();
+        var warnings = new ArrayList<>(Risks.of(
+                operations, likely.steps().get(0).before(), likely.last().after()));
+        for (var step : likely.steps()) {
+            if (step.attempts() > 1) {
+                warnings.add(step.label() + " needs " + step.attempts()
+                        + " attempts; its time and bytes include all of them");
+            }
         }
-        return Optional.of(new Samples(count, failing, Spread.of(bytes), Spread.of(durations), Spread.of(balances)));
+        for (NodeId joining : ring.view().joining().keySet()) {
+            if (ring.isDown(joining)) {
+                warnings.add(
+                        joining + " is joining but down; the plan assumes that it is started again, and joins first");
+            }
+        }
+        warnings.addAll(RunWarnings.of(likely.result().withWarnings(List.of())));
+        if (!likely.works()) {
+            return warnings;
+        }
+        if (!likely.withoutData().isEmpty()) {
+            warnings.add("reads can miss data until rebuild or repair has run on " + names(likely.withoutData())
+                    + "; run no cleanup before that");
+        }
+        if (likely.change().kind() != Change.Kind.SEQUENCE) {
+            likely.cleanup().stream()
+                    .filter(plan -> !plan.verdict().works())
+                    .forEach(plan -> warnings.add(plan.label() + ": " + plan.reason()));
+        }
+        if (!variations.stream().allMatch(Rehearsal::works)) {
+            warnings.add("the outcome depends on the timing: the change fails if its steps take more or less time");
+        }
+        samples.filter(all -> all.failing > 0)
+                .ifPresent(all -> warnings.add(
+                        "the outcome depends on the tokens: " + all.failing + " of " + all.count + " samples fail"));
+        return warnings;
     }
 
-    private static boolean works(List<Entry> steps) {
-        return steps.stream().allMatch(step -> step.plan().verdict().works());
+    private static void addAdvice(Rehearsal run, Set<String> notes) {
+        for (var step : run.change().kind() == Change.Kind.SEQUENCE ? List.<Plan>of() : run.steps()) {
+            // The runbook repeats the advice for each bootstrap.
+            if (step.verdict().works() && !step.operation().is(Bootstrap.class)) {
+                step.operation().request(Request.class).ifPresent(request -> notes.addAll(request.notes()));
+            }
+        }
+        Topology after = run.last().after();
+        if (run.works() && !run.steps().get(0).before().ring().equals(after.ring())) {
+            notes.addAll(Risks.unevenRacks(after));
+        }
     }
 
+    /** Starts the simulations with other tokens; none if all tokens are known. */
+    private static List<Supplier<Rehearsal>> startSamples(Change change, LoadedRing ring, Rehearsal.Runner runner) {
+        var rings = ring.samples();
+        int work = change.scenario().timeline().size()
+                * Math.max(SMALL_RING, ring.view().ring().size());
+        int count = Math.min(
+                change.hasRandomTokens() ? MAX_SAMPLES : Math.min(MAX_SAMPLES, rings.size()),
+                Math.max(MIN_SAMPLES, SAMPLE_BUDGET / work));
+        var started = new ArrayList<Supplier<Rehearsal>>();
+        for (int i = 1; i < count; i++) {
+            var other = change.on(
+                    rings.get(i % rings.size()).view().ring(), change.scenario().seed() + i);
+            started.add(Rehearsal.start(other, runner, "sample " + (i + 1) + " of " + count));
+        }
+        return started;
+    }
+
+    /** Returns the change as it was simulated, with its cleanups. */
+    public Change change() {
+        return likely.change();
+    }
+
+    /** Returns the operations that the command asks about, in the order of their start. */
     public List<Plan> plans() {
-        return steps.stream().map(Entry::plan).toList();
+        return likely.steps();
     }
 
-    /** Returns the first step that does not work. */
-    public Optional<Plan> failure() {
-        return Stream.concat(plans().stream(), ownCleanup().stream())
-                .filter(plan -> !plan.verdict().works())
-                .findFirst();
+    /** Returns the cleanups that follow the last step and complete. */
+    public List<Plan> cleanup() {
+        return likely.cleanup().stream().filter(plan -> plan.verdict().works()).toList();
     }
 
-    /** Returns the cleanups that are part of the change, and not only advice. */
-    private List<Plan> ownCleanup() {
-        return change.kind() == Change.Kind.SEQUENCE ? cleanup : List.of();
+    public Topology before() {
+        return plans().get(0).before();
+    }
+
+    public Topology after() {
+        return likely.last().after();
+    }
+
+    public List<Rehearsal.Failure> failures() {
+        return likely.failures();
     }
 
     public PlanVerdict verdict() {
-        return failure().map(Plan::verdict).orElse(warnings.isEmpty() ? PlanVerdict.WILL_WORK : PlanVerdict.WITH_RISKS);
+        return failures().isEmpty()
+                ? PlanVerdict.working(warnings)
+                : failures().get(0).verdict();
     }
 
     public Plan slowest() {
-        return Collections.max(
-                plans(), Comparator.comparing(plan -> plan.estimate().likely()));
+        return Collections.max(plans(), Comparator.comparing(Plan::duration));
     }
 
     /** Returns the topology with the most dead members that any step runs in. */
@@ -193,84 +278,44 @@ public record Forecast(
                 plans().stream()
                         .flatMap(plan -> Stream.of(plan.before(), plan.after()))
                         .toList(),
-                Comparator.comparingLong(topology -> topology.down().stream()
-                        .filter(topology.ring()::isMember)
-                        .count()));
+                Comparator.comparingInt(topology -> topology.down().size()));
     }
 
     public long totalBytes() {
-        return totalBytes(steps);
-    }
-
-    private static long totalBytes(List<Entry> steps) {
-        return steps.stream().mapToLong(step -> step.plan().totalBytes()).sum();
+        return likely.totalBytes();
     }
 
     public Durations duration() {
-        return new Durations(time(steps, Estimate::low), time(steps, Estimate::likely), time(steps, Estimate::high));
+        return Durations.of(
+                likely.duration(),
+                variations.stream()
+                        .filter(Rehearsal::works)
+                        .map(Rehearsal::duration)
+                        .toList());
     }
 
-    /** Returns the time during which some step runs. Overlaps count once, and pauses do not count. */
-    private static Duration time(List<Entry> steps, Function<Estimate, Duration> which) {
-        double millis = 0;
-        Duration covered = Duration.ZERO;
-        for (var step : steps) {
-            var estimate = step.plan().estimate();
-            if (step.end().compareTo(covered) > 0) {
-                double share = (double) step.end().minus(covered).toMillis()
-                        / Math.max(1, estimate.low().toMillis());
-                millis += Math.min(1, share) * which.apply(estimate).toMillis();
-                covered = step.end();
+    /** Returns the durations of the step with the given position in {@link #plans}. */
+    public Durations duration(int step) {
+        var varied = new ArrayList<Duration>();
+        for (var run : variations) {
+            if (run.works() && run.steps().size() == plans().size()) {
+                varied.add(run.steps().get(step).duration());
             }
         }
-        return Duration.ofMillis(Math.round(millis));
+        return Durations.of(plans().get(step).duration(), varied);
     }
 
-    /** Returns the likely time to clean up one node after another. */
+    /** Returns the time to clean up one node after another. */
     public Duration cleanupTime() {
-        return cleanup.stream().map(plan -> plan.estimate().likely()).reduce(Duration.ZERO, Duration::plus);
+        return cleanup().stream().map(Plan::duration).reduce(Duration.ZERO, Duration::plus);
     }
 
     /** Returns the bytes that the final cleanup frees on each node. */
     public SortedMap<NodeId, Long> freed() {
         var freed = new TreeMap<NodeId, Long>();
-        for (Plan plan : plans()) {
-            plan.cleanup().forEach((node, bytes) -> freed.merge(node, bytes, Long::sum));
-            if (plan.operation() instanceof Cleanup && plan.verdict().works()) {
-                freed.remove(plan.operation().node());
-            }
-        }
-        freed.entrySet().removeIf(each -> each.getValue() == 0 || !after.ring().isMember(each.getKey()));
+        cleanup().forEach(plan -> freed.put(plan.node(), plan.facts().freed()));
+        freed.values().removeIf(bytes -> bytes == 0);
         return freed;
-    }
-
-    /** Returns the change as a scenario that declares the new racks and datacenters, and has time to finish. */
-    public Scenario scenario() {
-        Scenario planned = Change.followedBy(
-                change.scenario(),
-                ownCleanup().stream()
-                        .map(plan -> new OperatorAction.Requested(plan.operation()))
-                        .toList());
-        var datacenters = new LinkedHashMap<String, RingSpec.Datacenter>();
-        planned.ring().datacenters().forEach(dc -> datacenters.put(dc.name(), dc));
-        for (var joining : planned.bootstraps()) {
-            var place = joining.location();
-            datacenters.merge(
-                    place.datacenter(),
-                    new RingSpec.Datacenter(place.datacenter(), List.of(place.rack()), joining.numTokens(), List.of()),
-                    (old, added) -> new RingSpec.Datacenter(
-                            old.name(),
-                            Stream.concat(old.racks().stream(), added.racks().stream())
-                                    .distinct()
-                                    .toList(),
-                            old.numTokens(),
-                            old.nodes()));
-        }
-        long days = duration().high().plus(cleanupTime()).multipliedBy(2).toDays();
-        return planned.withRing(planned.ring().withDatacenters(List.copyOf(datacenters.values())))
-                .withLimits(new Limits(
-                        planned.limits().virtual().plusDays(days),
-                        planned.limits().events()));
     }
 
     static String names(List<NodeId> nodes) {

@@ -1,6 +1,7 @@
 package io.ringsim.forecast;
 
 import io.ringsim.data.Amounts;
+import io.ringsim.history.Limit;
 import io.ringsim.host.Profile;
 import io.ringsim.nodetool.ImportedCluster;
 import io.ringsim.nodetool.ImportedNode;
@@ -8,14 +9,16 @@ import io.ringsim.operation.Alter;
 import io.ringsim.operation.Assassinate;
 import io.ringsim.operation.Bootstrap;
 import io.ringsim.operation.Decommission;
+import io.ringsim.operation.Drain;
+import io.ringsim.operation.FlushMemtables;
 import io.ringsim.operation.Join;
 import io.ringsim.operation.Move;
 import io.ringsim.operation.OperationKind.Effect;
 import io.ringsim.operation.Rebuild;
+import io.ringsim.operation.Repair;
 import io.ringsim.operation.Replace;
 import io.ringsim.operation.Request;
-import io.ringsim.plan.Estimate;
-import io.ringsim.plan.Plan;
+import io.ringsim.operation.UnsafeRecover;
 import io.ringsim.plan.Topology;
 import io.ringsim.ring.CassandraTokenAllocator;
 import io.ringsim.ring.Location;
@@ -61,28 +64,31 @@ public final class Runbook {
         this.status = nodetool + (isV06 ? "ring" : "status");
     }
 
-    /** Returns the instructions in order, or none if the change does not work. */
+    /** Returns the instructions in order. A change that does not work has those of its remedy, or none. */
     public static List<Instruction> of(Forecast forecast, LoadedRing ring) {
-        return forecast.verdict().works() ? new Runbook(forecast, ring).write() : List.of();
+        return forecast.verdict().works()
+                ? new Runbook(forecast, ring).write()
+                : forecast.remedy().map(better -> of(better, ring)).orElse(List.of());
     }
 
     private List<Instruction> write() {
         prepare();
-        var steps = forecast.steps();
+        var steps = forecast.plans();
         for (int i = 0; i < steps.size(); i++) {
-            Plan plan = steps.get(i).plan();
+            Plan plan = steps.get(i);
             // One statement sets the factors of all datacenters.
-            boolean isMerged = plan.operation() instanceof Alter alter
+            var alter = plan.operation().request(Alter.class);
+            boolean isMerged = alter.isPresent()
                     && i + 1 < steps.size()
-                    && alters(steps.get(i + 1).plan(), alter.keyspace());
+                    && alters(steps.get(i + 1), alter.get().keyspace())
+                    && !alter.get()
+                            .datacenter()
+                            .equals(steps.get(i + 1)
+                                    .operation()
+                                    .request(Alter.class)
+                                    .flatMap(Alter::datacenter));
             if (!isMerged) {
-                step(
-                        plan,
-                        forecast.change()
-                                .scenario()
-                                .timeline()
-                                .get(steps.get(i).index())
-                                .action());
+                plan.facts().step().ifPresent(step -> step(plan, step.action()));
             }
         }
         Topology after = forecast.after();
@@ -112,19 +118,26 @@ public final class Runbook {
                     List.of(
                             "# if system_auth had ranges only on the dead nodes, recreate the lost roles and permissions"));
         }
+        if (!forecast.likely().withoutData().isEmpty()) {
+            instructions.add(new Instruction(
+                    forecast.likely().withoutData(),
+                    List.of(
+                            "# these replicas lack data; in a new datacenter, a rebuild from the old one is faster",
+                            fullRepair()),
+                    RETURNS));
+        }
         if (!forecast.cleanup().isEmpty()) {
             instructions.add(new Instruction(
-                    forecast.cleanup().stream()
-                            .map(plan -> plan.operation().node())
-                            .toList(),
-                    List.of(nodetool + "cleanup"),
-                    RETURNS));
+                    forecast.cleanup().stream().map(Plan::node).toList(), List.of(nodetool + "cleanup"), RETURNS));
         }
         return instructions;
     }
 
     private static boolean alters(Plan plan, Optional<String> keyspace) {
-        return plan.operation() instanceof Alter alter && alter.keyspace().equals(keyspace);
+        return plan.operation()
+                .request(Alter.class)
+                .filter(alter -> alter.keyspace().equals(keyspace))
+                .isPresent();
     }
 
     private void prepare() {
@@ -142,7 +155,9 @@ public final class Runbook {
                         + ", and all have one schema version",
                 checks);
         for (String datacenter : before.ring().datacenters()) {
-            var live = before.nodesIn(datacenter).stream().filter(before::isUp).toList();
+            var live = before.nodesIn(datacenter).stream()
+                    .filter(node -> before.isUp(node) && !isRepairedAfter(-1, node))
+                    .toList();
             if (!remaining.contains(datacenter) && !live.isEmpty()) {
                 instructions.add(new Instruction(
                         live,
@@ -164,15 +179,14 @@ public final class Runbook {
     }
 
     private void step(Plan plan, Step.Action action) {
-        Request request = plan.operation();
-        NodeId node = request.node();
-
-        String time = " (about " + Amounts.estimate(plan.estimate().likely()) + ")";
+        NodeId node = plan.node();
+        Request request = plan.operation().request(Request.class).orElseGet(() -> new Drain(node)); // of a restart
+        String time = " (about " + Amounts.estimate(plan.duration()) + ")";
         String normal = status + " shows " + node + " as " + (isV06 ? "Up" : "UN") + " on every node"
                 + (request instanceof Join ? "" : time);
         String gone = status + " no longer lists " + node + time;
         boolean isRunning = request instanceof Bootstrap
-                ? ring.view().joining().containsKey(node)
+                ? ring.view().joining().containsKey(node) && !ring.isDown(node)
                 : request instanceof Decommission && ring.view().leaving().contains(node);
         String unseed = request.dead()
                 .map(dead -> "; then take " + dead + " out of all seed lists")
@@ -206,15 +220,19 @@ public final class Runbook {
                 add(
                         liveNode(plan.before()),
                         status + " no longer lists " + request.dead().get(),
-                        List.of(removal(plan, action)));
+                        List.of(removal(plan)));
             }
-            add(node, normal + unseed, start(plan));
+            add(node, normal + unseed, start(plan, request));
         } else if (request.isRunByAnotherNode()) {
-            add(liveNode(plan.after()), gone + unseed, List.of(removal(plan, action)));
+            var commands = new ArrayList<>(List.of(removal(plan)));
+            if (action instanceof OperatorAction.ForceRemoval && !isV06) {
+                commands.add("nodetool removenode force    # in a second shell, once the removal has stalled");
+            }
+            add(liveNode(plan.after()), gone + unseed, commands);
         } else if (request instanceof Alter alter) {
             alter(plan, alter);
         } else {
-            add(node, plan.estimate().likely().isZero() ? RETURNS : RETURNS + time, List.of(command(request, action)));
+            add(node, plan.duration().toSeconds() == 0 ? RETURNS : RETURNS + time, List.of(command(request, action)));
         }
         if (request.dead().isPresent()) {
             var gaining = request.kind().has(Effect.SKIPS_STREAMING)
@@ -234,14 +252,34 @@ public final class Runbook {
                             .toList();
                 }
             }
-            if (!gaining.isEmpty()) {
-                instructions.add(new Instruction(gaining, List.of(fullRepair()), RETURNS));
-            }
+            repairAfter(plan, gaining);
+        } else if (request instanceof Bootstrap && !isStrict()) {
+            repairAfter(plan, List.of(node));
         }
     }
 
-    private List<String> start(Plan plan) {
-        Request request = plan.operation();
+    /** Adds a repair of the nodes that neither a later step nor the end of the runbook repairs. */
+    private void repairAfter(Plan plan, List<NodeId> nodes) {
+        var open = new ArrayList<>(nodes);
+        open.removeAll(forecast.likely().withoutData());
+        open.removeIf(node -> isRepairedAfter(plan.facts().index(), node));
+        if (!open.isEmpty()) {
+            instructions.add(new Instruction(open, List.of(fullRepair()), RETURNS));
+        }
+    }
+
+    private boolean isRepairedAfter(int index, NodeId node) {
+        return forecast.plans().stream()
+                .anyMatch(later -> later.facts().index() > index
+                        && later.node().equals(node)
+                        && later.operation().hasRepaired());
+    }
+
+    private boolean isStrict() {
+        return forecast.change().scenario().model().tuning().operations().consistentRangeMovement();
+    }
+
+    private List<String> start(Plan plan, Request request) {
         Location location = plan.after().ring().location(request.node());
         boolean streams = request.kind().has(Effect.STREAMS_GAINED_RANGES);
         var lines = new ArrayList<String>();
@@ -274,7 +312,7 @@ public final class Runbook {
         }
         if (!streams) {
             lines.add("auto_bootstrap: false");
-        } else if (!forecast.change().scenario().model().tuning().operations().consistentRangeMovement()) {
+        } else if (!isStrict()) {
             lines.addAll(
                     List.of("# cassandra-env.sh", "JVM_OPTS=\"$JVM_OPTS -Dcassandra.consistent.rangemovement=false\""));
         }
@@ -288,7 +326,7 @@ public final class Runbook {
         boolean isGiven = scenario.bootstraps().stream()
                 .anyMatch(joining -> joining.node().equals(plan.operation().node())
                         && !joining.tokens().isEmpty());
-        if (ring.hasRealTokens() || isGiven) {
+        if (ring.hasRealTokens() || (isGiven && !ring.view().joining().containsKey(plan.node()))) {
             return "initial_token: "
                     + plan.tokens().stream().map(Token::toString).collect(Collectors.joining(","));
         }
@@ -304,16 +342,13 @@ public final class Runbook {
                         + plugins.allocateForReplicas().orElse(CassandraTokenAllocator.DEFAULT_REPLICATION_FACTOR);
     }
 
-    private String removal(Plan plan, Step.Action action) {
+    private String removal(Plan plan) {
         NodeId dead = plan.operation().node();
         if (isV06) {
             return nodetool + "removetoken "
                     + plan.tokens().stream().map(Token::toString).collect(Collectors.joining());
         }
-        if (action instanceof OperatorAction.ForceRemoval) {
-            return "nodetool removenode force";
-        }
-        if (plan.operation() instanceof Assassinate) {
+        if (plan.operation().is(Assassinate.class)) {
             return profile.isAtLeast(Profile.V3_11)
                     ? "nodetool assassinate " + dead
                     : "# through JMX, call unsafeAssassinateEndpoint(" + dead
@@ -367,20 +402,26 @@ public final class Runbook {
     }
 
     private String command(Request request, Step.Action action) {
-        return switch (request.kind()) {
-            case REBUILD -> isV06 ? fullRepair() : rebuild((Rebuild) request);
-            case MOVE -> nodetool + "move " + (isV06 ? "" : "-- ") + ((Move) request).token();
-            case REPAIR -> repair((OperatorAction.Requested) action);
-            case UNSAFE_RECOVER -> "ringsim admin unsafe-recover --force --live HOST:PORT --node " + request.node();
-            case FLUSH -> forAllKeyspaces("flush");
-            case SNAPSHOT, CLEAR_SNAPSHOT, LOAD_SNAPSHOT ->
-                throw new IllegalArgumentException("a snapshot of size-only tables fails, so no plan has one");
-            case STREAM_RANGES ->
-                throw new IllegalArgumentException(request.name() + " has no form, so no plan has it");
-            case CLEANUP, DRAIN -> nodetool + request.nodetoolName();
-            case BOOTSTRAP, JOIN, REPLACE, DECOMMISSION, REMOVE, ASSASSINATE, ALTER ->
-                throw new IllegalArgumentException(request.name() + " has its own instructions");
-        };
+        if (request instanceof Rebuild rebuild) {
+            return isV06 ? fullRepair() : rebuild(rebuild);
+        }
+        if (request instanceof Move move) {
+            return nodetool + "move " + (isV06 ? "" : "-- ") + move.token();
+        }
+        if (request instanceof Repair) {
+            return repair((OperatorAction.Requested) action);
+        }
+        if (request instanceof UnsafeRecover) {
+            return "ringsim admin unsafe-recover --force --live HOST:PORT --node " + request.node();
+        }
+        if (request instanceof FlushMemtables) {
+            return forAllKeyspaces("flush");
+        }
+        // Without its options, a command such as clearsnapshot would do more than the simulation did.
+        var values = OperatorAction.Requested.of(request).values();
+        return values.isEmpty()
+                ? nodetool + request.nodetoolName()
+                : "# " + nodetool + request.nodetoolName() + " with " + values;
     }
 
     private String rebuild(Rebuild rebuild) {
@@ -445,25 +486,24 @@ public final class Runbook {
         instructions.add(new Instruction(List.of(node), commands, waitFor));
     }
 
-    /** Returns the name of a limit in the profile's cassandra.yaml. */
-    public static String setting(Estimate.Limit limit, Profile profile) {
-        String unit = limit.resource() == Estimate.Resource.COMPACTION ? "_mb_per_sec" : "_megabits_per_sec";
-        return limit.resource().setting() + (profile.isAtLeast(Profile.V4_1) ? "" : unit);
+    /** Returns the name of a throttle in the profile's cassandra.yaml. */
+    public static String setting(Limit throttle, Profile profile) {
+        String unit = throttle.kind() == Limit.Kind.COMPACTION_THROTTLE ? "_mb_per_sec" : "_megabits_per_sec";
+        return throttle.setting().substring("model.".length()) + (profile.isAtLeast(Profile.V4_1) ? "" : unit);
     }
 
     /** Returns the command that raises a limit. Without a flag, {@code SetStreamThroughput#execute} reads megabits. */
-    public static String raise(Estimate.Limit limit, Profile profile) {
+    public static String raise(Limit limit, Profile profile) {
         long mebibytes = Math.max(100, Math.round(2.0 * limit.bytesPerSecond() / MIB));
         String rate = profile.isAtLeast(Profile.V4_1) ? "-m " + mebibytes : Long.toString(8 * mebibytes);
         return "nodetool "
-                + switch (limit.resource()) {
-                    case STREAM -> "setstreamthroughput " + rate;
-                    case INTER_DC -> "setinterdcstreamthroughput " + rate;
-                    case ENTIRE -> "setstreamthroughput -e " + mebibytes;
-                    case ENTIRE_INTER_DC -> "setinterdcstreamthroughput -e " + mebibytes;
-                    case COMPACTION -> "setcompactionthroughput " + mebibytes;
-                    case NETWORK_IN, NETWORK_OUT, LINK, DISK_READ, DISK_WRITE, CPU, CORE ->
-                        throw new IllegalArgumentException(limit + " is not a setting");
+                + switch (limit.kind()) {
+                    case THROTTLE -> "setstreamthroughput " + rate;
+                    case INTER_DC_THROTTLE -> "setinterdcstreamthroughput " + rate;
+                    case ENTIRE_THROTTLE -> "setstreamthroughput -e " + mebibytes;
+                    case ENTIRE_INTER_DC_THROTTLE -> "setinterdcstreamthroughput -e " + mebibytes;
+                    case COMPACTION_THROTTLE -> "setcompactionthroughput " + mebibytes;
+                    default -> throw new IllegalArgumentException(limit + " is not a setting");
                 };
     }
 }

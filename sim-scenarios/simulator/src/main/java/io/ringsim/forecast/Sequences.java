@@ -20,7 +20,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.function.IntUnaryOperator;
 import java.util.stream.Collectors;
 
@@ -113,10 +112,8 @@ public final class Sequences {
         steps.addAll(joins);
         system.forEach(keyspace -> steps.add(alter(by, keyspace, datacenter, Math.min(SYSTEM_REPLICAS, joins.size()))));
         steps.addAll(replicate(topology, source, datacenter, usual -> factor.orElse(Math.min(usual, joins.size()))));
-        var values = new TreeMap<String, String>();
-        values.put("from", source);
-        joins.forEach(join -> steps.add(new OperatorAction.Requested(
-                new Rebuild(join.node(), Optional.of(source), Optional.empty()), values, Optional.empty())));
+        joins.forEach(join -> steps.add(
+                OperatorAction.Requested.of(new Rebuild(join.node(), Optional.of(source), Optional.empty()))));
         return steps;
     }
 
@@ -170,21 +167,10 @@ public final class Sequences {
     }
 
     private static OperatorAction leave(Topology topology, NodeId node, boolean force) {
-        var values = new TreeMap<String, String>();
-        if (force) {
-            values.put("force", "true");
-        }
-        return topology.isUp(node)
-                ? new OperatorAction.Requested(new Decommission(node, force), values, Optional.empty())
-                : new OperatorAction.Requested(new RemoveNode(node));
+        return OperatorAction.Requested.of(topology.isUp(node) ? new Decommission(node, force) : new RemoveNode(node));
     }
 
     private static OperatorAction alter(NodeId by, String keyspace, String datacenter, int factor) {
-        var values = new TreeMap<String, String>();
-        values.put("keyspace", keyspace);
-        values.put("dc", datacenter);
-        values.put(Replications.FACTOR, Integer.toString(factor));
-        return new OperatorAction.Requested(
-                new Alter(by, Optional.of(keyspace), factor, Optional.of(datacenter)), values, Optional.empty());
+        return OperatorAction.Requested.of(new Alter(by, Optional.of(keyspace), factor, Optional.of(datacenter)));
     }
 }

@@ -1,5 +1,6 @@
 package io.ringsim.history;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.ringsim.data.Amounts;
@@ -62,11 +63,21 @@ public record Limit(Kind kind, NodeId node, long bytesPerSecond, Duration time) 
         return kind.setting;
     }
 
+    /** Returns whether the limit is a throughput setting, which nodetool can change while the node runs. */
+    @JsonIgnore
+    public boolean isThrottle() {
+        return kind.compareTo(Kind.ENTIRE_INTER_DC_THROTTLE) <= 0 || kind == Kind.COMPACTION_THROTTLE;
+    }
+
+    /** Returns a text such as {@code stream throttle of n2 at 24 MiB/s}. */
+    public String cause() {
+        return kind.text.replace("%s", node.value())
+                + (bytesPerSecond == 0 ? "" : " at " + Amounts.bytes(bytesPerSecond) + "/s");
+    }
+
     /** Returns the cause, and its remedy if it has one: {@code stream throttle of n2 at 24 MiB/s (raise ...)}. */
     public String describe() {
-        return kind.text.replace("%s", node.value())
-                + (bytesPerSecond == 0 ? "" : " at " + Amounts.bytes(bytesPerSecond) + "/s")
-                + (kind.setting.isEmpty() ? "" : " (" + kind.verb + " " + kind.setting + ")");
+        return cause() + (kind.setting.isEmpty() ? "" : " (" + kind.verb + " " + kind.setting + ")");
     }
 
     Limit lasting(Duration other) {

@@ -3,6 +3,7 @@ package io.ringsim.history;
 import io.ringsim.deployment.RunningRing;
 import io.ringsim.metric.Measurements;
 import io.ringsim.ring.NodeId;
+import io.ringsim.scenario.Step;
 import io.ringsim.workload.History;
 import java.time.Duration;
 import java.util.List;
@@ -47,6 +48,14 @@ public interface RunListener {
      * Receives an event, such as a state change, a stream session or an injected fault. Events arrive in time order.
      */
     default void onEvent(RunEvent event) {}
+
+    /** Receives a step of the timeline that is due. Returning false leaves the step out, as if it had ended at once. */
+    default boolean onStep(Step step) {
+        return true;
+    }
+
+    /** Receives the effects of an operation when it has ended, or when the run ends first. */
+    default void onOperation(OperationFacts facts) {}
 
     /**
      * Receives the history of each workload. Called once, at the end of a run that has a workload.

@@ -59,6 +59,7 @@ public final class RunLog implements RingObserver {
     private final Gauges gauges = new Gauges();
     private final LoadLog load;
     private final LimitLog limits;
+    private final OperationLog effects;
     private final List<Deviation> deviations = new ArrayList<>();
     private final TreeSet<String> plans = new TreeSet<>();
     private final RunActivity activity = new RunActivity();
@@ -79,6 +80,7 @@ public final class RunLog implements RingObserver {
         this.gossip = new GossipLog(events, ring::nodes);
         this.load = new LoadLog(events, ring, gauges);
         this.limits = new LimitLog(ring, load);
+        this.effects = new OperationLog(ring, listener::onOperation);
     }
 
     /** Returns the stream session log, which the caller must also register as a network observer. */
@@ -89,6 +91,10 @@ public final class RunLog implements RingObserver {
     /** Returns the log of what limits the operations, which the caller must register with the ring and the network. */
     public LimitLog limits() {
         return limits;
+    }
+
+    public OperationLog effects() {
+        return effects;
     }
 
     public LoadLog load() {
@@ -215,6 +221,7 @@ public final class RunLog implements RingObserver {
             adopted.add(entry);
             return;
         }
+        effects.onStarted(operation, requested.size());
         requested.add(entry);
         open.add(entry);
         var dead = operation.dead().filter(node -> !node.equals(operation.node()));
@@ -224,6 +231,7 @@ public final class RunLog implements RingObserver {
     public void ended(Duration now, RequestedOperation entry, Outcome outcome) {
         ring.steadyState().end();
         open.remove(entry);
+        effects.onEnded(entry.operation());
         events.accept(endOf(entry, now, outcome));
         gossip.onNodeChanged(now);
     }

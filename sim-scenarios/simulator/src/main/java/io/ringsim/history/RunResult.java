@@ -60,6 +60,7 @@ import org.immutables.value.Value;
  * @param pluginMetrics the definitions of the metrics that are not built in
  * @param risk why some range was under-replicated; empty if none ever was
  * @param deviations the steps that the run added or left out, in time order
+ * @param warnings the {@link Risks} of the operations and of the ring that they leave; they do not fail the run
  * @param tokenAllocation {@code balanced} if the initial ring was too large for Cassandra's allocator; otherwise empty
  */
 @JsonPropertyOrder({
@@ -117,7 +118,8 @@ public record RunResult(
         Optional<DiskUse> fullestDisk,
         Optional<Risk> risk,
         @JsonSetter(nulls = Nulls.AS_EMPTY) List<Overload> overloads,
-        @JsonSetter(nulls = Nulls.AS_EMPTY) List<Deviation> deviations)
+        @JsonSetter(nulls = Nulls.AS_EMPTY) List<Deviation> deviations,
+        @JsonSetter(nulls = Nulls.AS_EMPTY) List<String> warnings)
         implements WithRunResult {
 
     public RunResult {
@@ -136,6 +138,7 @@ public record RunResult(
         pluginMetrics = List.copyOf(pluginMetrics);
         overloads = List.copyOf(overloads);
         deviations = List.copyOf(deviations);
+        warnings = List.copyOf(warnings);
     }
 
     /**
@@ -194,6 +197,7 @@ public record RunResult(
                 List.of(),
                 Optional.empty(),
                 Optional.empty(),
+                List.of(),
                 List.of(),
                 List.of());
     }
@@ -277,6 +281,11 @@ public record RunResult(
         public OperationRun {
             sessions = List.copyOf(sessions);
             limits = List.copyOf(limits);
+        }
+
+        /** Returns a copy that includes the earlier attempts. */
+        public OperationRun since(Duration first, List<SessionRun> all) {
+            return new OperationRun(operation, node, outcome, expected, reason, first, ended, all, dead, limits);
         }
 
         OperationRun with(boolean isExpected, String newReason, List<Limit> found) {

@@ -56,6 +56,9 @@ final class Headline {
                     .text((line.isWarning() ? "Warning: " : "") + line.text());
             list = list.add(element("dt").text(line.label()), text);
         }
+        for (var risk : run.warnings()) {
+            list = list.add(element("dt").text("Risk"), element("dd", "warning").text(risk));
+        }
         return list;
     }
 

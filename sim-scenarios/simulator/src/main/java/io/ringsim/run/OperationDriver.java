@@ -104,6 +104,7 @@ final class OperationDriver implements RingObserver {
         }
         var begun = operator.begin(operation);
         log.requested(ring.now(), operation.name(), begun);
+        log.effects().onStep(step, begun);
         if (begun.isAutomatic() && !ring.deployment().joinsAutomatically()) {
             awaited.put(begun, new RunLog.RequestedOperation(operation.name(), begun));
         }

@@ -13,7 +13,6 @@ import io.ringsim.metric.Period;
 import io.ringsim.node.Node;
 import io.ringsim.ring.NodeId;
 import io.ringsim.scenario.CustomMetric;
-import io.ringsim.scenario.Model;
 import io.ringsim.sim.MetricPlugin;
 import io.ringsim.sim.SimulatedRing;
 import java.time.Duration;
@@ -139,16 +138,11 @@ final class RingSampler implements RingObserver {
             if (node.isPresent()) {
                 long value = used.applyAsLong(node);
                 bytes.add(node.id(), (double) value);
-                capacity(node).ifPresent(capacity -> percent.add(node.id(), 100.0 * value / capacity));
+                node.capacity().ifPresent(capacity -> percent.add(node.id(), 100.0 * value / capacity));
             }
         }
         bytes.addTo(gauges.diskBytes, ring.now());
         percent.addTo(gauges.diskPercent, ring.now());
-    }
-
-    private static Optional<Long> capacity(RingNode node) {
-        long capacity = node.settings().storage().capacityOf(node.id());
-        return capacity == Model.Disk.UNKNOWN ? Optional.empty() : Optional.of(capacity);
     }
 
     /** Returns the highest value of a node. */
@@ -188,7 +182,7 @@ final class RingSampler implements RingObserver {
         var byShare = gauges.diskPercent.peak(whole);
         return byShare.or(() -> gauges.diskBytes.peak(whole)).map(peak -> {
             var node = ring.node(peak.node().orElseThrow());
-            var capacity = capacity(node);
+            var capacity = node.capacity();
             long bytes =
                     Math.round(byShare.isPresent() ? peak.highest() / 100 * capacity.orElseThrow() : peak.highest());
             long initial = initialBytes.getOrDefault(node.id(), 0L);

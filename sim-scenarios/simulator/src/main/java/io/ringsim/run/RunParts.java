@@ -101,6 +101,10 @@ final class RunParts {
                     empty.observeStart(RunListener.SetUp.STARTING_NODES.reportingTo(listener, members));
                     start.applyOverrides(scenario, empty);
                     empty.useShortcuts(scenario.model().shortcuts());
+                    if (start.settings().operations().rules().isCassandra()) {
+                        // Cassandra changes its schema without a majority, as when a dead datacenter is removed.
+                        empty.excludeFromVoters(scenario.initiallyDown());
+                    }
                     assertions.observe(empty);
                     listener.beforeStart(empty);
                 });
@@ -267,6 +271,10 @@ final class RunParts {
 
     /** Hands a step to the object that executes its kind of action. */
     StepProgress act(Step step) {
+        if (!listener.onStep(step)) {
+            var now = Optional.of(ring.now());
+            return () -> now;
+        }
         ring.steadyState().end();
         sampler.sampleAtBoundary();
         if (step.action() instanceof Statement statement) {

@@ -244,7 +244,8 @@ final class RunVerdict {
                 Optional.empty(),
                 Optional.empty(),
                 List.of(),
-                parts.log.deviations());
+                parts.log.deviations(),
+                parts.log.effects().conclude());
     }
 
     private Optional<Failure> firstFailure(List<RunResult.ExpectationRun> expectations) {

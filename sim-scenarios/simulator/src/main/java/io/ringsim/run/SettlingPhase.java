@@ -3,6 +3,7 @@ package io.ringsim.run;
 import io.ringsim.check.DiskChecks;
 import io.ringsim.check.InvariantChecks;
 import io.ringsim.check.RingInvariants;
+import io.ringsim.check.operation.EmptyReplicas;
 import io.ringsim.deployment.RunningRing;
 import io.ringsim.history.EarlyEnd;
 import io.ringsim.verdict.Check;
@@ -76,7 +77,10 @@ final class SettlingPhase {
 
     private void checkSettledRing() {
         invariants.check(Check.VIEWS_AGREE, () -> RingInvariants.viewsAgree(ring));
-        invariants.check(Check.RANGES_ARE_HELD, () -> RingInvariants.replicasHoldTheirRanges(ring));
+        var held = RingInvariants.replicasHoldTheirRanges(ring);
+        invariants.report(
+                Check.RANGES_ARE_HELD,
+                EmptyReplicas.addTo(held, parts.log.effects().ended()));
         invariants.check(Check.BYTES_ARE_CONSERVED, () -> RingInvariants.bytesAreConserved(ring));
         invariants.check(Check.SESSIONS_AGREE, () -> RingInvariants.sessionsAgree(ring));
         invariants.check(Check.MEMBERSHIP_MATCHES_OPERATIONS, () -> RingInvariants.membershipMatchesOperations(ring));

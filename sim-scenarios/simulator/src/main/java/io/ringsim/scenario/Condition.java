@@ -74,9 +74,4 @@ public interface Condition {
     default String observed() {
         return "";
     }
-
-    /** Returns whether the condition compares a metric, which only a run measures. */
-    default boolean isAboutMetric() {
-        return false;
-    }
 }

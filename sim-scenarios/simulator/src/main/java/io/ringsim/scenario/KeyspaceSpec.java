@@ -7,6 +7,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 
 /** A keyspace of a scenario: its replication strategy and its tables, which hold either real rows or only sizes. */
 public record KeyspaceSpec(String name, Replication replication, List<Table> tables, List<RowTable> rowTables) {
@@ -18,6 +19,11 @@ public record KeyspaceSpec(String name, Replication replication, List<Table> tab
     /** Creates a keyspace with size-only tables. */
     public KeyspaceSpec(String name, Replication replication, List<Table> tables) {
         this(name, replication, tables, List.of());
+    }
+
+    /** Returns a copy in which each size-only table is changed. */
+    public KeyspaceSpec mapTables(UnaryOperator<Table> change) {
+        return new KeyspaceSpec(name, replication, tables.stream().map(change).toList(), rowTables);
     }
 
     /**
@@ -69,6 +75,7 @@ public record KeyspaceSpec(String name, Replication replication, List<Table> tab
      *
      * @param dataPerNode the bytes on each node that is not listed in {@code exceptions}
      * @param sstables the number of SSTables on each node that contain any one token; 1 for LCS and UCS
+     * @param needsCleanup whether each SSTable starts with a few rows that its node does not replicate
      */
     public record Table(
             String name,
@@ -76,20 +83,34 @@ public record KeyspaceSpec(String name, Replication replication, List<Table> tab
             SortedMap<NodeId, Long> exceptions,
             int sstables,
             TableTraffic traffic,
-            Compaction compaction) {
+            Compaction compaction,
+            boolean needsCleanup) {
         /** Creates a size-tiered table without background traffic. */
         public Table(String name, long dataPerNode, SortedMap<NodeId, Long> exceptions, int sstables) {
-            this(name, dataPerNode, exceptions, sstables, TableTraffic.NONE, Compaction.SIZE_TIERED);
+            this(name, dataPerNode, exceptions, sstables, TableTraffic.NONE, Compaction.SIZE_TIERED, false);
         }
 
         /** Returns a copy with the given background traffic. */
         public Table with(TableTraffic other) {
-            return new Table(name, dataPerNode, exceptions, sstables, other, compaction);
+            return new Table(name, dataPerNode, exceptions, sstables, other, compaction, needsCleanup);
         }
 
         /** Returns a copy with the given compaction strategy. */
         public Table with(Compaction other) {
-            return new Table(name, dataPerNode, exceptions, sstables, traffic, other);
+            return new Table(name, dataPerNode, exceptions, sstables, traffic, other, needsCleanup);
+        }
+
+        /** Returns a copy with another value of {@link #needsCleanup}. */
+        public Table needingCleanup(boolean isNeeded) {
+            return new Table(name, dataPerNode, exceptions, sstables, traffic, compaction, isNeeded);
+        }
+
+        /** Returns a copy whose size on each node is multiplied by a factor. */
+        public Table times(double factor) {
+            var sizes = new TreeMap<>(exceptions);
+            sizes.replaceAll((node, bytes) -> Math.round(bytes * factor));
+            return new Table(
+                    name, Math.round(dataPerNode * factor), sizes, sstables, traffic, compaction, needsCleanup);
         }
 
         public Table {

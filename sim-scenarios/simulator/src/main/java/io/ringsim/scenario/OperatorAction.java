@@ -118,6 +118,14 @@ public sealed interface OperatorAction extends Step.Action {
             values = Collections.unmodifiableSortedMap(new TreeMap<>(values));
         }
 
+        /** Returns the action with the field values of its request. */
+        public static Requested of(Request request) {
+            var values = new TreeMap<String, String>();
+            request.fieldValues().forEach(value -> values.put(value.getKey(), value.getValue()));
+            values.values().removeIf(String::isEmpty);
+            return new Requested(request, values, Optional.empty());
+        }
+
         /** Creates the action without field values. */
         public Requested(Request request) {
             this(request, Collections.emptySortedMap(), Optional.empty());

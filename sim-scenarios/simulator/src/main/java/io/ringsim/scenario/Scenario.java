@@ -7,7 +7,6 @@ import io.ringsim.ring.Location;
 import io.ringsim.ring.NodeId;
 import io.ringsim.runtime.copy.CopyStyle;
 import io.ringsim.setup.MembershipKind;
-import io.ringsim.setup.ServiceCosts;
 import io.ringsim.workload.Workload;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -168,26 +167,6 @@ public record Scenario(
                 .max(Comparator.naturalOrder())
                 .orElseThrow()
                 .plusSeconds(2);
-    }
-
-    /** Returns a warning for plans if the scenario has load that only a run takes into account. */
-    public Optional<String> unplannedLoad() {
-        if (timeline.stream()
-                .anyMatch(step ->
-                        step.start().guard().filter(Condition::isAboutMetric).isPresent())) {
-            return Optional.of(
-                    "a plan has no metrics and assumes that each condition on one is true, so a run can differ");
-        }
-        if (tunings().count() > 1
-                || timeline.stream()
-                        .anyMatch(step -> step.action() instanceof Fault fault
-                                && fault.name().equals("bandwidth"))) {
-            return Optional.of(
-                    "a plan estimates each operation on idle nodes with the settings at its start and without faults, so a run can differ");
-        }
-        return hasBackgroundTraffic() || model.costs().perMebibyte().compareTo(ServiceCosts.DEFAULTS.perMebibyte()) > 0
-                ? Optional.of("a plan leaves out background traffic and per_streamed_mib, so a run can take longer")
-                : Optional.empty();
     }
 
     /**

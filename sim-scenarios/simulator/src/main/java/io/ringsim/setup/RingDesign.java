@@ -13,9 +13,9 @@ import io.ringsim.ring.ReplicationStrategy;
 import io.ringsim.ring.Status;
 import io.ringsim.ring.Token;
 import io.ringsim.ring.TokenRing;
-import io.ringsim.runtime.Randomness;
 import io.ringsim.storage.Coverage;
 import io.ringsim.storage.sized.Compaction;
+import io.ringsim.storage.sized.SizedSSTable;
 import io.ringsim.storage.sized.SizedStore;
 import io.ringsim.storage.sized.SizedTable;
 import java.time.Duration;
@@ -24,7 +24,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
@@ -53,6 +52,7 @@ public record RingDesign(
     public static final int SEEDS = 3;
 
     private static final int ROW_SSTABLES = 3;
+    private static final int SLIVERS = 10_000;
 
     /** An initial member of the ring. Immutable. */
     public record Member(NodeId node, Location location, List<Token> tokens) {
@@ -69,9 +69,15 @@ public record RingDesign(
      * @param sstables the number of SSTables into which each member's bytes are split
      * @param traffic the background traffic
      * @param compaction the compaction strategy; LCS and UCS determine the number of SSTables themselves
+     * @param needsCleanup whether each SSTable starts with a few rows that its node does not replicate
      */
     public record Table(
-            TableId id, SortedMap<NodeId, Long> bytes, int sstables, TableTraffic traffic, Compaction compaction) {
+            TableId id,
+            SortedMap<NodeId, Long> bytes,
+            int sstables,
+            TableTraffic traffic,
+            Compaction compaction,
+            boolean needsCleanup) {
         /**
          * Creates a size-tiered table without background traffic.
          *
@@ -79,7 +85,7 @@ public record RingDesign(
          * @param sstables the number of SSTables on each member
          */
         public Table(TableId id, SortedMap<NodeId, Long> bytes, int sstables) {
-            this(id, bytes, sstables, TableTraffic.NONE, Compaction.SIZE_TIERED);
+            this(id, bytes, sstables, TableTraffic.NONE, Compaction.SIZE_TIERED, false);
         }
 
         /** Creates a table with an immutable copy of the sizes. */
@@ -237,7 +243,8 @@ public record RingDesign(
                     if (table.id().keyspace().equals(keyspace.name())) {
                         long bytes = table.bytes().getOrDefault(member.node(), 0L);
                         var sized = SizedTable.of(table.id(), bytes, table.sstables(), table.compaction(), covered);
-                        stores.merge(member.node(), SizedStore.EMPTY.with(sized), (store, one) -> store.with(sized));
+                        var laidOut = table.needsCleanup() ? withForeignRows(sized, covered, ring) : sized;
+                        stores.computeIfPresent(member.node(), (node, store) -> store.with(laidOut));
                     }
                 }
             }
@@ -245,19 +252,20 @@ public record RingDesign(
         return stores;
     }
 
-    /**
-     * Generates random tokens for a node.
-     *
-     * @param randomness the simulation's random source; only its seed and the node's name affect the random sequence
-     * @param taken the tokens already in use, which are skipped; the new tokens are added to this set
-     * @return the new tokens, in ascending order
-     */
-    public static List<Token> generateTokens(
-            Partitioner partitioner, Randomness randomness, NodeId node, int count, TreeSet<Token> taken) {
-        var tokens =
-                TokenAllocation.randomTokens(partitioner, randomness.fork("tokens " + node), count, taken::contains);
-        taken.addAll(tokens);
-        return tokens;
+    /** Extends each SSTable by a sliver of the ranges that its node does not replicate, if there are any. */
+    private static SizedTable withForeignRows(SizedTable table, Coverage owned, TokenRing ring) {
+        var foreign = Coverage.of(ring.ranges()).minus(owned);
+        if (foreign.isEmpty()) {
+            return table;
+        }
+        var sliver = foreign.split(SLIVERS).get(0).split(SLIVERS).get(0);
+        var sstables = new ArrayList<SizedSSTable>();
+        for (var sstable : table.sstables()) {
+            var ranges = new ArrayList<>(sstable.coverage().ranges());
+            ranges.addAll(sliver.ranges());
+            sstables.add(new SizedSSTable(table.id(), sstable.name(), sstable.bytes(), Coverage.of(ranges)));
+        }
+        return new SizedTable(table.id(), sstables);
     }
 
     /** Returns the endpoint state that a member with the given load has announced when the ring starts. */

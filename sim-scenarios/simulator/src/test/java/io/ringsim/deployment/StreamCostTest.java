@@ -10,7 +10,6 @@ import io.ringsim.input.Problems;
 import io.ringsim.input.Source;
 import io.ringsim.run.RingRunner;
 import io.ringsim.scenario.Scenario;
-import io.ringsim.scenario.plan.TimelinePlan;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
@@ -63,15 +62,10 @@ class StreamCostTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"4.0, STCS, 8", "3.11, LCS, 1"})
-    void aPlanPredictsAStreamThatTheReceiversCpuLimits(String profile, String compaction, int cores) {
-        var scenario = replacement(profile, "2GB", compaction, cores);
-
-        var estimate = TimelinePlan.of(scenario, 1).steps().get(0).plan().estimate();
-
-        assertThat(estimate.limitedBy()).contains("n7 CPU");
-        assertThat(estimate.settings()).isEmpty();
-        assertThat(streamingMillis(scenario))
-                .isCloseTo((double) estimate.low().minus(estimate.waits()).toMillis(), withinPercentage(5));
+    @CsvSource({"4.0, STCS, 8, 15.9", "3.11, LCS, 1, 47.7"})
+    void theReceiversCpuLimitsAStreamOfRows(String profile, String compaction, int cores, double seconds) {
+        // A core rewrites 40 MiB/s. Three sessions share the 1,907 MiB, and each uses at most one core.
+        assertThat(streamingMillis(replacement(profile, "2GB", compaction, cores)) / 1e3)
+                .isCloseTo(seconds, withinPercentage(5));
     }
 }

@@ -12,7 +12,6 @@ import io.ringsim.scenario.Scenario;
 import io.ringsim.scenario.Step;
 import io.ringsim.scenario.fault.MessageFault;
 import io.ringsim.scenario.generate.OperationGenerator;
-import io.ringsim.scenario.plan.TimelinePlan;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.TreeSet;
@@ -188,7 +187,7 @@ class HostingReaderTest {
 
     @Test
     void aRingThatHasYetToBeFoundedCannotBePlanned() {
-        assertThatThrownBy(() -> TimelinePlan.of(ScenarioReader.read(SUITE), 1))
+        assertThatThrownBy(() -> ScenarioReader.read(SUITE).requireRing())
                 .isInstanceOf(BadInput.class)
                 .hasMessageContaining("remove founding");
     }

@@ -107,6 +107,7 @@ final class Samples {
                 Optional.empty(),
                 Optional.empty(),
                 List.of(),
+                List.of(),
                 List.of());
         var events = events(result);
         return new StoredRun(
@@ -203,6 +204,7 @@ final class Samples {
                 Optional.empty(),
                 Optional.empty(),
                 List.of(),
+                List.of(),
                 List.of());
         return new StoredRun(
                 result, run.before(), run.recording(), TimeSeries.EMPTY, run.events(), run.eventCount(), run.folder());
@@ -275,6 +277,7 @@ final class Samples {
                 List.of(),
                 Optional.empty(),
                 Optional.empty(),
+                List.of(),
                 List.of(),
                 List.of());
         var at = Duration.ofSeconds(1);

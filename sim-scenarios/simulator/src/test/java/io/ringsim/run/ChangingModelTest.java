@@ -12,8 +12,8 @@ import io.ringsim.input.BadInput;
 import io.ringsim.input.Problems;
 import io.ringsim.input.Source;
 import io.ringsim.scenario.Scenario;
-import io.ringsim.scenario.plan.TimelinePlan;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -106,35 +106,35 @@ class ChangingModelTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "{ node: n4, disk: { write: 4MiB/s } } | n4 disk write",
-                "{ node: dc2, cpu: { cores: 1, per_rewritten_mib: 250ms } } | n4 CPU",
-                "{ node: all, network: { bandwidth: 1MiB/s } }, { node: all, network: { bandwidth: 4MiB/s } } | network",
-                "{ between: [dc2, dc1], network: { latency: 5ms, bandwidth: 4MiB/s } } | link between datacenters"
+                "{ node: n4, disk: { write: 4MiB/s } } | disk of n4, writing",
+                "{ node: dc2, cpu: { cores: 1, per_rewritten_mib: 250ms } } | n4",
+                "{ node: all, network: { bandwidth: 1MiB/s } }, { node: all, network: { bandwidth: 4MiB/s } } | network interface",
+                "{ between: [dc2, dc1], network: { latency: 5ms, bandwidth: 4MiB/s } } | bandwidth of the link"
             })
-    void anOverrideLimitsALaterNodeInARunAsInItsPlan(String overrides, String bottleneck) {
+    void anOverrideLimitsALaterNode(String overrides, String bottleneck) {
         var steps =
                 "timeline=[{ at: 1s, do: bootstrap, node: n4, dc: dc2 }, { after: previous, wait: 5s, do: rebuild, node: n4, from: dc1 }]";
         String[] settings = {UNTHROTTLED, "model.overrides=[" + overrides + "]", steps};
 
-        var estimate =
-                TimelinePlan.of(read(RING, settings), 1).steps().get(1).plan().estimate();
         var rebuild = run(settings).operations().get(1);
 
-        assertThat(estimate.limitedBy()).contains(bottleneck);
-        assertThat(rebuild.ended().minus(rebuild.started()))
-                .isCloseTo(estimate.low(), estimate.low().dividedBy(5));
+        long bytes = rebuild.sessions().stream()
+                .mapToLong(RunResult.SessionRun::bytesReceived)
+                .sum();
+        var expected = Duration.ofMillis(1_000 * bytes / (4 << 20));
+        assertThat(rebuild.limits().get(0).cause()).contains(bottleneck);
+        assertThat(rebuild.ended().minus(rebuild.started())).isCloseTo(expected, expected.dividedBy(5));
     }
 
     @Test
-    void thePlanOfACleanupUsesTheThrottleThatWasSet() {
-        var steps = "{ at: 2s, do: bootstrap, node: n4, dc: dc2 }, { after: previous, do: cleanup, node: n3 }]";
-        var set = "timeline=[{ at: 1s, do: set, compaction_throughput: 64KiB/s }, " + steps;
+    void aCleanupUsesTheThrottleThatWasSet() {
+        var run = run(
+                "timeline=[{ at: 1s, do: set, compaction_throughput: 2MiB/s }, { at: 2s, do: cleanup, node: n1 }]",
+                "keyspaces.shop.replication.dc1=1",
+                ORDERS + "needs_cleanup=true");
 
-        var changed = TimelinePlan.of(read(RING, set), 1);
-        var configured = TimelinePlan.of(read(RING, set, "model.compaction_throughput=64KiB/s"), 1);
-
-        assertThat(changed.steps().get(1).plan().estimate())
-                .isEqualTo(configured.steps().get(1).plan().estimate());
+        var cleanup = run.operations().get(0);
+        assertThat(cleanup.ended().minus(cleanup.started())).isCloseTo(Duration.ofSeconds(30), Duration.ofSeconds(1));
     }
 
     @Test

@@ -57,6 +57,7 @@ class TrialExecutorTest {
                 Optional.empty(),
                 Optional.empty(),
                 List.of(),
+                List.of(),
                 List.of());
     }
 

@@ -13,29 +13,29 @@ import java.util.TreeMap;
  * those that lie partly outside are rewritten, smallest first ({@code CompactionManager#performCleanup}).
  *
  * @param rewrites the affected SSTables, in the order in which they are processed
- * @param after the store after the cleanup
  */
-public record CleanupPlan(List<Rewrite> rewrites, SizedStore after) {
-    /** An SSTable and the bytes of it that lie in the owned ranges. */
-    public record Rewrite(SizedSSTable sstable, Coverage owned, long kept) {
-        long freed() {
-            return sstable.bytes() - kept;
+record CleanupPlan(List<Rewrite> rewrites) {
+    /** An SSTable, with the ranges and the bytes of it that lie in the owned ranges. */
+    record Rewrite(SizedSSTable sstable, Coverage owned, Coverage inside, long kept) {
+        /** Returns the rewrite of an SSTable that may have changed since the plan was made. */
+        Rewrite of(SizedSSTable current) {
+            return current.equals(sstable)
+                    ? this
+                    : new Rewrite(current, owned, current.coverage().intersect(owned), current.bytesIn(owned));
         }
     }
 
-    public CleanupPlan {
+    CleanupPlan {
         rewrites = List.copyOf(rewrites);
     }
 
     /** Plans the cleanup of the given keyspaces. Other keyspaces are unaffected. */
-    public static CleanupPlan of(SizedStore store, List<KeyspaceRanges> owned) {
+    static CleanupPlan of(SizedStore store, List<KeyspaceRanges> owned) {
         var all = new ArrayList<Rewrite>();
-        var after = store;
         for (var keyspace : owned) {
             var coverage = Coverage.of(keyspace.ranges());
             for (var table : store.tablesOf(keyspace.keyspace())) {
                 var rewrites = new ArrayList<Rewrite>();
-                var remaining = new ArrayList<SizedSSTable>();
                 var inside = Coverage.NONE;
                 long kept = 0;
                 for (int i = 0; i < table.sstables().size(); i++) {
@@ -45,19 +45,15 @@ public record CleanupPlan(List<Rewrite> rewrites, SizedStore after) {
                         kept = sstable.bytesIn(inside);
                     }
                     if (!inside.equals(sstable.coverage())) {
-                        rewrites.add(new Rewrite(sstable, coverage, kept));
-                    }
-                    if (kept > 0) {
-                        remaining.add(new SizedSSTable(table.id(), sstable.name(), kept, inside));
+                        rewrites.add(new Rewrite(sstable, coverage, inside, kept));
                     }
                 }
                 rewrites.sort(Comparator.comparingLong(
                         rewrite -> rewrite.kept() == 0 ? 0 : rewrite.sstable().bytes()));
                 all.addAll(rewrites);
-                after = after.with(new SizedTable(table.id(), remaining));
             }
         }
-        return new CleanupPlan(all, after);
+        return new CleanupPlan(all);
     }
 
     /** Plans the removal of the given ranges. */
@@ -76,20 +72,5 @@ public record CleanupPlan(List<Rewrite> rewrites, SizedStore after) {
                         .map(each -> new KeyspaceRanges(
                                 each.getKey(), each.getValue().ranges()))
                         .toList());
-    }
-
-    public long bytesRewritten() {
-        return rewrites.stream().mapToLong(Rewrite::kept).sum();
-    }
-
-    /** Returns the free bytes needed at the start, so that each copy fits beside its original. */
-    public long room() {
-        long room = 0;
-        long freed = 0;
-        for (var rewrite : rewrites) {
-            room = Math.max(room, rewrite.kept() - freed);
-            freed += rewrite.freed();
-        }
-        return room;
     }
 }

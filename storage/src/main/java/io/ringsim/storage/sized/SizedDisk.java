@@ -238,16 +238,15 @@ public final class SizedDisk {
     }
 
     /**
-     * Replaces an SSTable with a new one that covers only the remaining ranges. If {@code keep} is true, the old
+     * Replaces an SSTable with a new one that has the bytes that are left in the remaining ranges. If {@code keep} is true, the old
      * SSTable is still being streamed, and occupies disk space until {@link #drop}.
      */
-    void shrink(SizedSSTable old, Coverage remaining, boolean keep) {
+    void shrink(SizedSSTable old, Coverage remaining, long left, boolean keep) {
         notePeak();
         var sstables = new ArrayList<>(store.table(old.table()).sstables());
         sstables.remove(old);
-        long left = old.bytesIn(remaining);
         if (left > 0) {
-            var rest = new Temporary(left, true, old.coverage().intersect(remaining));
+            var rest = new Temporary(left, true, remaining);
             sstables.add(sstableOf(rest, old.table()));
             rewritten.merge(old.table(), left, Long::sum);
         }

@@ -385,8 +385,8 @@ public final class SizedStorage extends AbstractBehavior<LocalStore.Command> {
         if (copied == 0 && !hasRoomFor(next.kept())) {
             return endCleanup(
                     state,
-                    new Maintenance.Failed(NO_SPACE + ": cleanup needs " + Amounts.bytes(next.kept()) + " to rewrite "
-                            + next.sstable()));
+                    new Maintenance.Failed(NO_SPACE.reason() + ": cleanup needs " + Amounts.bytes(next.kept())
+                            + " to rewrite " + next.sstable()));
         }
         disk.reserveForCleanup(next.kept());
         cleaning = new Cleaning(state.task(), remaining, copied, freed);
@@ -415,8 +415,9 @@ public final class SizedStorage extends AbstractBehavior<LocalStore.Command> {
                 .filter(any -> any.name().equals(reference.sstable()))
                 .findFirst()
                 .orElseThrow();
-        disk.shrink(current, rewrite.owned(), references.containsKey(reference));
-        return current.bytes() - current.bytesIn(rewrite.owned());
+        var done = rewrite.of(current);
+        disk.shrink(current, done.inside(), done.kept(), references.containsKey(reference));
+        return current.bytes() - done.kept();
     }
 
     private Behavior<LocalStore.Command> endCleanup(Cleaning state, Maintenance.Result result) {

@@ -27,7 +27,7 @@ final class BootstrapPlanner {
                     + " node, remove the old one from the ring first, or replace it.");
         }
         if (choice.strict() && isChanging(view, node)) {
-            return changing(view, node);
+            return changing(view, node, choice);
         }
         for (var token : tokens) {
             var owner = ownerOrJoiner(view, token, node);
@@ -62,7 +62,7 @@ final class BootstrapPlanner {
             return new Refusal("Cannot replace a live node: " + dead + " is alive; decommission it instead");
         }
         if (choice.strict() && isChanging(view, node)) {
-            return changing(view, node);
+            return changing(view, node, choice);
         }
         if (!node.equals(dead) && before.isMember(node)) {
             return new Refusal(node + " is already a member of the token ring; it cannot replace " + dead);
@@ -85,13 +85,15 @@ final class BootstrapPlanner {
         return othersJoin || !view.leaving().isEmpty() || !view.moving().isEmpty();
     }
 
-    private static Refusal changing(RingView view, NodeId node) {
+    private static Refusal changing(RingView view, NodeId node, SourceChoice choice) {
         var joining = new TreeSet<>(view.joining().keySet());
         joining.remove(node);
-        return Refusal.inconsistent("Other bootstrapping/leaving/moving nodes detected, cannot bootstrap while"
-                + " their ranges are moving. Nodes detected, bootstrapping: " + joined(joining)
-                + "; leaving: " + joined(view.leaving()) + "; moving: "
-                + joined(view.moving().keySet()) + "; wait until they are done");
+        return Refusal.inconsistent(
+                "Other bootstrapping/leaving/moving nodes detected, cannot bootstrap while"
+                        + " their ranges are moving. Nodes detected, bootstrapping: " + joined(joining)
+                        + "; leaving: " + joined(view.leaving()) + "; moving: "
+                        + joined(view.moving().keySet()) + "; wait until they are done",
+                choice.rules());
     }
 
     private static String joined(Iterable<NodeId> nodes) {

@@ -101,7 +101,8 @@ record FetchPlanner(
     private Refusal multipleLosingReplicas(TokenRange range, List<NodeId> losing) {
         return Refusal.inconsistent(
                 "more than one node loses " + range + " of keyspace " + keyspace.name() + ": " + losing
-                        + ". Expected <= 1 endpoint to move the data from consistently. Choose other tokens or another rack");
+                        + ". Expected <= 1 endpoint to move the data from consistently. Choose other tokens or another rack",
+                choice.rules());
     }
 
     private Refusal strictSourceDown(TokenRange range, NodeId source) {
@@ -109,9 +110,11 @@ record FetchPlanner(
         var message = choice.rules().compareTo(TopologyRules.V4_0) >= 0
                 ? "Necessary replicas for strict consistency were removed by source filters: a required node is down ("
                 : "A node required to move the data consistently is down (";
-        return Refusal.inconsistent(message + source
-                + ", which loses " + range + " of keyspace " + keyspace.name() + "). Start " + source
-                + ", or remove it if it will not return");
+        return Refusal.inconsistent(
+                message + source
+                        + ", which loses " + range + " of keyspace " + keyspace.name() + "). Start " + source
+                        + ", or remove it if it will not return",
+                choice.rules());
     }
 
     private Refusal noSource(TokenRange range) {

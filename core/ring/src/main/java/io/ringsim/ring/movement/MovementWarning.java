@@ -6,14 +6,10 @@ import io.ringsim.ring.NodeId;
 public sealed interface MovementWarning {
     /** A node that must receive ranges is down. */
     record DownReceiver(NodeId node, int ranges) implements MovementWarning {
-        /** Returns the text without its consequence, which depends on whether the ranges hold data. */
-        public String problem() {
-            return node + " is down but must receive " + ranges + (ranges == 1 ? " range" : " ranges");
-        }
-
         @Override
         public String toString() {
-            return problem() + ": streaming to it will fail, and so will the operation";
+            return node + " is down but must receive " + ranges + (ranges == 1 ? " range" : " ranges")
+                    + ": streaming to it will fail if they hold data. Start, replace or remove " + node + " first";
         }
     }
 

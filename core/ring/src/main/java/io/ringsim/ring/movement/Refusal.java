@@ -1,29 +1,21 @@
 package io.ringsim.ring.movement;
 
 import io.ringsim.ring.NodeId;
+import io.ringsim.ring.TopologyRules;
 
 /**
  * The rejection of a topology change.
  *
- * @param reason the cause, and a remedy that works in every ring
- * @param cassandraOverride a sentence on how to skip the check in Apache Cassandra, for plans; may be empty
+ * @param reason the cause, and a remedy
  */
-public record Refusal(String reason, String cassandraOverride) implements MovementPlan {
-    public Refusal(String reason) {
-        this(reason, "");
-    }
-
-    /** Returns a rejection that consistent range movement causes. */
-    static Refusal inconsistent(String reason) {
+public record Refusal(String reason) implements MovementPlan {
+    /** Returns a rejection that consistent range movement causes. Cassandra's message says how to skip the check. */
+    static Refusal inconsistent(String reason, TopologyRules rules) {
         return new Refusal(
-                reason,
-                "If you wish to move the data from a potentially inconsistent replica, restart the node with"
-                        + " -Dcassandra.consistent.rangemovement=false");
-    }
-
-    /** Returns the message for the operator of a Cassandra cluster. */
-    public String forCassandra() {
-        return cassandraOverride.isEmpty() ? reason : reason + ". " + cassandraOverride;
+                rules.isCassandra()
+                        ? reason + ". If you wish to move the data from a potentially inconsistent replica, restart the"
+                                + " node with -Dcassandra.consistent.rangemovement=false"
+                        : reason);
     }
 
     /** Returns the rejection of an operation on a node that is down. */

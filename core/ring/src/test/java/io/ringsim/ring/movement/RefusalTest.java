@@ -14,6 +14,7 @@ import io.ringsim.ring.SimpleStrategy;
 import io.ringsim.ring.Status;
 import io.ringsim.ring.Token;
 import io.ringsim.ring.TokenRing;
+import io.ringsim.ring.TopologyRules;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -103,7 +104,14 @@ class RefusalTest {
                         + " Start n2, or remove it if it will not return");
         var refusal = (Refusal) bootstrap(three(), simple(1), 15, down);
         assertThat(refusal.reason()).doesNotContain("cassandra");
-        assertThat(refusal.forCassandra()).endsWith("-Dcassandra.consistent.rangemovement=false");
+        assertThat(((Refusal) bootstrap(
+                                three(),
+                                simple(1),
+                                15,
+                                new SourceChoice(
+                                        true, down.alive(), down.proximity(), down.policy(), TopologyRules.V3_11)))
+                        .reason())
+                .endsWith("-Dcassandra.consistent.rangemovement=false");
         assertThat(bootstrap(three(), simple(2), 15, RELAXED.withAlive(node -> !node.equals(N2))))
                 .isInstanceOf(RangeMovement.class);
     }
@@ -248,8 +256,9 @@ class RefusalTest {
                         RangeMovement.move(three(), simple(1), N2, tokens(5).get(0), down)))
                 .allSatisfy(plan -> assertThat(((RangeMovement) plan).warnings())
                         .map(Object::toString)
-                        .containsExactly("n3 is down but must receive 1 range: streaming to it will fail, and so will"
-                                + " the operation"));
+                        .containsExactly(
+                                "n3 is down but must receive 1 range: streaming to it will fail if they hold data."
+                                        + " Start, replace or remove n3 first"));
         assertThat(((RangeMovement) RangeMovement.decommission(three(), simple(1), N1, false, down)).warnings())
                 .isEmpty();
     }

@@ -3,47 +3,40 @@ package io.ringsim.bench.simulator;
 import io.ringsim.bench.harness.Bench;
 import io.ringsim.bench.harness.BenchResult;
 import io.ringsim.bench.harness.BenchScale;
+import io.ringsim.file.ScenarioLock;
 import io.ringsim.file.ScenarioReader;
+import io.ringsim.forecast.Change;
+import io.ringsim.forecast.Forecast;
+import io.ringsim.forecast.LoadedRing;
 import io.ringsim.history.RunListener;
 import io.ringsim.history.RunResult;
 import io.ringsim.input.Problems;
 import io.ringsim.input.Source;
-import io.ringsim.ring.Keyspace;
-import io.ringsim.ring.Location;
-import io.ringsim.ring.NodeId;
-import io.ringsim.ring.Partitioner;
-import io.ringsim.ring.Proximity;
-import io.ringsim.ring.ReplicationStrategy;
 import io.ringsim.ring.RingView;
-import io.ringsim.ring.Token;
-import io.ringsim.ring.movement.RangeMovement;
-import io.ringsim.ring.movement.SourceChoice;
 import io.ringsim.run.RingRunner;
-import io.ringsim.runtime.Randomness;
 import io.ringsim.runtime.RealWorld;
-import io.ringsim.setup.RingDesign;
+import io.ringsim.scenario.Scenario;
+import io.ringsim.scenario.generate.ScenarioRing;
 import io.ringsim.workload.Percentiles;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.function.Consumer;
 
-/** Measures the time to plan a bootstrap into 1,000 nodes, and to simulate one into 6 and into 1,000 nodes. */
+/** Measures the time to plan a bootstrap into 100 nodes, and to simulate one into 6 and into 1,000 nodes. */
 public final class PlanBench implements Bench {
     private static final int NODES = BenchScale.of(1_000, 100);
     private static final int FEW_NODES = 6;
-    private static final double PLAN_TARGET_SECONDS = 2;
+    private static final int TOKENS = BenchScale.of(256, 4);
+    private static final long SEED = 42;
+    private static final double PLAN_TARGET_SECONDS = 5;
+    private static final double LARGE_PLAN_TARGET_SECONDS = 30;
     private static final double BOOTSTRAP_TARGET_SECONDS = 5;
     private static final double LARGE_TARGET_SECONDS = 60;
-    private static final int PLAN_ROUNDS = BenchScale.of(5, 1);
     private static final int BOOTSTRAP_ROUNDS = BenchScale.of(3, 1);
     private static final long BYTES_PER_NODE = BenchScale.of(1L << 40, 1L << 30);
-    private static final NodeId JOINER = new NodeId("joiner");
-    private static final Location PLACE = new Location("dc1", "r1");
 
     private final boolean isFull;
 
@@ -55,7 +48,7 @@ public final class PlanBench implements Bench {
         this.isFull = isFull;
     }
 
-    /** Adds a scenario of 10,000 nodes, with its set-up and all checks. */
+    /** Adds a plan for 1,000 nodes, and a scenario of 10,000 nodes. */
     @Override
     public Optional<Bench> full() {
         return Optional.of(new PlanBench(true));
@@ -69,8 +62,9 @@ public final class PlanBench implements Bench {
     @Override
     public List<BenchResult> run(Consumer<String> progress) {
         var results = new ArrayList<BenchResult>();
-        progress.accept(String.format(Locale.ROOT, "planning a bootstrap into %,d nodes of 256 tokens, RF 3", NODES));
-        results.add(result("plan-1000x256", seconds(PLAN_ROUNDS, () -> plan(256)), PLAN_TARGET_SECONDS));
+        progress.accept(
+                String.format(Locale.ROOT, "planning a bootstrap into %,d nodes of 256 tokens, RF 3", NODES / 10));
+        results.add(result("plan-100x256", seconds(1, () -> plan(NODES / 10)), PLAN_TARGET_SECONDS));
 
         progress.accept("running a bootstrap into nodes of 16 tokens, with all checks");
         var few = seconds(BOOTSTRAP_ROUNDS, () -> bootstrap(FEW_NODES));
@@ -79,6 +73,9 @@ public final class PlanBench implements Bench {
         results.add(result("bootstrap-1000x16", many, BOOTSTRAP_TARGET_SECONDS));
 
         if (isFull) {
+            progress.accept(
+                    String.format(Locale.ROOT, "planning a bootstrap into %,d nodes of 256 tokens, RF 3", NODES));
+            results.add(result("plan-1000x256", seconds(1, () -> plan(NODES)), LARGE_PLAN_TARGET_SECONDS));
             progress.accept(
                     String.format(Locale.ROOT, "running a bootstrap into %,d nodes with all checks", 10 * NODES));
             results.add(result("bootstrap-10000x16", seconds(1, () -> bootstrap(10 * NODES)), LARGE_TARGET_SECONDS));
@@ -101,59 +98,45 @@ public final class PlanBench implements Bench {
         return new Percentiles<>(measured);
     }
 
-    /** Plans a bootstrap from a plain list of nodes and tokens. Building the ring is part of the measurement. */
-    private static void plan(int tokensPerNode) {
-        var design = design(tokensPerNode);
-        var movement = RangeMovement.bootstrap(
-                RingView.of(design.ring()),
-                design.keyspaces(),
-                JOINER,
-                PLACE,
-                joinerTokens(design, tokensPerNode),
-                SourceChoice.strict(Proximity.BY_LOCATION));
-        if (!(movement instanceof RangeMovement plan) || plan.transfers().size() < tokensPerNode) {
-            throw new IllegalStateException("planning failed: " + movement);
+    /** Plans a new node for a ring with known tokens. That includes all simulations of the plan, on one thread. */
+    private static void plan(int nodes) {
+        var written = ring(nodes, TOKENS, "profile: \"5.0\"\nmodel: { token_allocator: random }");
+        var scenario = ScenarioLock.of(written, SEED);
+        var start = ScenarioRing.of(scenario, SEED);
+        var ring = new LoadedRing(
+                "large",
+                RingView.of(start.design().ring()),
+                start.design().keyspaces(),
+                Optional.empty(),
+                Optional.empty(),
+                scenario.profile(),
+                Optional.empty(),
+                Optional.of(scenario),
+                Optional.of(start));
+        var change = Change.sequence("add", scenario.withTimeline(List.of()), scenario.bootstraps());
+        var forecast = Forecast.of(
+                change, ring, (varied, listener, purpose, isFinal) -> new RingRunner().run(varied, SEED, listener));
+        if (!forecast.verdict().works()) {
+            throw new IllegalStateException("planning failed: " + forecast.failures());
         }
     }
 
-    private static void bootstrap(int nodes) {
+    private static Scenario ring(int nodes, int tokens, String settings) {
         var source = Source.of("large", String.format(Locale.ROOT, """
             ringsim: 1
-            ring: { datacenters: { dc1: { racks: [r1, r2, r3], nodes: %d, num_tokens: 16 } } }
+            ring: { datacenters: { dc1: { racks: [r1, r2, r3], nodes: %d, num_tokens: %d } } }
             keyspaces:
               ks: { replication: { class: NetworkTopologyStrategy, dc1: 3 }, tables: { t: { data_per_node: %dB } } }
             timeline: [{ at: 10s, do: bootstrap, node: joiner }]
-            """, nodes, BYTES_PER_NODE));
-        var result = new RingRunner()
-                .run(ScenarioReader.read(source, Path.of("."), List.of(), new Problems()), 42, RunListener.SILENT);
+            %s
+            """, nodes, tokens, BYTES_PER_NODE, settings));
+        return ScenarioReader.read(source, Path.of("."), List.of(), new Problems());
+    }
+
+    private static void bootstrap(int nodes) {
+        var result = new RingRunner().run(ring(nodes, 16, ""), SEED, RunListener.SILENT);
         if (result.outcome() != RunResult.Verdict.PASSED) {
             throw new IllegalStateException("the scenario did not pass: " + result.reason());
         }
-    }
-
-    private static RingDesign design(int tokensPerNode) {
-        var randomness = Randomness.of(42);
-        var taken = new TreeSet<Token>();
-        var members = new ArrayList<RingDesign.Member>();
-
-        for (int i = 1; i <= NODES; i++) {
-            var node = new NodeId("n" + i);
-            var tokens = RingDesign.generateTokens(Partitioner.MURMUR3, randomness, node, tokensPerNode, taken);
-            members.add(new RingDesign.Member(node, new Location("dc1", "r" + (i % 3 + 1)), tokens));
-        }
-        var options = new TreeMap<String, String>();
-        options.put("replication_factor", "3");
-
-        return new RingDesign(
-                Partitioner.MURMUR3,
-                members,
-                List.of(new Keyspace("ks", ReplicationStrategy.of("SimpleStrategy", options))),
-                List.of());
-    }
-
-    private static List<Token> joinerTokens(RingDesign design, int count) {
-        var taken = new TreeSet<Token>();
-        design.members().forEach(member -> taken.addAll(member.tokens()));
-        return RingDesign.generateTokens(Partitioner.MURMUR3, Randomness.of(42), JOINER, count, taken);
     }
 }

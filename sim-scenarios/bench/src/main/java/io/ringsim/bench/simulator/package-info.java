@@ -1,4 +1,4 @@
-/** Benchmarks of the planner, seed sweeps and run recording. */
+/** Benchmarks of plans, seed sweeps and run recording. */
 @API(status = API.Status.INTERNAL)
 @NullMarked
 package io.ringsim.bench.simulator;

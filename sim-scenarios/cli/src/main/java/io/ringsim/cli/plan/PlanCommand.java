@@ -32,15 +32,15 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "plan",
         description =
-                "Predicts whether a topology change will work, what it streams and how long it takes, and writes a runbook.",
+                "Simulates a topology change, says whether it will work, what it streams and how long it takes, and writes a runbook.",
         synopsisSubcommandLabel = "[OPERATION]",
         abbreviateSynopsis = true,
         footer = {
             "",
             "OPERATION is one of the commands above; ringsim plan OPERATION --help shows its options. Give either an operation or a scenario.",
             "",
-            "The exit code is 1 if the change will fail or is refused. Durations are estimates: low if an operation has its bottleneck"
-                    + " to itself, likely if it loses a tenth of that capacity, and high if it loses half.",
+            "The exit code is 1 if the change will fail or is refused. The likely duration is that of the simulation, whose report is in"
+                    + " OUT/plan/SEED. The low one has a fifth less data, and the high one twice the data.",
             "",
             "Examples:",
             "  ringsim plan add --ring examples/cluster/status.txt --count 3",

@@ -4,6 +4,7 @@ import io.ringsim.cli.terminal.Arguments;
 import io.ringsim.forecast.Change;
 import io.ringsim.forecast.LoadedRing;
 import io.ringsim.forecast.Sequences;
+import io.ringsim.operation.Cleanup;
 import io.ringsim.operation.FormValues;
 import io.ringsim.operation.Rebuild;
 import io.ringsim.operation.Request;
@@ -96,6 +97,11 @@ public final class PlanFormCommand implements PlanOptions.ChangeFactory {
             steps.addAll(missingReplication(ring, base, rebuild));
         }
         steps.add(action);
+        if (own.isEmpty() && request instanceof Cleanup) {
+            var keyspaces =
+                    base.keyspaces().stream().map(keyspace -> keyspace.mapTables(table -> table.needingCleanup(true)));
+            return Change.operation(base.withKeyspaces(keyspaces.toList()), action);
+        }
         return steps.size() > 1
                 ? Change.sequence(form.name(), base, steps)
                 : PlanCommand.operation(ring, base, action, request.dead());

@@ -1,21 +1,28 @@
 package io.ringsim.cli.plan;
 
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.databind.annotation.JsonSerialize;
 import com.fasterxml.jackson.databind.ser.std.ToStringSerializer;
 import io.ringsim.forecast.Forecast;
 import io.ringsim.forecast.LoadedRing;
+import io.ringsim.forecast.Plan;
+import io.ringsim.forecast.PlanVerdict;
+import io.ringsim.forecast.Rehearsal;
 import io.ringsim.forecast.Runbook;
+import io.ringsim.history.OperationFacts;
 import io.ringsim.host.Profile;
 import io.ringsim.plan.Availability;
 import io.ringsim.plan.Balance;
-import io.ringsim.plan.Plan;
-import io.ringsim.plan.PlanVerdict;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Token;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -32,7 +39,7 @@ record PlanJson(
         List<Token> tokens,
         boolean realTokens,
         String profile,
-        Optional<List<Plan.KeyspacePlan>> keyspaces,
+        Optional<List<KeyspaceJson>> keyspaces,
         List<Plan.PeerPlan> peers,
         long totalBytes,
         Forecast.Durations duration,
@@ -50,7 +57,11 @@ record PlanJson(
         List<String> warnings,
         List<String> notes,
         List<StepJson> steps,
-        List<Runbook.Instruction> runbook) {
+        List<Runbook.Instruction> runbook,
+        Optional<String> report) {
+    record KeyspaceJson(
+            String name, @JsonIgnoreProperties("keyspace") List<Plan.RangePlan> fetch) {}
+
     record Phases(List<Availability> before, List<Availability> during, List<Availability> after) {}
 
     record StepJson(
@@ -63,11 +74,10 @@ record PlanJson(
             long totalBytes,
             Forecast.Durations duration,
             String limitedBy,
-            Optional<Plan.DiskUse> fullestDisk,
+            Optional<OperationFacts.Disk> fullestDisk,
             double balance,
             List<String> warnings) {
-        static StepJson of(Plan plan) {
-            var estimate = plan.estimate();
+        static StepJson of(Plan plan, Forecast.Durations duration) {
             return new StepJson(
                     plan.operation().name(),
                     plan.operation().node(),
@@ -76,37 +86,36 @@ record PlanJson(
                     plan.tokens(),
                     plan.peers(),
                     plan.totalBytes(),
-                    new Forecast.Durations(estimate.low(), estimate.likely(), estimate.high()),
-                    estimate.limitedBy(),
-                    plan.fullestDisk(),
+                    duration,
+                    plan.limitedBy(),
+                    plan.facts().fullestDisk(),
                     plan.after().rackSkew(),
-                    plan.warnings());
+                    plan.facts().risks());
         }
     }
 
     static PlanJson of(
-            Forecast forecast, LoadedRing ring, Optional<List<Plan.KeyspacePlan>> keyspaces, List<String> notes) {
+            Forecast forecast, LoadedRing ring, boolean listsRanges, List<String> notes, Optional<Path> report) {
+        var failure = forecast.failures().stream().findFirst();
         Plan first = forecast.plans().get(0);
         Plan slowest = forecast.slowest();
         Profile profile = forecast.change().scenario().profile();
         return new PlanJson(
                 "ringsim/plan/1",
                 forecast.verdict(),
-                forecast.failure().map(Plan::reason),
-                forecast.failure()
-                        .filter(plan -> plan.verdict() == PlanVerdict.REFUSED)
-                        .map(Plan::reason),
+                failure.map(Rehearsal.Failure::reason),
+                failure.filter(found -> found.verdict() == PlanVerdict.REFUSED).map(Rehearsal.Failure::reason),
                 forecast.change().name(),
                 first.operation().node(),
                 first.tokens(),
                 ring.hasRealTokens(),
                 profile.toString(),
-                keyspaces,
+                listsRanges ? Optional.of(keyspaces(forecast)) : Optional.empty(),
                 forecast.plans().stream().flatMap(plan -> plan.peers().stream()).toList(),
                 forecast.totalBytes(),
                 forecast.duration(),
-                slowest.estimate().limitedBy(),
-                slowest.estimate().settings().stream()
+                slowest.limitedBy(),
+                slowest.throttles().stream()
                         .map(limit -> Runbook.setting(limit, profile))
                         .toList(),
                 PlanPrinter.raise(slowest, profile),
@@ -124,7 +133,24 @@ record PlanJson(
                 Stream.concat(forecast.warnings().stream(), ring.warnings().stream())
                         .toList(),
                 notes,
-                forecast.plans().stream().map(StepJson::of).toList(),
-                Runbook.of(forecast, ring));
+                IntStream.range(0, forecast.plans().size())
+                        .mapToObj(i -> StepJson.of(forecast.plans().get(i), forecast.duration(i)))
+                        .toList(),
+                Runbook.of(forecast, ring),
+                report.map(Path::toString));
+    }
+
+    private static List<KeyspaceJson> keyspaces(Forecast forecast) {
+        var ranges = new LinkedHashMap<String, List<Plan.RangePlan>>();
+        forecast.after().keyspaces().forEach(keyspace -> ranges.put(keyspace.name(), new ArrayList<>()));
+        for (var plan : forecast.plans()) {
+            for (var range : plan.ranges()) {
+                ranges.computeIfAbsent(range.keyspace(), any -> new ArrayList<>())
+                        .add(range);
+            }
+        }
+        return ranges.entrySet().stream()
+                .map(each -> new KeyspaceJson(each.getKey(), each.getValue()))
+                .toList();
     }
 }

@@ -7,11 +7,14 @@ import static io.ringsim.host.SettingTable.INTER_DC_THROUGHPUT;
 import static io.ringsim.host.SettingTable.RING_DELAY;
 import static io.ringsim.host.SettingTable.STREAM_THROUGHPUT;
 
+import io.ringsim.cli.run.PlanRunner;
 import io.ringsim.cli.terminal.Arguments;
 import io.ringsim.cli.terminal.ExitCode;
 import io.ringsim.cli.terminal.OutputOptions;
 import io.ringsim.cli.terminal.Outputs;
+import io.ringsim.cli.terminal.ProgressOption;
 import io.ringsim.cli.terminal.Shell;
+import io.ringsim.file.RequestRates;
 import io.ringsim.file.ScenarioReader;
 import io.ringsim.file.ScenarioWriter;
 import io.ringsim.forecast.Change;
@@ -25,23 +28,20 @@ import io.ringsim.input.Problems;
 import io.ringsim.input.Source;
 import io.ringsim.input.Suggestion;
 import io.ringsim.input.Units;
-import io.ringsim.operation.Bootstrap;
-import io.ringsim.operation.Request;
-import io.ringsim.plan.ClusterState;
-import io.ringsim.plan.Plan;
 import io.ringsim.plan.Topology;
 import io.ringsim.ring.Keyspace;
 import io.ringsim.ring.NodeId;
 import io.ringsim.scenario.KeyspaceSpec;
 import io.ringsim.scenario.Model;
-import io.ringsim.scenario.OperatorAction;
 import io.ringsim.scenario.Rate;
 import io.ringsim.scenario.Scenario;
 import io.ringsim.scenario.Step;
 import io.ringsim.scenario.generate.ConfigurationGenerator;
 import io.ringsim.scenario.generate.ScenarioGenerator;
-import io.ringsim.scenario.plan.TimelinePlan;
+import io.ringsim.scenario.generate.ScenarioRing;
+import io.ringsim.setup.TableTraffic;
 import io.ringsim.storage.sized.Compaction;
+import io.ringsim.storage.sized.SizedStore;
 import io.ringsim.storage.sized.SizedTable;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -51,6 +51,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
+import java.util.function.DoubleUnaryOperator;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -169,6 +171,36 @@ final class PlanOptions {
             description = "Overrides a value of the scenario's model, for example model.compaction_throughput=16MiB/s.")
     private List<String> overrides = new ArrayList<>();
 
+    @Option(
+            names = "--reads",
+            paramLabel = "RATE",
+            description = "The client reads of the whole cluster, for example 20k/s (default: none).")
+    private String reads = "";
+
+    @Option(
+            names = "--writes",
+            paramLabel = "RATE",
+            description = "The client writes of the whole cluster, each of which adds a row (default: none).")
+    private String writes = "";
+
+    @Option(
+            names = "--row",
+            paramLabel = "SIZE",
+            description = "The bytes of each of the --reads and --writes (default: 1KiB).")
+    private String row = "";
+
+    @Option(
+            names = "--out",
+            paramLabel = "DIR",
+            description = "The parent directory of the run folder with the HTML report (default: out).")
+    private Optional<String> out = Optional.empty();
+
+    @Option(names = "--no-report", description = "Writes no run folder.")
+    private boolean omitsReport;
+
+    @Mixin
+    private ProgressOption progress = new ProgressOption();
+
     @Mixin
     private OutputOptions output = new OutputOptions();
 
@@ -222,48 +254,52 @@ final class PlanOptions {
         }
     }
 
-    /** Plans a bootstrap or decommission that nodetool shows in progress. */
-    static Plan planWithDefaults(LoadedRing loaded, Request request) {
-        Scenario base = loaded.toScenario("plan");
-        var change = Change.operation(
-                base,
-                request instanceof Bootstrap joining
-                        ? new OperatorAction.Bootstrap(
-                                joining.node(),
-                                joining.location(),
-                                joining.tokens().size(),
-                                joining.tokens(),
-                                true)
-                        : new OperatorAction.Requested(request));
-        return change.reported(change.plan(base.seed())).get(0).plan();
-    }
-
     int run(Shell shell, String file, ChangeFactory factory) {
-        Outputs.requireYaml("--output", scenarioFile);
+        checkOutputs();
         LoadedRing loaded = ring.read(file, shell);
         Change change = factory.of(loaded, base(loaded));
-        var forecast = Forecast.of(change.with(withFreeSpace(change.scenario())), loaded);
-        if (!scenarioFile.isEmpty()) {
-            write(shell, forecast.scenario());
+        var runner = new PlanRunner(
+                shell,
+                progress.style(shell.terminal()),
+                omitsReport ? Optional.empty() : Optional.of(Path.of(out.orElse("out"))));
+        Forecast forecast;
+        try (runner) {
+            forecast = Forecast.of(change.with(withFreeSpace(change.scenario())), loaded, runner);
         }
-        new PlanPrinter(forecast, loaded, assumptions(loaded, change), unknowns(loaded), shell.terminal())
+        if (!scenarioFile.isEmpty()) {
+            write(shell, forecast.change().scenario());
+        }
+        new PlanPrinter(
+                        forecast,
+                        loaded,
+                        assumptions(loaded, change),
+                        unknowns(loaded),
+                        runner.report(),
+                        shell.terminal())
                 .print(shell, output.format());
         return forecast.verdict().works() ? ExitCode.OK : ExitCode.FAILED;
     }
 
-    private void write(Shell shell, Scenario scenario) {
+    /** Rejects the output options before the simulations take their time. */
+    private void checkOutputs() {
+        Outputs.requireYaml("--output", scenarioFile);
+        if (omitsReport && out.isPresent()) {
+            throw BadInput.in("--out", "--no-report writes no run folder", "omit one of them");
+        }
         if (scenarioFile.equals("-")) {
             throw BadInput.in("--output", "standard output carries the plan", "name a file");
         }
-        Path path = Path.of(scenarioFile);
-        if (Files.exists(path) && !overwrite) {
+        if (!scenarioFile.isEmpty() && Files.exists(Path.of(scenarioFile)) && !overwrite) {
             throw BadInput.in(scenarioFile, "the file already exists", "choose another file, or add --overwrite");
         }
+    }
+
+    private void write(Shell shell, Scenario scenario) {
         String text = ScenarioWriter.write(scenario);
         // Reject here what run would reject later.
         ScenarioReader.read(
                 Source.of("the scenario for " + scenarioFile, text), Path.of("."), List.of(), new Problems());
-        Outputs.write(path, text, overwrite);
+        Outputs.write(Path.of(scenarioFile), text, overwrite);
         shell.printErr("Wrote " + scenarioFile + ". To simulate it: ringsim run " + scenarioFile);
     }
 
@@ -286,6 +322,15 @@ final class PlanOptions {
                 .isPresent()) {
             all.add(
                     "the scenario's state at time 0; to include its timeline, add the steps to it and run ringsim plan FILE");
+        }
+        if (loaded.imported().isPresent() && !change.scenario().hasBackgroundTraffic()) {
+            all.add("no client traffic (--reads, --writes)");
+        }
+        if (change.scenario().keyspaces().stream()
+                .flatMap(keyspace -> keyspace.tables().stream())
+                .anyMatch(KeyspaceSpec.Table::needsCleanup)) {
+            all.add(
+                    "the ring's history is unknown, so cleanup rewrites every SSTable; it skips those with nothing to drop");
         }
         if (loaded.profile() == Profile.RINGSIM) {
             all.add("profile ringsim; the runbook shows the commands of Cassandra 4.1");
@@ -311,7 +356,7 @@ final class PlanOptions {
         Scenario scenario = ScenarioGenerator.of(withOverrides(ConfigurationGenerator.of(written, seed)), seed)
                 .withSeed(seed);
         return Change.withDown(
-                scenario.withModel(model(scenario.model())).withKeyspaces(keyspaces(loaded, scenario)),
+                scenario.withModel(model(scenario.model())).withKeyspaces(withTraffic(keyspaces(loaded, scenario))),
                 down.stream()
                         .map(name -> requireMember(loaded, "--down", Arguments.read("--down", name, NodeId::new)))
                         .toList());
@@ -469,7 +514,41 @@ final class PlanOptions {
                                 .orElseThrow(() -> BadInput.in(
                                         "--compaction",
                                         "'" + compaction + "' is not known",
-                                        "use STCS, TWCS, LCS or UCS")));
+                                        "use STCS, TWCS, LCS or UCS")),
+                table.needsCleanup());
+    }
+
+    /** Applies {@code --reads} and {@code --writes}, which the size-only tables share in proportion to their sizes. */
+    private List<KeyspaceSpec> withTraffic(List<KeyspaceSpec> keyspaces) {
+        if (reads.isEmpty() && writes.isEmpty()) {
+            if (!row.isEmpty()) {
+                throw BadInput.in("--row", "there is no traffic", "add --reads or --writes");
+            }
+            return keyspaces;
+        }
+        var tables = keyspaces.stream()
+                .flatMap(keyspace -> keyspace.tables().stream())
+                .toList();
+        String option = reads.isEmpty() ? "--writes" : "--reads";
+        if (tables.isEmpty()
+                || !tables.stream().allMatch(table -> table.traffic().isIdle())) {
+            throw BadInput.in(
+                    option,
+                    "the scenario has its own traffic, or no size-only table",
+                    "omit the option, and use reads: and writes: in the scenario");
+        }
+        var readRate = Arguments.read("--reads", reads.isEmpty() ? "0/s" : reads, RequestRates::parse);
+        var writeRate = Arguments.read("--writes", writes.isEmpty() ? "0/s" : writes, RequestRates::parse);
+        int bytes = row.isEmpty() ? TableTraffic.NONE.rowBytes() : Arguments.read("--row", row, RequestRates::rowBytes);
+        // The one byte gives equal shares to tables that are all empty.
+        double total =
+                tables.stream().mapToDouble(table -> table.dataPerNode() + 1.0).sum();
+        UnaryOperator<KeyspaceSpec.Table> loaded = table -> {
+            DoubleUnaryOperator share = rate -> rate * (table.dataPerNode() + 1.0) / total;
+            return table.with(
+                    new TableTraffic(readRate.map(share), writeRate.map(share), bytes, TableTraffic.NONE.level()));
+        };
+        return keyspaces.stream().map(keyspace -> keyspace.mapTables(loaded)).toList();
     }
 
     /** Applies {@code --free}. A disk's capacity is its node's data plus the free space. */
@@ -491,14 +570,17 @@ final class PlanOptions {
         }
         var disk = scenario.model().disk();
         var capacities = new TreeMap<>(disk.capacities());
-        ClusterState cluster = TimelinePlan.of(scenario.withTimeline(List.of()), scenario.seed())
-                .end();
+        var stores = ScenarioRing.of(scenario, scenario.seed()).design().stores();
         for (NodeId node : scenario.nodes()) {
-            Stream.of(node.value(), cluster.topology().ring().isMember(node) ? "" : NEW_NODES, "")
+            Stream.of(node.value(), stores.containsKey(node) ? "" : NEW_NODES, "")
                     .filter(given::containsKey)
                     .findFirst()
                     .map(given::get)
-                    .ifPresent(bytes -> capacities.put(node, Math.max(1, cluster.load(node) + bytes)));
+                    .ifPresent(bytes -> capacities.put(
+                            node,
+                            Math.max(
+                                    1,
+                                    stores.getOrDefault(node, SizedStore.EMPTY).bytes() + bytes)));
         }
         return scenario.withModel(
                 scenario.model().withDisk(new Model.Disk(disk.read(), disk.write(), disk.capacity(), capacities)));

@@ -1,6 +1,5 @@
 package io.ringsim.cli.plan;
 
-import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.ringsim.cli.terminal.Color;
 import io.ringsim.cli.terminal.Format;
 import io.ringsim.cli.terminal.Printout;
@@ -13,19 +12,22 @@ import io.ringsim.file.Replications;
 import io.ringsim.forecast.Change;
 import io.ringsim.forecast.Forecast;
 import io.ringsim.forecast.LoadedRing;
+import io.ringsim.forecast.Plan;
+import io.ringsim.forecast.PlanVerdict;
 import io.ringsim.forecast.Runbook;
 import io.ringsim.host.Profile;
 import io.ringsim.operation.Alter;
+import io.ringsim.operation.OperationKind.Effect;
 import io.ringsim.operation.Rebuild;
 import io.ringsim.plan.Availability;
 import io.ringsim.plan.Balance;
-import io.ringsim.plan.Plan;
-import io.ringsim.plan.PlanVerdict;
 import io.ringsim.plan.Topology;
 import io.ringsim.report.DataTable;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.ReplicationStrategy;
+import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -43,12 +45,19 @@ final class PlanPrinter {
     private final LoadedRing ring;
     private final List<String> assumptions;
     private final List<String> unknowns;
+    private final Optional<Path> report;
     private final Profile profile;
     private final Terminal terminal;
     private final StringBuilder text = new StringBuilder();
 
     PlanPrinter(
-            Forecast forecast, LoadedRing ring, List<String> assumptions, List<String> unknowns, Terminal terminal) {
+            Forecast forecast,
+            LoadedRing ring,
+            List<String> assumptions,
+            List<String> unknowns,
+            Optional<Path> report,
+            Terminal terminal) {
+        this.report = report;
         this.terminal = terminal;
         this.forecast = forecast;
         this.ring = ring;
@@ -57,15 +66,7 @@ final class PlanPrinter {
         this.profile = forecast.change().scenario().profile();
     }
 
-    private record KeyspaceRange(
-            String keyspace, @JsonUnwrapped Plan.RangePlan range) {}
-
     void print(Shell shell, Format format) {
-        var ranges = new LinkedHashMap<String, List<Plan.RangePlan>>();
-        forecast.plans()
-                .forEach(plan -> plan.keyspaces()
-                        .forEach(keyspace -> ranges.computeIfAbsent(keyspace.name(), any -> new ArrayList<>())
-                                .addAll(keyspace.fetch())));
         var notes = Stream.of(
                         assumptions,
                         ring.taken(),
@@ -75,44 +76,40 @@ final class PlanPrinter {
                 .toList();
         if (format == Format.CSV) {
             shell.printErr("Verdict: " + forecast.verdict()
-                    + forecast.failure()
-                            .map(plan -> ". " + plan.label() + ": " + plan.reason())
+                    + forecast.failures().stream()
+                            .findFirst()
+                            .map(failure -> ". " + failure)
                             .orElse(""));
             forecast.warnings().forEach(warning -> shell.printErr("! " + warning));
         }
-        var keyspaces = ranges.entrySet().stream()
-                .map(each -> new Plan.KeyspacePlan(each.getKey(), each.getValue()))
-                .toList();
-        var table = ranges(keyspaces);
+        var table = ranges();
         new Printout(
                         table,
                         this::text,
-                        () -> PlanJson.of(forecast, ring, Optional.of(keyspaces), notes),
+                        () -> PlanJson.of(forecast, ring, true, notes, report),
                         () -> Stream.concat(
-                                        Stream.of(PlanJson.of(forecast, ring, Optional.empty(), notes)),
+                                        Stream.of(PlanJson.of(forecast, ring, false, notes, report)),
                                         table.rows().stream())
                                 .toList())
                 .print(shell, format);
     }
 
-    private static DataTable<KeyspaceRange> ranges(List<Plan.KeyspacePlan> keyspaces) {
-        var rows = keyspaces.stream()
-                .flatMap(keyspace -> keyspace.fetch().stream().map(range -> new KeyspaceRange(keyspace.name(), range)))
-                .toList();
-        return DataTable.of(rows)
-                .csv("keyspace", KeyspaceRange::keyspace)
-                .csv("left", row -> row.range.range().left())
-                .csv("right", row -> row.range.range().right())
-                .csv("from", row -> row.range.from())
-                .csv("to", row -> row.range.to())
-                .csv("bytes", row -> row.range.bytes());
+    private DataTable<Plan.RangePlan> ranges() {
+        return DataTable.of(forecast.plans().stream()
+                        .flatMap(plan -> plan.ranges().stream())
+                        .toList())
+                .csv("keyspace", Plan.RangePlan::keyspace)
+                .csv("left", row -> row.range().left())
+                .csv("right", row -> row.range().right())
+                .csv("from", Plan.RangePlan::from)
+                .csv("to", Plan.RangePlan::to)
+                .csv("bytes", Plan.RangePlan::bytes);
     }
 
     private String text() {
         text.append("Verdict: ").append(painted(forecast.verdict())).append('\n');
-        forecast.plans().stream()
-                .filter(plan -> !plan.verdict().works())
-                .forEach(plan -> append("! " + plan.label() + ": " + plan.reason(), "  "));
+        Forecast.abridged(forecast.failures().stream().map(Object::toString).toList())
+                .forEach(failure -> append("! " + failure, "  "));
         Forecast.abridged(forecast.warnings()).forEach(warning -> append("! " + warning, "  "));
         text.append('\n').append(terminal.wrap(headline(), "      ")).append("\n\n");
         boolean isSingle = forecast.change().kind() == Change.Kind.OPERATION;
@@ -125,7 +122,7 @@ final class PlanPrinter {
             lines("Balance", balance());
             lines(
                     "Fullest disk",
-                    first.fullestDisk().filter(any -> isSingle).map(Plan.DiskUse::toString).stream()
+                    first.facts().fullestDisk().filter(any -> isSingle).map(Object::toString).stream()
                             .toList());
         }
         lines("Availability", availability());
@@ -134,6 +131,7 @@ final class PlanPrinter {
         lines("Read", ring.taken());
         lines("Unknown", unknowns);
         lines("Notes", forecast.notes());
+        report.ifPresent(path -> line("Report", path.toString()));
         runbook();
         return text.toString();
     }
@@ -172,7 +170,8 @@ final class PlanPrinter {
     }
 
     private static String label(Plan plan) {
-        if (plan.operation() instanceof Alter alter) {
+        var alter = plan.operation().request(Alter.class).orElse(null);
+        if (alter != null) {
             return plan.label() + " (RF "
                     + alter.datacenter().map(name -> name + "=").orElse("") + alter.replicas() + ")";
         }
@@ -209,12 +208,8 @@ final class PlanPrinter {
         var table = DataTable.of(forecast.plans())
                 .text("Step", PlanPrinter::label)
                 .bytes("Streams", Plan::totalBytes)
-                .number(
-                        "Time",
-                        plan -> plan.verdict().works()
-                                ? Amounts.estimate(plan.estimate().likely())
-                                : "")
-                .text("Fullest disk", Plan::fullestDisk)
+                .number("Time", plan -> plan.verdict().works() ? Amounts.estimate(plan.duration()) : "")
+                .text("Fullest disk", plan -> plan.facts().fullestDisk())
                 .number("Balance", plan -> ratio(plan.after().rackSkew()));
         var wide = withTotal(table.text("Verdict", plan -> painted(plan.verdict())));
         return terminal.fits(wide) ? wide : withTotal(table);
@@ -232,18 +227,15 @@ final class PlanPrinter {
     private void duration() {
         var total = forecast.duration();
         Plan slowest = forecast.slowest();
-        var estimate = slowest.estimate();
         line(
                 "Duration",
-                total.high().isZero()
-                        ? "not estimated"
-                        : Amounts.estimate(total.low()) + " / " + Amounts.estimate(total.likely()) + " / "
-                                + Amounts.estimate(total.high()) + " (low / likely / high); limited by "
-                                + estimate.limitedBy());
+                Amounts.estimate(total.low()) + " / " + Amounts.estimate(total.likely()) + " / "
+                        + Amounts.estimate(total.high()) + " (low / likely / high)"
+                        + (slowest.limitedBy().isEmpty() ? "" : "; limited by " + slowest.limitedBy()));
         raise(slowest, profile).ifPresent(command -> {
             line(
                     "Limit",
-                    estimate.settings().stream()
+                    slowest.throttles().stream()
                                     .map(limit -> Runbook.setting(limit, profile))
                                     .collect(Collectors.joining(", "))
                             + ". To raise, on " + (slowest.peers().isEmpty() ? "the node:" : "each sender:"));
@@ -276,7 +268,11 @@ final class PlanPrinter {
                                     .sum()) + " on "
                             + Amounts.count(cleanup.size(), "node") + " in another "
                             + Amounts.estimate(forecast.cleanupTime())
-                            + cleanup.get(cleanup.size() - 1)
+                            + Collections.max(
+                                            cleanup,
+                                            Comparator.comparing(
+                                                    plan -> plan.run().ended()))
+                                    .facts()
                                     .fullestDisk()
                                     .map(disk -> "; the fullest disk is then " + disk)
                                     .orElse(""));
@@ -285,7 +281,7 @@ final class PlanPrinter {
 
     /** Returns the commands that raise the settings which limit an operation, or empty if no setting does. */
     static Optional<String> raise(Plan plan, Profile profile) {
-        return plan.estimate().settings().stream()
+        return plan.throttles().stream()
                 .filter(any -> profile != Profile.V0_6)
                 .map(limit -> Runbook.raise(limit, profile))
                 .reduce((first, second) -> first + "; " + second);
@@ -326,12 +322,12 @@ final class PlanPrinter {
         var during = new ArrayList<>(
                 levels(forecast.during()).equals(before) ? List.of("as before") : levels(forecast.during()));
         if (forecast.plans().stream()
-                .anyMatch(plan ->
-                        plan.operation().statuses().size() > 1 && !plan.peers().isEmpty())) {
+                .anyMatch(plan -> plan.operation().has(Effect.STREAMS_GAINED_RANGES)
+                        && !plan.peers().isEmpty())) {
             during.add(
                     "Writes to moving ranges need one more acknowledgement, so a receiver's failure counts like a replica's.");
         }
-        if (forecast.plans().stream().anyMatch(plan -> plan.operation() instanceof Rebuild)) {
+        if (forecast.plans().stream().anyMatch(plan -> plan.operation().is(Rebuild.class))) {
             during.add("Reads that reach a node before its rebuild has ended can miss data.");
         }
         phase(lines, "during", during);
@@ -367,9 +363,11 @@ final class PlanPrinter {
     }
 
     private void runbook() {
+        String title =
+                forecast.verdict().works() ? "Runbook" : "Runbook, with the source datacenter that avoids the failure";
         int number = 0;
         for (var instruction : Runbook.of(forecast, ring)) {
-            text.append(number == 0 ? "\nRunbook\n" : "");
+            text.append(number == 0 ? "\n" + title + "\n" : "");
             number++;
             append(
                     number + ". On "

@@ -123,7 +123,7 @@ public final class RingCommand implements Callable<Integer> {
         if (output.format().hasOnlyRows()) {
             RingOptions.printNotes(loaded, shell);
         }
-        Supplier<RingSummary> summary = () -> RingSummary.of(loaded, ring.arguments(file));
+        Supplier<RingSummary> summary = () -> RingSummary.of(loaded, ring.arguments(file), shell);
         String partitioner = loaded.view().ring().partitioner().name();
         Printout.of(table(loaded, rows))
                 .withText(() -> summary.get().text() + text(loaded, rows, balances))

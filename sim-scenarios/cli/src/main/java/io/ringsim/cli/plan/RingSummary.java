@@ -1,23 +1,27 @@
 package io.ringsim.cli.plan;
 
+import io.ringsim.cli.run.PlanRunner;
+import io.ringsim.cli.terminal.ProgressStyle;
+import io.ringsim.cli.terminal.Shell;
 import io.ringsim.data.Amounts;
+import io.ringsim.forecast.Change;
+import io.ringsim.forecast.Forecast;
 import io.ringsim.forecast.LoadedRing;
+import io.ringsim.forecast.Plan;
 import io.ringsim.host.Profile;
 import io.ringsim.nodetool.ImportedCluster;
 import io.ringsim.nodetool.ReportedOwnership;
-import io.ringsim.operation.Bootstrap;
 import io.ringsim.operation.Decommission;
 import io.ringsim.plan.Availability;
 import io.ringsim.plan.Balance;
-import io.ringsim.plan.Estimate;
-import io.ringsim.plan.Plan;
 import io.ringsim.ring.Keyspace;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.ReplicationStrategy;
 import io.ringsim.ring.RingView;
 import io.ringsim.ring.TokenRing;
+import io.ringsim.scenario.OperatorAction;
+import io.ringsim.scenario.Scenario;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
@@ -51,7 +55,7 @@ record RingSummary(
      *
      * @param arguments the arguments that make another command load the same ring
      */
-    static RingSummary of(LoadedRing loaded, String arguments) {
+    static RingSummary of(LoadedRing loaded, String arguments, Shell shell) {
         TokenRing ring = loaded.view().ring();
         var assumptions = new ArrayList<>(loaded.assumptions());
         var byReplication = new LinkedHashMap<ReplicationStrategy, Keyspace>();
@@ -102,7 +106,7 @@ record RingSummary(
                 analysed.stream()
                         .map(keyspace -> Availability.of(keyspace, ring, loaded::isDown))
                         .toList(),
-                operations(loaded),
+                operations(loaded, shell),
                 warnings,
                 loaded.unknowns().stream().map(Object::toString).toList(),
                 next(loaded, arguments));
@@ -136,21 +140,21 @@ record RingSummary(
                         + (ring.datacenters().size() > 1 ? " --dc " + replicated.get() : ""));
     }
 
-    private static List<Operation> operations(LoadedRing loaded) {
+    private static List<Operation> operations(LoadedRing loaded, Shell shell) {
         RingView view = loaded.view();
         if (loaded.keyspaces().isEmpty()
                 || loaded.loads().isEmpty()
                 || (view.joining().isEmpty() && view.leaving().isEmpty())) {
             return List.of();
         }
-        List<LoadedRing> samples = loaded.samples();
-        return Stream.concat(view.joining().keySet().stream(), view.leaving().stream())
-                .map(node -> operation(samples, node))
-                .toList();
+        try (var runner = new PlanRunner(shell, ProgressStyle.auto(shell.terminal()), Optional.empty())) {
+            return Stream.concat(view.joining().keySet().stream(), view.leaving().stream())
+                    .map(node -> operation(loaded, node, runner))
+                    .toList();
+        }
     }
 
-    private static Operation operation(List<LoadedRing> samples, NodeId node) {
-        LoadedRing loaded = samples.get(0);
+    private static Operation operation(LoadedRing loaded, NodeId node, PlanRunner runner) {
         boolean joins = loaded.view().joining().containsKey(node);
         String state = joins ? "Joining" : "Leaving";
         if (loaded.isDown(node)) {
@@ -165,18 +169,12 @@ record RingSummary(
                                             ? "Restart it with an empty data directory, or with -Dcassandra.reset_bootstrap_progress=true."
                                             : "Restart it to continue.")));
         }
-        List<Plan> plans = samples.stream()
-                .map(sample -> PlanOptions.planWithDefaults(
-                        sample,
-                        joins
-                                ? new Bootstrap(
-                                        node,
-                                        sample.view().location(node),
-                                        sample.view().joining().getOrDefault(node, List.of()))
-                                : new Decommission(node, true)))
-                .sorted(Comparator.comparingLong(Plan::totalBytes))
-                .toList();
-        Plan plan = plans.get(plans.size() / 2);
+        Scenario base = loaded.toScenario("plan");
+        var action = joins
+                ? (OperatorAction) base.step("bootstrap", node).orElseThrow().action()
+                : OperatorAction.Requested.of(new Decommission(node, true));
+        var forecast = Forecast.of(Change.operation(base, action), loaded, runner);
+        Plan plan = forecast.plans().get(0);
         if (!plan.verdict().works()) {
             return new Operation(
                     state,
@@ -184,9 +182,10 @@ record RingSummary(
                     plan.totalBytes(),
                     List.of("If it started now, this operation of " + node + " would not complete: " + plan.reason()));
         }
-        String least = Amounts.bytes(plans.get(0).totalBytes());
-        String most = Amounts.bytes(plans.get(plans.size() - 1).totalBytes());
-        Estimate estimate = plan.estimate();
+        var spread = forecast.samples().map(Forecast.Samples::totalBytes);
+        String least = Amounts.bytes(spread.map(Forecast.Spread::lowest).orElse(0L));
+        String most = Amounts.bytes(spread.map(Forecast.Spread::highest).orElse(0L));
+        var estimate = forecast.duration();
         Optional<String> raise = PlanPrinter.raise(plan, loaded.profile());
         var lines = new ArrayList<String>();
         lines.add(node + (joins ? " receives " : " sends ") + Amounts.bytes(plan.totalBytes())
@@ -194,7 +193,7 @@ record RingSummary(
                 + (joins ? " from " : " to ") + Amounts.count(plan.peers().size(), "peer") + " in about "
                 + Amounts.estimate(estimate.likely())
                 + " (" + Amounts.estimate(estimate.low()) + " to " + Amounts.estimate(estimate.high()) + ").");
-        lines.add("Bottleneck: " + estimate.limitedBy() + "."
+        lines.add("Bottleneck: " + plan.limitedBy() + "."
                 + (raise.isEmpty() ? "" : " To raise it, on " + (joins ? "each peer:" : "that node:")));
         raise.ifPresent(command -> lines.add("  " + command));
         return new Operation(state, node, plan.totalBytes(), lines);

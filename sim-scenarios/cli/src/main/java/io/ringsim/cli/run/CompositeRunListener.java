@@ -1,10 +1,12 @@
 package io.ringsim.cli.run;
 
 import io.ringsim.deployment.RunningRing;
+import io.ringsim.history.OperationFacts;
 import io.ringsim.history.RunEvent;
 import io.ringsim.history.RunListener;
 import io.ringsim.history.RunResult;
 import io.ringsim.metric.Measurements;
+import io.ringsim.scenario.Step;
 import io.ringsim.workload.History;
 import java.util.List;
 
@@ -37,6 +39,16 @@ record CompositeRunListener(List<RunListener> all) implements RunListener {
     @Override
     public void onEvent(RunEvent event) {
         all.forEach(listener -> listener.onEvent(event));
+    }
+
+    @Override
+    public boolean onStep(Step step) {
+        return all.stream().allMatch(listener -> listener.onStep(step));
+    }
+
+    @Override
+    public void onOperation(OperationFacts facts) {
+        all.forEach(listener -> listener.onOperation(facts));
     }
 
     @Override

@@ -14,6 +14,7 @@ import io.ringsim.workload.Workload;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongFunction;
 import java.util.function.Supplier;
 
@@ -25,7 +26,7 @@ import java.util.function.Supplier;
 final class ProgressLine implements RunListener, AutoCloseable {
     private static final long NANOS_PER_SECOND = 1_000_000_000;
     private static final long REDRAW_NANOS = NANOS_PER_SECOND / 10;
-    /** The delay before plain progress lines start, so that short runs add nothing to logs. */
+    /** The shortest time before each plain line, so that short runs add nothing to logs. */
     private static final long QUIET_NANOS = 2 * NANOS_PER_SECOND;
 
     /** The longest time between two plain lines. */
@@ -38,7 +39,8 @@ final class ProgressLine implements RunListener, AutoCloseable {
     private final StatusLine status;
     private final ProgressStyle style;
     private final Interrupt interrupt;
-    private final String name;
+    private String name;
+    private BooleanSupplier isShown = () -> true;
     private final long operations;
     private final boolean hasOneKindOfOperation;
     /** The virtual time for which clients send requests at least. */
@@ -72,6 +74,19 @@ final class ProgressLine implements RunListener, AutoCloseable {
                 .orElse(Duration.ZERO);
     }
 
+    /**
+     * Makes this the line of one of several runs of a command.
+     *
+     * @param commandNanos the time at which the command began
+     * @param hasTurn whether this line may be printed now
+     */
+    void continuing(String title, long commandNanos, BooleanSupplier hasTurn) {
+        name = title;
+        lastDrawn = commandNanos;
+        lastPercent = -STEP_PERCENT;
+        isShown = hasTurn;
+    }
+
     @Override
     public void onEvent(RunEvent event) {
         if (event instanceof RunEvent.OperationEnded) {
@@ -100,6 +115,9 @@ final class ProgressLine implements RunListener, AutoCloseable {
 
     /** Prints the line if it is due. Each phase of the set-up, and then the run, counts from 0%. */
     private boolean show(String currentPhase, double fraction, boolean isPredictable, LongFunction<String> details) {
+        if (!isShown.getAsBoolean()) {
+            return !interrupt.isRequested();
+        }
         long now = System.nanoTime();
         if (!currentPhase.equals(phase)) {
             phase = currentPhase;
@@ -115,7 +133,7 @@ final class ProgressLine implements RunListener, AutoCloseable {
             lastDrawn = now;
             status.draw(bar(fraction) + " " + line.get());
         } else if (style == ProgressStyle.PLAIN
-                && now - startNanos >= QUIET_NANOS
+                && now - lastDrawn >= QUIET_NANOS
                 && (percent >= lastPercent + STEP_PERCENT || now - lastDrawn >= SILENCE_NANOS)) {
             lastDrawn = now;
             lastPercent = percent - percent % STEP_PERCENT;

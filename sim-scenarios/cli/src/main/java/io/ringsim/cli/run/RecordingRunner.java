@@ -23,8 +23,12 @@ import java.util.stream.Stream;
 record RecordingRunner(Shell shell, Path out, BooleanSupplier isInterrupted) {
     /** Blocks until the run has ended. No other run may be in progress if the scenario has hosts; see {@link HostLogCollector}. */
     RunResult run(VariantFolder variant, long seed, RunListener listener) {
-        var scenario = ConfigurationGenerator.of(variant.scenario(), seed);
-        try (var folder = open(variant, seed, listener);
+        return run(variant.scenario(), variant.run(seed), seed, listener);
+    }
+
+    RunResult run(Scenario written, Path path, long seed, RunListener listener) {
+        var scenario = ConfigurationGenerator.of(written, seed);
+        try (var folder = open(written, path, seed, listener);
                 var logs = new HostLogCollector(folder)) {
             try {
                 var result = shell.runner()
@@ -48,7 +52,8 @@ record RecordingRunner(Shell shell, Path out, BooleanSupplier isInterrupted) {
         if (variant.holds(result)) {
             FolderFiles.pointLatest(out, variant.run(result.seed()));
         } else if (result.isPartial()) {
-            try (var folder = open(variant, result.seed(), RunListener.until(isInterrupted))) {
+            try (var folder = open(
+                    variant.scenario(), variant.run(result.seed()), result.seed(), RunListener.until(isInterrupted))) {
                 folder.finish(result);
             }
         } else if (!isInterrupted.getAsBoolean()) {
@@ -73,11 +78,9 @@ record RecordingRunner(Shell shell, Path out, BooleanSupplier isInterrupted) {
                 : PluginException.in(thrown).map(Throwable::getMessage);
     }
 
-    private RunFolder open(VariantFolder variant, long seed, RunListener listener) {
-        var scenario = variant.scenario();
+    private RunFolder open(Scenario scenario, Path path, long seed, RunListener listener) {
         var allocated = RunListener.SetUp.ALLOCATING_TOKENS.reportingTo(
                 listener, scenario.ring().nodes().size());
-        return RunFolder.open(
-                out, variant.run(seed), scenario.name(), seed, ScenarioLock.text(scenario, seed, allocated));
+        return RunFolder.open(out, path, scenario.name(), seed, ScenarioLock.text(scenario, seed, allocated));
     }
 }

@@ -111,7 +111,7 @@ public final class RunCommand implements Callable<Integer> {
     @Option(
             names = "--dry-run",
             description =
-                    "Shows the ring, the timeline and the data that would be streamed, without running or writing anything.")
+                    "Validates the scenario and shows its ring and timeline, without running or writing anything.")
     private boolean dryRun;
 
     @Option(
@@ -138,9 +138,7 @@ public final class RunCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        if (System.getProperty(LOG) == null) {
-            System.setProperty(LOG, "OFF"); // the run's events already record the faults that nodes log
-        }
+        silenceNodes();
         var found = scenarios.load(shell, Path.of(out), dryRun);
         var files = filter.select(found, shell);
         boolean isSuite = scenarios.isSuite();
@@ -195,6 +193,13 @@ public final class RunCommand implements Callable<Integer> {
                 return ExitCode.INTERRUPTED;
             }
             return errorCode == ExitCode.OK ? exitCode(suite) : errorCode;
+        }
+    }
+
+    /** The events of a run already record the faults that nodes log. */
+    static void silenceNodes() {
+        if (System.getProperty(LOG) == null) {
+            System.setProperty(LOG, "OFF");
         }
     }
 

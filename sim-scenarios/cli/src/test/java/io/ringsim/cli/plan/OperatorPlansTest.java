@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -23,6 +24,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks plans against the questions of real operators, and against what their clusters did. */
+@Tag("full")
 class OperatorPlansTest {
     private static final double GIB = 1 << 30;
     private static final String SIX = " --ring @troubles/six.txt --replication NetworkTopologyStrategy:3";
@@ -60,10 +62,10 @@ class OperatorPlansTest {
                 "@troubles/t1-two-join.yaml | refused | bootstrap n5: Other bootstrapping/leaving/moving nodes detected",
                 "@troubles/t1b-two-join-unsafe.yaml | will work, with risks | without consistent range movement",
                 "@troubles/t2-decommission-to-a-dead-node.yaml | will fail | 10.9.247.32 is down but must receive",
-                "@troubles/t3-no-space.yaml | will fail | the disk will fill up",
+                "@troubles/t3-no-space.yaml | will fail | n1 has no room for the 687 GiB",
                 "@troubles/t6-remove-hangs.yaml | will fail | nodetool removenode force",
                 "@troubles/t11-second-replace.yaml | will fail | replace n7: Other bootstrapping/leaving/moving nodes detected",
-                "@troubles/t12-joiner-pauses.yaml | refused | only ringsim run shows the effect of these faults: hold",
+                "@troubles/t12-joiner-pauses.yaml | refused | bootstrap n4: ",
                 "add --ring @troubles/t14-twelfth-node.yaml | will work | initial_token: ",
                 "add --rack r2" + TWO_RACKS
                         + " | refused | the number of racks 2 in datacenter dc1 is lower than its replication factor 3",

@@ -6,14 +6,8 @@ import static org.assertj.core.api.Assertions.within;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.ringsim.cli.CommandResult;
-import io.ringsim.file.ScenarioReader;
 import io.ringsim.fixtures.Golden;
-import io.ringsim.history.RunListener;
-import io.ringsim.input.Problems;
-import io.ringsim.input.Source;
-import io.ringsim.run.RingRunner;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -59,9 +53,10 @@ class PlanCommandTest {
                     .asDouble();
             assertThat(peer.get("bytes").asDouble()).isCloseTo(real, within(real * 0.03));
         });
-        assertThat(Duration.parse(ran.json().get("duration").get("low").asText()))
-                .isBetween(Duration.ofSeconds(53), Duration.ofSeconds(57));
-        assertThat(ran.json().get("limitedBy").asText()).contains("127.0.9.1 outbound 2 MiB/s");
+        // The real node took 55.7 s from JOINING to NORMAL. The plan also counts its first rounds of gossip.
+        assertThat(Duration.parse(ran.json().get("duration").get("likely").asText()))
+                .isBetween(Duration.ofSeconds(53), Duration.ofSeconds(58));
+        assertThat(ran.json().get("limitedBy").asText()).contains("stream throttle of 127.0.9.1 at 2 MiB/s");
     }
 
     @Test
@@ -130,51 +125,6 @@ class PlanCommandTest {
         assertThat(lines.out().lines().count()).isEqualTo(csv.out().lines().count());
     }
 
-    /** Checks that a plan predicts exactly the bytes and files that a run streams. */
-    @ParameterizedTest
-    @ValueSource(strings = {"small", "design", "two-keyspaces"})
-    void agreesWithARun(String name) {
-        Path file = Golden.resource("scenarios/runs/" + name + ".yaml");
-        var scenario = ScenarioReader.read(file);
-        var joining = scenario.bootstraps().get(0);
-        var run = new RingRunner().run(scenario, scenario.seed(), RunListener.SILENT);
-        JsonNode planned = CommandResult.with(
-                        "plan",
-                        "bootstrap",
-                        "--ring",
-                        file.toString(),
-                        "--node",
-                        joining.node().value(),
-                        "--format",
-                        "json")
-                .json();
-
-        var operation = run.operations().get(0);
-        var streamed = new TreeMap<String, Long>();
-        operation
-                .sessions()
-                .forEach(session -> streamed.merge(session.peer().value(), session.bytesReceived(), Long::sum));
-        var expected = new TreeMap<String, Long>();
-        planned.get("peers")
-                .forEach(peer -> expected.put(
-                        peer.get("from").asText(), peer.get("bytes").asLong()));
-
-        assertThat(streamed).isEqualTo(expected);
-        assertThat(operation.sessions().stream()
-                        .mapToInt(session -> session.filesReceived())
-                        .sum())
-                .isEqualTo(java.util.stream.StreamSupport.stream(
-                                planned.get("peers").spliterator(), false)
-                        .mapToInt(peer -> peer.get("files").asInt())
-                        .sum());
-        Duration took = operation.ended().minus(operation.started());
-        assertThat(took)
-                .isBetween(
-                        Duration.parse(planned.get("duration").get("low").asText())
-                                .minusSeconds(1),
-                        Duration.parse(planned.get("duration").get("high").asText()));
-    }
-
     @Test
     void reportsOperationsThatCassandraWouldReject() {
         CommandResult others =
@@ -222,15 +172,12 @@ class PlanCommandTest {
                 timeline:
                   - { at: 10s, do: decommission, node: n4 }
                 """;
-        JsonNode reason = CommandResult.piped(text, "plan", "decommission", "--ring", "-", "--node", "n4", "-F", "json")
-                .json()
-                .get("reason");
-        var scenario = ScenarioReader.read(Source.of("full.yaml", text), Path.of("."), List.of(), new Problems());
-        var run = new RingRunner().run(scenario, scenario.seed(), RunListener.SILENT);
 
-        assertThat(reason.asText())
-                .contains("n1 holds 700 MiB and would receive ", " on a disk of 1 GiB: the disk will fill up");
-        assertThat(run.operations().get(0).reason()).contains("n1 reported: cannot write: No space left on device");
+        var plan = CommandResult.piped(text, "plan", "decommission", "--ring", "-", "--node", "n4", "-F", "json")
+                .json();
+
+        assertThat(plan.get("reason").asText()).contains("n1 reported: cannot write: No space left on device");
+        assertThat(plan.get("warnings").toString()).contains("n1 has no room for the ", ", on a disk of 1 GiB");
     }
 
     @Test

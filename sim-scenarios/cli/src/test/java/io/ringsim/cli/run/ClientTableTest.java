@@ -55,6 +55,7 @@ class ClientTableTest {
                 Optional.empty(),
                 Optional.empty(),
                 List.of(),
+                List.of(),
                 List.of()));
     }
 

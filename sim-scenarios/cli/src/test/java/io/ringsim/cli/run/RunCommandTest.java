@@ -80,6 +80,7 @@ class RunCommandTest {
                     Optional.empty(),
                     Optional.empty(),
                     List.of(),
+                    List.of(),
                     List.of());
         }
     }
@@ -232,28 +233,10 @@ class RunCommandTest {
         assertThat(text.exitCode()).isZero();
         assertThat(text.out())
                 .contains("bootstrap n7")
-                .contains("decommission n1")
-                .contains("GiB");
+                .contains("decommission n1", "dc1: 6 nodes", "shop: NetworkTopologyStrategy");
         assertThat(json.json().get("steps")).hasSize(3);
-        assertThat(json.json().get("steps").get(0).get("totalBytes").asLong()).isPositive();
+        assertThat(json.json().at("/steps/0").asText()).contains("do: bootstrap");
         assertThat(folder.resolve("out")).doesNotExist();
-    }
-
-    @Test
-    void aDryRunDoesNotPlanAGroupOperationOnANodeThatHasLeft() throws IOException {
-        Path file = Files.writeString(folder.resolve("group.yaml"), """
-                ringsim: 1
-                ring: { datacenters: { dc1: { nodes: 3, num_tokens: 1 } } }
-                keyspaces:
-                  shop: { replication: { class: SimpleStrategy, replication_factor: 2 }, tables: { t: { data_per_node: 1GiB } } }
-                timeline:
-                  - { at: 1s, do: decommission, node: n2 }
-                  - { after: previous, do: cleanup, node: all }
-                """);
-
-        assertThat(run(file.toString(), "--dry-run").out())
-                .contains("cleanup n3")
-                .doesNotContain("cleanup n2", "refused");
     }
 
     @Test
@@ -270,24 +253,10 @@ class RunCommandTest {
 
         assertThat(run(file.toString(), "--dry-run").out())
                 .contains(
-                        "\ndecommission n5 at 10s ",
-                        "\ndecommission n4 after the previous step ",
-                        "\noutage: crash n2 (restart_after: 20s) when n4 is LEFT",
-                        "\nflush n1 with outage plus 5s");
-    }
-
-    @Test
-    void aDryRunIncludesTheDowntimeOfARestart() throws IOException {
-        Path file = Files.writeString(folder.resolve("restart.yaml"), """
-                ringsim: 1
-                ring: { datacenters: { dc1: { nodes: 3, num_tokens: 1 } } }
-                keyspaces:
-                  shop: { replication: { class: SimpleStrategy, replication_factor: 2 }, tables: { t: { data_per_node: 1GiB } } }
-                timeline:
-                  - { at: 10s, do: restart, node: n1, down: 5m }
-                """);
-
-        assertThat(run(file.toString(), "--dry-run").out()).contains("5m2s", "drain, then down for 5m");
+                        "  decommission n5 at 10s\n",
+                        "  decommission n4 after the previous step\n",
+                        "  outage: crash n2 (restart_after: 20s) when n4 is LEFT",
+                        "  flush n1 with outage plus 5s");
     }
 
     @Test

@@ -95,11 +95,6 @@ public record MetricCondition(
     }
 
     @Override
-    public boolean isAboutMetric() {
-        return true;
-    }
-
-    @Override
     public Condition startWaiting(Duration now) {
         return new Waiting(now);
     }

@@ -39,7 +39,7 @@ import java.util.function.Predicate;
 
 /**
  * The ring definition for a scenario and a seed. Missing tokens are generated, and the model is translated into
- * subsystem settings. Plans and runs both use this class, so they see the same ring.
+ * subsystem settings.
  *
  * @param joiners the tokens of every node that will bootstrap. Cassandra's allocator runs when the node joins, so its
  *     tokens are a prediction, which assumes that the steps succeed in the order of the file
@@ -257,7 +257,8 @@ public record ScenarioRing(
                         bytes,
                         table.sstables(),
                         table.traffic(),
-                        table.compaction()));
+                        table.compaction(),
+                        table.needsCleanup()));
             }
         }
         return tables;
@@ -353,7 +354,7 @@ public record ScenarioRing(
     }
 
     /** Returns the storage settings with the disk of a model. */
-    public static StorageSettings storage(StorageSettings defaults, Model model) {
+    private static StorageSettings storage(StorageSettings defaults, Model model) {
         var disk = model.disk();
         return defaults.withSpeed(disk.read().bytesPerSecond(), disk.write().bytesPerSecond())
                 .withCapacity(disk.capacity())

@@ -1,0 +1,96 @@
+package io.ringsim.history;
+
+import io.ringsim.data.Amounts;
+import io.ringsim.deployment.RingOperation;
+import io.ringsim.operation.Alter;
+import io.ringsim.operation.Rebuild;
+import io.ringsim.plan.Topology;
+import io.ringsim.ring.NodeId;
+import io.ringsim.runtime.copy.CopyStyle;
+import io.ringsim.scenario.OperatorAction;
+import io.ringsim.scenario.Step;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Optional;
+import org.immutables.value.Value;
+
+/**
+ * The effects of one operation on the ring, as they were when the operation or the run ended.
+ *
+ * @param index the position in {@link RunResult#operations}
+ * @param step the last step that requested the operation; empty if a node or a Java test began it
+ * @param after the topology at the end, which includes the operations that ended meanwhile
+ * @param fullestDisk the fullest disk of a member at the end; empty if the ring has no member
+ * @param freed the bytes by which the size-only tables of the operation's node have shrunk, without the rows of background traffic
+ * @param emptySources present if the operation has relied on nodes that lacked the data
+ * @param risks see {@link Risks#ofOperation}
+ */
+@Value.Builder
+@CopyStyle
+public record OperationFacts(
+        int index,
+        RingOperation operation,
+        Optional<Step> step,
+        Topology before,
+        Topology after,
+        Optional<Disk> fullestDisk,
+        long freed,
+        Optional<EmptySources> emptySources,
+        List<String> risks)
+        implements WithOperationFacts {
+    public OperationFacts {
+        risks = List.copyOf(risks);
+    }
+
+    /**
+     * Groups the attempts of each operation, in the order of their starts. A failed attempt belongs to the next one of its
+     * name and node if its step has {@code retry}, if the next one resumes it, or if a node has begun either by itself.
+     */
+    public static List<List<OperationFacts>> byOperation(List<OperationFacts> all) {
+        var groups = new ArrayList<List<OperationFacts>>();
+        var latest = new HashMap<String, List<OperationFacts>>();
+        for (var facts : all.stream()
+                .sorted(Comparator.comparingInt(OperationFacts::index))
+                .toList()) {
+            var attempts = latest.get(facts.operation.toString());
+            if (attempts == null || !facts.repeats(attempts.get(attempts.size() - 1))) {
+                attempts = new ArrayList<>();
+                groups.add(attempts);
+                latest.put(facts.operation.toString(), attempts);
+            }
+            attempts.add(facts);
+        }
+        return groups;
+    }
+
+    /** Returns whether the operation has reported success, although it has left replicas without their data. */
+    public boolean leavesEmptyReplicas() {
+        return emptySources.isPresent() && (operation.is(Rebuild.class) || operation.is(Alter.class));
+    }
+
+    private boolean repeats(OperationFacts earlier) {
+        boolean isRetried = earlier.step.flatMap(Step::retry).isPresent()
+                || step.map(Step::action).orElse(null) instanceof OperatorAction.Resume;
+        return !earlier.operation.isCompleted()
+                && (isRetried || operation.isAutomatic() || earlier.operation.isAutomatic());
+    }
+
+    /** The bytes on a node's disk, and the disk's capacity if it is known. */
+    public record Disk(NodeId node, long bytes, Optional<Long> capacity) {
+        /** Orders by the share in use. Disks of unknown capacity come first, ordered by bytes. */
+        static final Comparator<Disk> BY_FULLNESS =
+                Comparator.comparingDouble(Disk::share).thenComparingLong(Disk::bytes);
+
+        private double share() {
+            return capacity.isPresent() ? (double) bytes / Math.max(1, capacity.get()) : 0;
+        }
+
+        @Override
+        public String toString() {
+            return node + " " + Amounts.bytes(bytes)
+                    + (capacity.isPresent() ? " (" + Math.round(100 * share()) + "%)" : "");
+        }
+    }
+}

@@ -1,0 +1,133 @@
+package io.ringsim.history;
+
+import io.ringsim.deployment.RingNode;
+import io.ringsim.deployment.RingOperation;
+import io.ringsim.deployment.RunningRing;
+import io.ringsim.node.Mode;
+import io.ringsim.operation.Alter;
+import io.ringsim.operation.Request;
+import io.ringsim.plan.Topology;
+import io.ringsim.ring.NodeId;
+import io.ringsim.scenario.Step;
+import io.ringsim.storage.sized.SizedStore;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+
+/**
+ * Follows the topology through the operations of a run, and records the {@link OperationFacts} of each. A change counts
+ * when its operation completes, because the nodes learn of it at different times. Not thread-safe.
+ */
+public final class OperationLog {
+    private record Start(int index, Topology before, long data) {}
+
+    private final RunningRing ring;
+    private final Consumer<OperationFacts> listener;
+    private final Map<RingOperation, Start> open = new LinkedHashMap<>();
+    private final Map<RingOperation, Step> steps = new HashMap<>();
+    private final List<OperationFacts> ended = new ArrayList<>();
+    private Optional<Topology> first = Optional.empty();
+    private Optional<Topology> latest = Optional.empty();
+
+    OperationLog(RunningRing ring, Consumer<OperationFacts> listener) {
+        this.ring = ring;
+        this.listener = listener;
+    }
+
+    void onStarted(RingOperation operation, int index) {
+        var before = withLiveness(latest.orElseGet(
+                () -> new Topology(ring.design().ring(), ring.design().keyspaces(), List.of())));
+        first = first.or(() -> Optional.of(before));
+        latest = Optional.of(before);
+        open.put(operation, new Start(index, before, dataOf(operation.node())));
+    }
+
+    /** Records the step that has requested an operation, or has found it running. */
+    public void onStep(Step step, RingOperation operation) {
+        steps.put(operation, step);
+    }
+
+    void onEnded(RingOperation operation) {
+        var start = open.remove(operation);
+        if (start == null) {
+            return;
+        }
+        var after = withLiveness(changedBy(operation, latest.orElseThrow()));
+        latest = Optional.of(after);
+        var emptySources = emptySourcesOf(operation, start.before(), after);
+        var risks = new ArrayList<>(Risks.ofOperation(operation, start.before(), after, ring));
+        emptySources.ifPresent(sources -> risks.add(sources.describe()));
+        var facts = new OperationFacts(
+                start.index(),
+                operation,
+                Optional.ofNullable(steps.get(operation)),
+                start.before(),
+                after,
+                after.ring().nodes().stream()
+                        .flatMap(node -> ring.find(node).stream())
+                        .map(OperationLog::diskOf)
+                        .max(OperationFacts.Disk.BY_FULLNESS),
+                Math.max(0, start.data() - dataOf(operation.node())),
+                emptySources,
+                risks);
+        ended.add(facts);
+        listener.accept(facts);
+    }
+
+    private Optional<EmptySources> emptySourcesOf(RingOperation operation, Topology before, Topology after) {
+        if (!operation.isCompleted()) {
+            return Optional.empty();
+        }
+        return operation.is(Alter.class)
+                ? EmptySources.afterAlter(ring, before, after)
+                : EmptySources.among(operation.progress().transfers(), ring, before);
+    }
+
+    /** Returns an unmodifiable list of the operations that have ended, in that order. */
+    public List<OperationFacts> ended() {
+        return List.copyOf(ended);
+    }
+
+    private Topology changedBy(RingOperation operation, Topology current) {
+        var request = operation.request(Request.class);
+        if (request.isEmpty() || !operation.isCompleted()) {
+            return current;
+        }
+        var tokens = ring.find(operation.node()).map(RingNode::tokens).orElse(List.of());
+        return current.after(request.get(), tokens, ring.settings().operations().rules());
+    }
+
+    private Topology withLiveness(Topology topology) {
+        var down = new TreeSet<NodeId>();
+        for (var node : ring.nodes()) {
+            if (topology.ring().isMember(node.id()) && (!node.isRunning() || node.mode() == Mode.DRAINED)) {
+                down.add(node.id());
+            }
+        }
+        return topology.withDown(down);
+    }
+
+    private static OperationFacts.Disk diskOf(RingNode node) {
+        return new OperationFacts.Disk(node.id(), node.sizedDisk().usedByAll(), node.capacity());
+    }
+
+    /** Tables with rows do not count, because reading their size would open their files. */
+    private long dataOf(NodeId id) {
+        var store = ring.find(id).map(node -> node.sizedDisk().store()).orElse(SizedStore.EMPTY);
+        return ring.design().tables().stream()
+                .mapToLong(table -> store.table(table.id()).bytes())
+                .sum();
+    }
+
+    /** Records the operations that are still running, and returns the risks of all operations and of their result. */
+    public List<String> conclude() {
+        List.copyOf(open.keySet()).forEach(this::onEnded);
+        var last = OperationFacts.byOperation(ended).stream().map(attempts -> attempts.get(attempts.size() - 1));
+        return first.isEmpty() ? List.of() : Risks.of(last.toList(), first.get(), latest.orElseThrow());
+    }
+}
