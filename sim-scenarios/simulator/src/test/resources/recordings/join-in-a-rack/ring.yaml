@@ -1,0 +1,2 @@
+description: A third node joins one of three racks.
+follows: entire-sstables
