@@ -1,5 +1,5 @@
 # A restarted node had not yet learned that another node had left. Its cleanup deleted the data that the leaving node
-# had streamed to it.
+# had streamed to it. Cassandra does that, so its profiles must too.
 ringsim: 1
 name: cleans-up-after-a-restart
 profile: "2.1"
@@ -74,5 +74,6 @@ timeline:
   - { at: 59s10ms, fault: crash, node: n1, restart_after: 178ms }
   - { at: 1m16s788ms, fault: stuck-disk-crash, node: n1, after_changes: 1, for: 513ms }
 expect:
+  - { violated: every replica gets every write }
   - { settles_within: 10m }
 limits: { virtual: 1h, events: 5000000 }

@@ -106,5 +106,6 @@ timeline:
   - { when: "n5 reaches hint-created after 26.818s before 54.338s", fault: kill, node: n5, restart_after: 662ms }
   - { at: 39.668s, fault: disk-full, node: n5, for: 470ms }
 expect:
+  - { documented_data_loss: true }
   - { settles_within: 30m, after_streaming: true }
 limits: { virtual: 1h, events: 5000000 }

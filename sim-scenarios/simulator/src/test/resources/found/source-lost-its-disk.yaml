@@ -75,5 +75,6 @@ timeline:
   - { at: 53s182ms, fault: crash, node: n3, restart_after: 129ms }
   - { at: 1m19s645ms, fault: partition, between: [[n5], [n3, n2, n4, n1]], for: 227ms }
 expect:
+  - { documented_data_loss: true }
   - { settles_within: 10m }
 limits: { virtual: 1h, events: 5000000 }

@@ -7,3 +7,5 @@ keyspaces:
 workload: { clients: 2, rate: 5/s, mix: { writes: 50% }, keys: { count: 20 }, value: 10B, for: 20s, equal_timestamps: 1%, clock_skew: 2s }
 timeline:
   - { at: 6s, fault: crash, node: [n1, n2], restart_after: 1s }
+expect:
+  - { documented_data_loss: true }

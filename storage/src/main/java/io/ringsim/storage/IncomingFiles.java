@@ -236,6 +236,7 @@ final class IncomingFiles implements Closeable {
 
         table.ingest(received);
         table.observer().received(id.plan(), id.peer());
+        table.compactIfDue();
         return received.size();
     }
 

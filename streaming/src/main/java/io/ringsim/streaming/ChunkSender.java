@@ -40,6 +40,8 @@ final class ChunkSender {
         this.window = new SendWindow(streams.limits.clock(), this::onWaited);
         this.stepWindow = new SendWindow(streams.limits.clock(), this::onWaited);
         this.files = streams.run(SessionStreams.<Piece>queue()
+                .via(new AskStage<>(
+                        (piece, replyTo) -> pacer.awaitPermit(flow, () -> replyTo.tell(piece)), (piece, same) -> piece))
                 .via(new AskStage<>(this::pace, (piece, step) -> (Piece) step, Piece::next))
                 .via(new AskStage<>(this::read, ChunkSender::onRead))
                 .mapAsync(1, this::awaitTurn)
@@ -55,6 +57,7 @@ final class ChunkSender {
 
     void offer(Outgoing file) {
         streamBytes.addAndGet(file.file().bytes());
+        pacer.onFileQueued(flow);
         files.offer(Piece.first(file));
     }
 
@@ -124,6 +127,9 @@ final class ChunkSender {
                 piece.content()));
         if (progress.shouldReport(piece.end(), out.file().bytes(), piece.isPaced())) {
             streams.tell(piece.progress());
+        }
+        if (piece.end() == out.file().bytes()) {
+            pacer.onFileSent(flow);
         }
         return piece;
     }

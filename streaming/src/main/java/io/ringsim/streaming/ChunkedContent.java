@@ -66,6 +66,13 @@ final class ChunkedContent implements SessionContent {
     }
 
     @Override
+    public boolean awaitsPermit() {
+        var wire = streams.wire;
+        return pacer.isWaiting(new Pacer.Flow(streams.id, wire.self(), wire.peer()))
+                || pacer.isWaiting(new Pacer.Flow(streams.id, wire.peer(), wire.self()));
+    }
+
+    @Override
     public boolean usesDataChannel() {
         return false;
     }

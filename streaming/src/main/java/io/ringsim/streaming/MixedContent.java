@@ -62,6 +62,11 @@ final class MixedContent implements SessionContent {
     }
 
     @Override
+    public boolean awaitsPermit() {
+        return chunks.awaitsPermit();
+    }
+
+    @Override
     public boolean usesDataChannel() {
         return !onChannels.isEmpty();
     }

@@ -58,6 +58,25 @@ public interface Pacer {
      */
     boolean pace(Rest rest, LongConsumer onReady);
 
+    /** Notes a file that a flow will send. */
+    default void onFileQueued(Flow flow) {}
+
+    /**
+     * Returns whether a flow must wait before its next file, because the sender works on too many others.
+     *
+     * @param onPermit runs when the wait ends, unless the sender stops before
+     */
+    default boolean awaitPermit(Flow flow, Runnable onPermit) {
+        return false;
+    }
+
+    /** Returns whether a flow {@linkplain #awaitPermit waits for a permit}. */
+    default boolean isWaiting(Flow flow) {
+        return false;
+    }
+
+    default void onFileSent(Flow flow) {}
+
     /** Returns whether a table has no bytes that a data channel could carry. */
     default boolean isSizeOnly(TableId table) {
         return false;

@@ -30,6 +30,11 @@ interface SessionContent {
     /** Notes that all files of a table have been sent, or that all have been received. */
     default void onTableDone(TableId table) {}
 
+    /** Returns whether either end waits for a permit to send, which is no stall. */
+    default boolean awaitsPermit() {
+        return false;
+    }
+
     /** Aborts both directions immediately. */
     void close();
 

@@ -121,6 +121,9 @@ final class SessionLifecycle {
     }
 
     private Behavior<Command> onTick(SessionCounters tally) {
+        if (content.awaitsPermit()) {
+            timeouts.recordWaitForPermit();
+        }
         var timedOut = timeouts.timeoutReason(content.usesDataChannel());
         if (!timedOut.isEmpty()) {
             Probe.SESSION_TIMED_OUT.reach();

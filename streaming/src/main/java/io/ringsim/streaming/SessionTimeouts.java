@@ -21,6 +21,11 @@ final class SessionTimeouts {
         lastMessageAt = clock.nanos();
     }
 
+    /** Restarts the transfer task timeout. Cassandra's begins only when a file has been sent. */
+    void recordWaitForPermit() {
+        lastProgressAt = clock.nanos();
+    }
+
     void recordProgress() {
         lastMessageAt = clock.nanos();
         lastProgressAt = lastMessageAt;

@@ -5,9 +5,11 @@ import io.ringsim.metadata.SavedMetadata;
 import io.ringsim.operation.Operation;
 import io.ringsim.operation.RingKnowledge;
 import io.ringsim.ring.Endpoint;
+import io.ringsim.ring.Improvement;
 import io.ringsim.ring.Keyspace;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.RingView;
+import io.ringsim.ring.Status;
 import io.ringsim.schema.KeyspaceDefinition;
 import io.ringsim.schema.Schema;
 import io.ringsim.spi.LocalStore;
@@ -23,6 +25,8 @@ import java.util.Optional;
  */
 final class LocalNodeState implements ExposedState {
     private final NodeId node;
+    private final boolean forgetsStreamedRanges;
+    private final boolean mayShareTokens;
     private final int startGeneration;
     private final ActorRef<LocalStore.Command> store;
     private final ActorRef<? super Node.Event> watcher;
@@ -45,6 +49,8 @@ final class LocalNodeState implements ExposedState {
             ActorRef<? super Node.Event> watcher) {
         this.node = settings.node();
         this.record = record;
+        this.mayShareTokens = !settings.operations().rules().has(Improvement.DISTINCT_TOKENS);
+        this.forgetsStreamedRanges = settings.operations().forgetsStreamedRanges();
         this.startGeneration = record.generation();
         this.schema = record.metadata().schema().orElseGet(settings::configuredSchema);
         this.schemaVersion = schema.version();
@@ -114,7 +120,9 @@ final class LocalNodeState implements ExposedState {
         if (setsStage) {
             record = record.with(request.stage()).withTokens(request.tokens());
         }
-        record = record.withDone(request.done());
+        if (forgetsStreamedRanges || !request.done().isEmpty()) {
+            record = record.withDone(request.done());
+        }
         store.tell(
                 request.replyTo().isPresent()
                         ? new Maintenance.SaveRecordAndReply(
@@ -182,5 +190,23 @@ final class LocalNodeState implements ExposedState {
         boolean wasMember = mode == Mode.STARTING && record.isMember();
         boolean applies = !isEarlier || (update.status().isRemoval() && wasMember);
         return applies ? Optional.of(Mode.of(update.status())) : Optional.empty();
+    }
+
+    /**
+     * Makes the node a member of its own view when it announces NORMAL, even if another node got the same tokens first.
+     * {@code StorageService#setTokens} does so too, although the peers ignore the node (CASSANDRA-16364).
+     */
+    void claimOwnTokens(Endpoint update) {
+        var view = knowledge.view();
+        boolean isOwn = update.node().equals(node) && update.generation() >= record.generation();
+        if (isOwn
+                && update.status() == Status.NORMAL
+                && mayShareTokens
+                && !view.ring().isMember(node)) {
+            var rivals = view.ring().nodes().stream()
+                    .filter(member -> update.tokens().containsAll(view.ring().tokensOf(member)))
+                    .toList();
+            knowledge = knowledge.withView(view.withReplaced(rivals, List.of(update)));
+        }
     }
 }

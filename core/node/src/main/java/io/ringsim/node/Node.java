@@ -683,6 +683,9 @@ public final class Node extends AbstractBehavior<Node.Command> {
         var before = localState.knowledge().view();
         localState.setKnowledge(localState.knowledge().after(event, localState.schemaVersion()));
         var update = event instanceof Membership.EndpointsChanged changed ? changed.endpoints() : List.<Endpoint>of();
+        if (localState.mode() == Mode.JOINING || localState.mode() == Mode.STARTING) {
+            update.forEach(localState::claimOwnTokens);
+        }
         localState
                 .knowledge()
                 .view()

@@ -22,9 +22,14 @@ sealed interface TopologySource permits TopologyFollower, GossipedTopology {
         };
     }
 
-    /** Returns what a restart keeps of a record. It aborts a logged change, so the ranges received for that do not count. */
+    /**
+     * Returns what a restart keeps of a record. It aborts a logged change, so the ranges received for that do not count.
+     * The receivers of a member's ranges have missed writes since it stopped.
+     */
     static NodeRecord afterRestart(NodeSettings settings, NodeRecord last) {
-        return settings.operations().topologyProtocol() == TopologyProtocol.LOG ? last.withDone(List.of()) : last;
+        var operations = settings.operations();
+        boolean isOutdated = operations.topologyProtocol() == TopologyProtocol.LOG || last.isMember();
+        return isOutdated && operations.forgetsStreamedRanges() ? last.withDone(List.of()) : last;
     }
 
     /** Returns whether the node's view reflects all that the entries up to this epoch say about it. */

@@ -70,7 +70,8 @@ public record Bootstrap(NodeId node, Location location, List<Token> tokens, Opti
     @Override
     @API(status = API.Status.INTERNAL)
     public Duration fixedDelay(OperationSettings settings) {
-        return settings.pendingRangeDelay();
+        var beforeAllocation = tokens.isEmpty() ? settings.allocationDelay() : Duration.ZERO;
+        return settings.schemaDelay(false).plus(beforeAllocation).plus(settings.pendingRangeDelay());
     }
 
     @Override

@@ -14,7 +14,7 @@ import org.apiguardian.api.API;
 
 /**
  * A request to delete the data in ranges that a member no longer replicates, like {@code nodetool cleanup}. The request
- * is rejected while the node has pending ranges, because their data would be deleted too. A running cleanup stops if
+ * is rejected while the node has pending ranges, because their data would be deleted too, except in the profiles before 3.11. A running cleanup stops if
  * the node gets pending ranges. Immutable.
  */
 @API(status = API.Status.EXPERIMENTAL)
@@ -36,6 +36,9 @@ public record Cleanup(NodeId node) implements Request {
     public MovementPlan movement(RingView view, List<Keyspace> keyspaces, SourceChoice choice) {
         if (!choice.alive().test(node)) {
             return Refusal.down(node);
+        }
+        if (!choice.rules().checksPendingRangesForCleanup()) {
+            return new RangeMovement(node, List.of(), List.of(), List.of());
         }
         return Stream.concat(keyspaces.stream(), choice.rules().unalteredSystemKeyspaces(keyspaces).stream())
                         .allMatch(keyspace -> view.pendingRanges(keyspace.replication())

@@ -8,6 +8,7 @@ import io.ringsim.operation.Operation.Completed;
 import io.ringsim.operation.Operation.RingChanged;
 import io.ringsim.operation.Operation.StoreReplied;
 import io.ringsim.probe.Assertion;
+import io.ringsim.ring.Improvement;
 import io.ringsim.ring.KeyspaceRanges;
 import io.ringsim.ring.movement.Refusal;
 import io.ringsim.spi.Maintenance;
@@ -15,12 +16,15 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The steps of a {@link Cleanup}. Cleanup deletes data based on the local view of the ring, so it checks more strictly
- * than Cassandra that this view is current. See {@link TopologyOperations#confirmView}.
+ * The steps of a {@link Cleanup}. Cleanup deletes data based on the local view of the ring, so profile
+ * {@code ringsim} confirms that this view is current. See {@link TopologyOperations#confirmView}.
  * Cleanup stops if the node's ranges change.
  */
 record CleanupSteps(OperationContext operation, Steps steps, Cleanup request) {
     Behavior<Command> begin(RingKnowledge now) {
+        if (!operation.settings().rules().has(Improvement.CLEANUP_CONFIRMS_VIEW)) {
+            return clean(now);
+        }
         return unsafeReason(now)
                 .map(steps::refused)
                 .orElseGet(() -> steps.topology().confirmView(now, this::clean));
@@ -35,8 +39,9 @@ record CleanupSteps(OperationContext operation, Steps steps, Cleanup request) {
                 .allMatch(keyspace -> now.view()
                         .futureRangesOf(operation.node(), keyspace.replication())
                         .isEmpty());
-        if (!Assertion.CLEANUP_KEEPS_GAINED_RANGES.check(
-                gainsNothing, "%s would delete streamed rows", operation.node())) {
+        if (operation.settings().rules().checksPendingRangesForCleanup()
+                && !Assertion.CLEANUP_KEEPS_GAINED_RANGES.check(
+                        gainsNothing, "%s would delete streamed rows", operation.node())) {
             return steps.failed("the node is about to gain ranges. Run cleanup again afterwards.");
         }
         var owned = owned(now);

@@ -6,6 +6,7 @@ import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Status;
 import io.ringsim.ring.Token;
 import io.ringsim.ring.movement.MovementPlan;
+import io.ringsim.ring.movement.RangeMovement;
 import io.ringsim.ring.movement.Refusal;
 import io.ringsim.spi.Membership.Announce;
 import java.util.List;
@@ -15,7 +16,7 @@ import java.util.function.Predicate;
  * The steps of Cassandra's {@code StorageService.joinTokenRing}.
  * <ol>
  *   <li>Learn the ring state, and reject the request if a member with this name already exists.
- *   <li>Wait for ring information and schema agreement. Choose tokens, if the request has none.
+ *   <li>Wait for gossip to settle, and for schema agreement. Choose tokens, if the request has none.
  *   <li>Reject the request if a token is taken or, with consistent range movement, other nodes are changing their
  *       ranges.
  *   <li>Announce BOOT with the tokens.
@@ -53,20 +54,17 @@ record GossipedBootstrap(GossipedOperations gossip, OperationContext operation, 
                             (known, token) -> with(List.of(token)).announce(known))
                     .awaitLoads(now);
         }
-        var choice = request.allocation().get();
-        var allocated = with(choice.allocate(now.view(), request.node(), request.location()));
-        return allocated.announce(now, later -> allocated.reviseTokens(choice, later));
-    }
-
-    /** After the ring delay, the nodes that allocated their tokens at the same time are known, and no data has moved yet. */
-    private Behavior<Command> reviseTokens(TokenChoice choice, RingKnowledge now) {
-        var tokens = choice.revise(now.view(), request.node(), request.location(), request.tokens());
-        var revised = with(tokens);
-        if (tokens.equals(request.tokens()) || revised.movement(now, node -> true) instanceof Refusal) {
-            return stream(now);
+        // Cassandra looks for concurrent changes only once, so it misses those that begin while it allocates.
+        var sources = steps.sources(operation.settings().consistentRangeMovement(), node -> true);
+        var refusal = RangeMovement.refusalOfConcurrentJoin(now.view(), request.node(), sources);
+        if (refusal.isPresent()) {
+            return steps.refused(refusal.get().reason());
         }
-        steps.report("JOINING: allocating new tokens, because another node allocated its tokens at the same time");
-        return revised.announce(now);
+        return gossip.allocate(
+                request.allocation().get(),
+                request.location(),
+                now,
+                (later, tokens) -> with(tokens).announce(later, false));
     }
 
     private GossipedBootstrap with(List<Token> tokens) {
@@ -74,17 +72,18 @@ record GossipedBootstrap(GossipedOperations gossip, OperationContext operation, 
     }
 
     private Behavior<Command> announce(RingKnowledge now) {
-        return announce(now, this::stream);
+        return announce(now, operation.settings().consistentRangeMovement());
     }
 
-    private Behavior<Command> announce(RingKnowledge now, Steps.Next next) {
+    private Behavior<Command> announce(RingKnowledge now, boolean isStrict) {
         // Validate as if all nodes were up: only an invalid request is rejected here, not a source that is down.
-        if (movement(now, node -> true) instanceof Refusal refusal) {
+        if (request.movement(now.view(), now.keyspaces(), steps.sources(isStrict, node -> true))
+                instanceof Refusal refusal) {
             return steps.refused(refusal.reason());
         }
         steps.persistJoining(request.tokens());
         operation.membership().tell(new Announce(Status.BOOT, request.tokens(), List.of()));
-        return gossip.awaitPendingRanges(now, next);
+        return gossip.awaitPendingRanges(now, this::stream);
     }
 
     private Behavior<Command> stream(RingKnowledge now) {

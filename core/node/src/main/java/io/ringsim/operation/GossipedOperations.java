@@ -4,16 +4,19 @@ import akka.actor.typed.Behavior;
 import io.ringsim.data.Amounts;
 import io.ringsim.operation.Operation.Command;
 import io.ringsim.operation.Operation.Completed;
-import io.ringsim.operation.Operation.Failed;
 import io.ringsim.operation.Operation.Refused;
 import io.ringsim.operation.Steps.Next;
+import io.ringsim.ring.CassandraTokenAllocator;
+import io.ringsim.ring.Location;
 import io.ringsim.ring.Token;
 import io.ringsim.ring.TopologyRules;
 import io.ringsim.ring.movement.MovementPlan;
 import io.ringsim.ring.movement.RangeMovement;
 import io.ringsim.ring.movement.Refusal;
+import io.ringsim.runtime.Randomness;
 import io.ringsim.spi.NodeRecord.Stage;
 import java.util.List;
+import java.util.function.BiFunction;
 import java.util.function.Supplier;
 
 /**
@@ -27,14 +30,39 @@ record GossipedOperations(OperationContext operation, Steps steps) implements To
     @Override
     public Behavior<Command> bootstrap(Bootstrap request, RingKnowledge now) {
         var saved = operation.record().tokens();
-        return new GossipedBootstrap(this, operation, steps, saved.isEmpty() ? request : request.with(saved))
+        // Cassandra allocates again at every start (StorageService#prepareForBootstrap).
+        boolean allocatesAgain = request.allocation().isPresent() && !operation.isJoining();
+        return new GossipedBootstrap(
+                        this, operation, steps, saved.isEmpty() || allocatesAgain ? request : request.with(saved))
                 .begin(now);
     }
 
     @Override
     public Behavior<Command> join(Join request, RingKnowledge now) {
-        Next announce = free -> steps.joined(request.tokensIn(free.view()), new Completed(List.of()), Join.DONE);
-        return steps.discoverRing(now, known -> steps.checkForCollision(known, announce));
+        BiFunction<RingKnowledge, List<Token>, Behavior<Command>> announce =
+                (known, tokens) -> steps.joined(tokens, new Completed(List.of()), Join.DONE);
+        Next chooseTokens =
+                free -> request.tokens().isEmpty() && request.allocation().isPresent()
+                        ? allocate(request.allocation().get(), request.location(), free, announce)
+                        : announce.apply(free, request.tokens());
+        return steps.discoverRing(now, known -> steps.checkForCollision(known, chooseTokens));
+    }
+
+    /** Waits for gossip to settle, and allocates this node's tokens from its own view ({@code BootStrapper#allocateTokens}). */
+    Behavior<Command> allocate(
+            TokenChoice choice,
+            Location location,
+            RingKnowledge now,
+            BiFunction<RingKnowledge, List<Token>, Behavior<Command>> next) {
+        steps.report("JOINING: getting bootstrap token");
+        var random = Randomness.of(steps.context().getSystem(), "tokens " + operation.node());
+        return steps.settle(operation.settings().allocationDelay(), now, settled -> {
+            try {
+                return next.apply(settled, choice.allocateAmongMembers(settled, location, random));
+            } catch (CassandraTokenAllocator.Rejected rejected) {
+                return steps.refused(String.valueOf(rejected.getMessage()));
+            }
+        });
     }
 
     @Override
@@ -68,25 +96,10 @@ record GossipedOperations(OperationContext operation, Steps steps) implements To
         return next.apply(now);
     }
 
-    /** A member that appears down may have left since. Waits one ring delay for gossip, and requires a live peer by then. */
+    /** Gossip cannot confirm a view. */
     @Override
     public Behavior<Command> confirmView(RingKnowledge now, Next next) {
-        var down = now.view().ring().nodes().stream()
-                .filter(now.alive(operation.node()).negate())
-                .toList();
-        if (down.isEmpty()) {
-            return next.apply(now);
-        }
-        var delay = operation.settings().ringDelay();
-        steps.report("Sleeping for " + Amounts.duration(delay) + " to check whether " + down + " have left the ring");
-        return steps.sleep(delay, now, later -> requirePeer(later, next));
-    }
-
-    private Behavior<Command> requirePeer(RingKnowledge now, Next next) {
-        return now.up().isEmpty() && now.view().ring().nodes().size() > 1
-                ? steps.refused("No peer of " + operation.node()
-                        + " is up, so its view of the ring may be stale. Start a peer first.")
-                : next.apply(now);
+        return next.apply(now);
     }
 
     @Override
@@ -130,22 +143,11 @@ record GossipedOperations(OperationContext operation, Steps steps) implements To
         if (plan instanceof Refusal refusal) {
             return steps.failed(refusal.reason());
         }
-        // RangeStreamer#fetchAsync
-        if (operation.settings().isResumeDisabled()
-                && !operation.record().done().isEmpty()) {
-            return steps.ended(new Failed(
-                    Operation.Cause.RESUME_DISABLED,
-                    "Discovered existing bootstrap data and cassandra.reset_bootstrap_progress is not configured;"
-                            + " aborting bootstrap. " + RESET_REMEDY,
-                    List.of()));
-        }
         var movement = (RangeMovement) plan;
-        movement.warnings().forEach(steps::report);
-        if (operation.missing(movement.transfers()).size()
-                < movement.transfers().size()) {
-            steps.report(
-                    "JOINING: keeping the ranges fetched earlier. If the node was down or partitioned since, repair it after it joins");
+        if (operation.abortsFetchOf(movement.transfers())) {
+            return steps.abortedFetch(RESET_REMEDY);
         }
+        movement.warnings().forEach(steps::report);
         steps.report("JOINING: Starting to bootstrap...");
         return steps.stream(
                 "Bootstrap",

@@ -12,10 +12,12 @@ import io.ringsim.spi.Maintenance;
 import io.ringsim.spi.Membership;
 import io.ringsim.spi.NodeRecord;
 import io.ringsim.spi.RangeStreamer;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -48,11 +50,9 @@ public record OperationContext(
         ActorRef<MetadataRequest> metadata,
         AtomicReference<LoggedChange.@Nullable Progress> progress,
         ActorRef<? super Operation.Report> owner) {
-    /** Returns whether the operation skips the transfers that earlier attempts completed. */
+    /** Returns whether the operation skips the ranges that earlier attempts received. */
     boolean isResumable() {
-        boolean isReset = record.stage() == NodeRecord.Stage.IN_PROGRESS
-                && settings.resetBootstrapProgress().orElse(false);
-        return settings.resumable() && !isReset;
+        return settings.resumable() && !settings.resetBootstrapProgress().orElse(false);
     }
 
     /** Returns the newest schema that the node knew when the operation started. A member always has one. */
@@ -60,10 +60,34 @@ public record OperationContext(
         return record.metadata().schema().orElseThrow();
     }
 
-    /** Returns the transfers that still have to run. */
+    /**
+     * Returns the transfers that still have to run. Cassandra looks up a range and its receiver, whatever the source
+     * was ({@code system.available_ranges}, {@code system.transferred_ranges}).
+     */
     List<Transfer> missing(List<Transfer> all) {
-        var done = isResumable() ? record.done() : List.<Transfer>of();
-        return all.stream().filter(transfer -> !done.contains(transfer)).toList();
+        var done = new HashSet<List<?>>();
+        for (var transfer : record.done()) {
+            if (transfer.to().equals(node) ? isResumable() : settings.resumable()) {
+                done.add(identity(transfer));
+            }
+        }
+        return all.stream()
+                .filter(transfer -> !done.contains(identity(transfer)))
+                .toList();
+    }
+
+    private List<?> identity(Transfer transfer) {
+        return settings.forgetsStreamedRanges()
+                ? List.of(transfer)
+                : List.of(transfer.keyspace(), transfer.range(), transfer.to());
+    }
+
+    /** Returns whether Cassandra 5.0 aborts a fetch, because it has ranges of an earlier one ({@code RangeStreamer#fetchAsync}). */
+    boolean abortsFetchOf(List<Transfer> transfers) {
+        var keyspaces = transfers.stream().map(Transfer::keyspace).collect(Collectors.toSet());
+        return settings.isResumeDisabled()
+                && record.done().stream()
+                        .anyMatch(done -> done.to().equals(node) && keyspaces.contains(done.keyspace()));
     }
 
     /** Returns the steps of this operation, such that an exception stops its streams and its cleanup, and fails it. */

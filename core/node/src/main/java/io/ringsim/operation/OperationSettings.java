@@ -1,5 +1,6 @@
 package io.ringsim.operation;
 
+import io.ringsim.ring.Improvement;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Proximity;
 import io.ringsim.ring.StreamSourcePolicy;
@@ -8,6 +9,8 @@ import io.ringsim.ring.movement.SourceChoice;
 import io.ringsim.ring.movement.SourcePolicies;
 import io.ringsim.runtime.copy.CopyStyle;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import org.apiguardian.api.API;
@@ -18,6 +21,8 @@ import org.immutables.value.Value;
  *
  * @param ringDelay how long a node waits for its state change to propagate through gossip, and a removal
  *     to verify that the node is dead ({@code cassandra.ring_delay_ms}, default 30 s)
+ * @param gossipSettleWait the duration of one {@code Gossiper#waitToSettle}. A new node waits once for the schema, and twice
+ *     more before it allocates tokens. Zero skips these waits, like {@code cassandra.skip_wait_for_gossip_to_settle=0} (the default)
  * @param replaceDelay how long a replacing node waits to verify that the replaced node is dead (default 60 s)
  * @param batchlogTimeout how long a leaving node allows pending batches to finish before it streams (twice the write
  *     timeout, default 4 s)
@@ -38,6 +43,7 @@ import org.immutables.value.Value;
 @CopyStyle
 public record OperationSettings(
         Duration ringDelay,
+        Duration gossipSettleWait,
         Duration replaceDelay,
         Duration batchlogTimeout,
         boolean consistentRangeMovement,
@@ -49,6 +55,9 @@ public record OperationSettings(
         boolean quorumSources,
         TopologyRules rules)
         implements WithOperationSettings {
+    /** The time in which a new node of Cassandra 5.0.5 received and applied its first schema, in four recordings. */
+    private static final Duration FIRST_SCHEMA = Duration.ofSeconds(5);
+
     /**
      * The delays that exist only in Cassandra 0.6. Immutable.
      *
@@ -78,6 +87,7 @@ public record OperationSettings(
             boolean resumable) {
         this(
                 ringDelay,
+                Duration.ZERO,
                 replaceDelay,
                 batchlogTimeout,
                 consistentRangeMovement,
@@ -94,6 +104,17 @@ public record OperationSettings(
     public static OperationSettings defaults() {
         return new OperationSettings(
                 Duration.ofSeconds(30), Duration.ofSeconds(60), Duration.ofSeconds(4), true, false, true);
+    }
+
+    /** Returns how long a node waits for ring information at least ({@code StorageService#waitForSchema}). */
+    Duration schemaDelay(boolean hasSchema) {
+        var firstSchema = Collections.min(List.of(FIRST_SCHEMA, gossipSettleWait));
+        return hasSchema ? gossipSettleWait : gossipSettleWait.plus(firstSchema);
+    }
+
+    /** Returns how long a node waits before it allocates tokens ({@code BootStrapper#allocateTokens}). */
+    Duration allocationDelay() {
+        return gossipSettleWait.multipliedBy(2);
     }
 
     /**
@@ -145,6 +166,12 @@ public record OperationSettings(
         return withResetBootstrapProgress(Optional.of(reset));
     }
 
+    /** {@return whether a node forgets its completed transfers when their operation completes, or the node restarts} */
+    @API(status = API.Status.INTERNAL)
+    public boolean forgetsStreamedRanges() {
+        return !resumable || rules.has(Improvement.FORGETS_STREAMED_RANGES);
+    }
+
     /** Returns whether a failed join waits for the operator to decide about its progress (CASSANDRA-17679). */
     boolean isResumeDisabled() {
         return rules == TopologyRules.V5_0 && resetBootstrapProgress.isEmpty();
@@ -153,11 +180,6 @@ public record OperationSettings(
     /** {@return a copy in which the topology comes from gossip, and no operation requires a majority} */
     public OperationSettings withTopologyByGossip() {
         return withTopologyProtocol(TopologyProtocol.GOSSIP);
-    }
-
-    /** {@return a copy in which a replacement or removal streams each range from one replica, and needs a repair afterwards} */
-    public OperationSettings withSingleSource() {
-        return withQuorumSources(false);
     }
 
     /**

@@ -41,6 +41,9 @@ final class RebuildSteps {
         steps.report("rebuild from " + request.fromDatacenter().orElse("any datacenter") + ", "
                 + request.keyspace().map(name -> "keyspace " + name).orElse("all keyspaces"));
         movement.warnings().forEach(steps::report);
+        if (operation.abortsFetchOf(movement.transfers())) {
+            return steps.abortedFetch("Restart the node with cassandra.reset_bootstrap_progress=true, or run repair.");
+        }
         return steps.stream(
                 "Rebuild",
                 new PlannedChange(request, movement, now),

@@ -64,7 +64,7 @@ public record Replace(NodeId node, NodeId replaced, Location location) implement
     @Override
     @API(status = API.Status.INTERNAL)
     public Duration fixedDelay(OperationSettings settings) {
-        return settings.pendingRangeDelay().plus(settings.replaceDelay());
+        return settings.schemaDelay(false).plus(settings.pendingRangeDelay()).plus(settings.replaceDelay());
     }
 
     @Override

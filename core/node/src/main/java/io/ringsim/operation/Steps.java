@@ -32,6 +32,7 @@ import io.ringsim.spi.LocalStore;
 import io.ringsim.spi.Maintenance;
 import io.ringsim.spi.Membership.Announce;
 import io.ringsim.spi.NodeRecord.Stage;
+import io.ringsim.spi.RangeStreamer;
 import io.ringsim.spi.RangeStreamer.SessionResult;
 import java.time.Duration;
 import java.util.List;
@@ -145,10 +146,23 @@ final class Steps {
                 .isPresent();
     }
 
-    /** Waits for a live peer and for schema agreement. Fails after the ring delay or 10 s, whichever is longer. */
+    /**
+     * Waits for gossip to settle, and then for a live peer and for schema agreement. The latter wait fails after the
+     * ring delay or 10 s, whichever is longer.
+     */
     Behavior<Command> awaitRing(RingKnowledge now, Next next) {
         report("JOINING: waiting for ring information");
-        return await(known -> !known.up().isEmpty() && disagreeing(known).isEmpty(), discoveryTimeout(), now, next);
+        Predicate<RingKnowledge> isKnown =
+                known -> !known.up().isEmpty() && disagreeing(known).isEmpty();
+        var delay = operation
+                .settings()
+                .schemaDelay(operation.record().metadata().schema().isPresent());
+        return settle(delay, now, settled -> await(isKnown, discoveryTimeout(), settled, next));
+    }
+
+    /** Like {@link #sleep}, but continues at once if the delay is zero. */
+    Behavior<Command> settle(Duration delay, RingKnowledge now, Next next) {
+        return delay.isZero() ? next.apply(now) : sleep(delay, now, next);
     }
 
     /**
@@ -281,7 +295,28 @@ final class Steps {
             String remedy,
             Function<Completed, Behavior<Command>> next) {
         var movement = change.movement();
+        BiFunction<RangeStreamer.Finished, RingKnowledge, Behavior<Command>> onFinished = (finished, later) -> {
+            if (finished.succeeded()) {
+                return next.apply(new Completed(finished.sessions(), change.withUnplanned(movement.missing(), later)));
+            }
+            report("Some data streaming failed. " + remedy);
+            return ended(new Failed(describeFailures(finished.sessions()), finished.sessions()));
+        };
+        if (change.request() instanceof Move && !movement.transfers().isEmpty()) {
+            // RangeRelocator neither reads nor writes the streamed ranges.
+            return StreamingStep.unsaved(
+                    context,
+                    operation,
+                    change.plannedFrom(),
+                    events -> new RangeStreamer.Stream(operation.plan(), name, movement.transfers(), events),
+                    onFinished);
+        }
         var missing = operation.missing(movement.transfers());
+        if (missing.size() < movement.transfers().size()) {
+            report(
+                    "Skipping " + Amounts.count(movement.transfers().size() - missing.size(), "range")
+                            + " that an earlier attempt has streamed. If the receiver was down or no replica since, repair it afterwards");
+        }
         if (missing.isEmpty()) {
             return next.apply(new Completed(List.of(), movement.missing()));
         }
@@ -295,14 +330,14 @@ final class Steps {
                 operation.record().done(),
                 stage,
                 tokens,
-                (finished, later) -> {
-                    if (finished.succeeded()) {
-                        return next.apply(
-                                new Completed(finished.sessions(), change.withUnplanned(movement.missing(), later)));
-                    }
-                    report("Some data streaming failed. " + remedy);
-                    return ended(new Failed(describeFailures(finished.sessions()), finished.sessions()));
-                });
+                onFinished);
+    }
+
+    /** Fails a bootstrap or rebuild as Cassandra 5.0 does if the node has fetched ranges before (CASSANDRA-17679). */
+    Behavior<Command> abortedFetch(String remedy) {
+        var reason = "Discovered existing bootstrap data and cassandra.reset_bootstrap_progress is not configured;"
+                + " aborting bootstrap. " + remedy;
+        return ended(new Failed(Operation.Cause.RESUME_DISABLED, reason, List.of()));
     }
 
     static String describeFailures(List<SessionResult> sessions) {

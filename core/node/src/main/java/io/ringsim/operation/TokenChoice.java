@@ -1,34 +1,31 @@
 package io.ringsim.operation;
 
 import io.ringsim.ring.CassandraTokenAllocator;
+import io.ringsim.ring.Improvement;
 import io.ringsim.ring.Location;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.RingView;
 import io.ringsim.ring.Token;
-import io.ringsim.ring.TokenRange;
 import io.ringsim.ring.TokenRing;
 import io.ringsim.runtime.Randomness;
 import java.math.BigInteger;
 import java.util.List;
-import java.util.SortedMap;
+import java.util.Optional;
 import org.apiguardian.api.API;
 
 /**
  * The settings with which a joining node allocates its own tokens, once it knows the ring. Immutable.
  *
- * <p>Nodes that start concurrently see the same ring, so {@link CassandraTokenAllocator} gives them the same tokens. Each
- * node therefore adds an offset below 2^32 that is derived from its name. Such tokens are distinct, but not balanced. A
- * bootstrapping node allocates again if it learns of such a neighbour before it streams.
+ * <p>Nodes that start concurrently see the same ring, so {@link CassandraTokenAllocator} gives them the same tokens. With {@link Improvement#DISTINCT_TOKENS},
+ * each node therefore adds an offset below 2^32 that is derived from its name. Such tokens are distinct, but not balanced.
  *
  * @param count the number of tokens ({@code num_tokens}); at least 1
  * @param replicationFactor the number of replicas per datacenter for which ownership is balanced; at least 1
+ * @param keyspace the keyspace whose replication a Cassandra profile balances instead ({@code allocate_tokens_for_keyspace})
  */
 @API(status = API.Status.EXPERIMENTAL)
-public record TokenChoice(int count, int replicationFactor) {
+public record TokenChoice(int count, int replicationFactor, Optional<String> keyspace) {
     private static final int OFFSET_BITS = 32;
-
-    /** Tokens that are closer than this fraction of the ring come from the same allocation. */
-    private static final double ADJACENT = 0x1p-30;
 
     /**
      * Validates the settings.
@@ -42,52 +39,40 @@ public record TokenChoice(int count, int replicationFactor) {
         }
     }
 
+    /** Creates the settings of {@code allocate_tokens_for_local_replication_factor}. */
+    public TokenChoice(int count, int replicationFactor) {
+        this(count, replicationFactor, Optional.empty());
+    }
+
+    /**
+     * Returns the tokens that Cassandra would choose. They depend only on the members, not on other joining nodes.
+     *
+     * @throws CassandraTokenAllocator.Rejected if Cassandra would not start the node
+     */
+    List<Token> allocateAmongMembers(RingKnowledge now, Location location, Randomness random) {
+        var allocator = keyspace.map(name -> CassandraTokenAllocator.forKeyspace(name, now.keyspaces()))
+                .orElseGet(() -> CassandraTokenAllocator.forLocalReplicationFactor(replicationFactor));
+        return allocator.allocate(now.view().ring(), location, count, random);
+    }
+
     /** Returns the tokens for the ring in which all other joining nodes have become members. */
     List<Token> allocate(RingView view, NodeId node, Location location) {
-        return allocate(withJoiners(view, view.joining(), node), node, location, count);
-    }
-
-    /** Returns the announced tokens, or new ones if they are adjacent to those of a member or of a joiner with a lower name. */
-    List<Token> revise(RingView view, NodeId node, Location location, List<Token> announced) {
-        return revise(withJoiners(view, view.joining().headMap(node), node), node, location, announced);
-    }
-
-    private List<Token> revise(TokenRing ring, NodeId node, Location location, List<Token> announced) {
-        return announced.stream().anyMatch(token -> isAdjacent(ring, token))
-                ? allocate(ring, node, location, announced.size())
-                : announced;
-    }
-
-    /** Anticipates the revisions of the other joiners, so that any number of concurrent nodes needs only one. */
-    private TokenRing withJoiners(RingView view, SortedMap<NodeId, List<Token>> joiners, NodeId self) {
         var ring = view.ring();
-        for (var joiner : joiners.entrySet()) {
-            var node = joiner.getKey();
-            if (!node.equals(self) && !view.replacing().containsKey(node)) {
-                var location = view.location(node);
-                ring = ring.with(node, location, revise(ring, node, location, joiner.getValue()));
+        for (var joiner : view.joining().entrySet()) {
+            var other = joiner.getKey();
+            if (!other.equals(node) && !view.replacing().containsKey(other)) {
+                ring = ring.with(other, view.location(other), joiner.getValue());
             }
         }
-        return ring;
+        return allocate(ring, node, location);
     }
 
-    private static boolean isAdjacent(TokenRing ring, Token token) {
-        var partitioner = ring.partitioner();
-        boolean isTaken = ring.holder(token) != null;
-        if (isTaken || ring.size() == 0 || partitioner.preservesOrder()) {
-            return isTaken;
-        }
-        var range = ring.primaryRange(token);
-        return partitioner.fraction(new TokenRange(range.left(), token)) < ADJACENT
-                || partitioner.fraction(new TokenRange(token, range.right())) < ADJACENT;
-    }
-
-    private List<Token> allocate(TokenRing ring, NodeId node, Location location, int tokens) {
+    private List<Token> allocate(TokenRing ring, NodeId node, Location location) {
         var random = Randomness.of(0).fork(node.value());
         long offset = random.nextLong(1L << OFFSET_BITS);
         return CassandraTokenAllocator.forLocalReplicationFactor(replicationFactor)
                 .lenient()
-                .allocate(ring, location, tokens, random)
+                .allocate(ring, location, count, random)
                 .stream()
                 .map(token -> {
                     var shifted = shift(token, offset);

@@ -96,6 +96,7 @@ public enum Assertion {
     LISTED_SSTABLES_ARE_KEPT("storage", "An SSTable is deleted only when the manifest no longer lists it"),
     REFERENCES_ARE_RELEASED_ONCE("storage", "Each reference to an SSTable is released once"),
     SSTABLES_ARE_SORTED("storage", "An SSTable holds partitions of one table, sorted by token"),
+    SSTABLES_ARE_REWRITTEN_ONCE("storage", "Only one cleanup or compaction replaces a size-only SSTable"),
     PURGE_AWAITS_GC_GRACE("storage", "A tombstone is purged only after gc_grace_seconds"),
     PURGE_UNCOVERS_NOTHING("storage", "No memtable or other SSTable may hold data that it shadows"),
     PURGE_AWAITS_INCOMING_FILES("storage", "No tombstone is purged while a file of its table is arriving"),

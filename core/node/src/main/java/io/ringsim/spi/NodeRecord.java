@@ -15,7 +15,7 @@ import java.util.Optional;
  * @param generation the generation of the last start; the next start uses a higher one
  * @param tokens the node's tokens; empty until it has chosen them
  * @param stage the bootstrap state
- * @param done the completed transfers of an unfinished operation
+ * @param done the completed transfers of an unfinished operation, or in the Cassandra profiles of all operations
  * @param peers the last known ring members, including this node if it was one. After a restart, they count as down
  *     until they are marked up
  * @param metadata the node's replica of the metadata log, which includes the schema
@@ -55,12 +55,11 @@ public record NodeRecord(
 
     /**
      * Returns the record for a start at the given time. The generation is the time in seconds since the epoch, so that
-     * it increases even if the node lost its record. If the clock is behind, it is the last generation plus one. A
-     * member discards its completed transfers, because their receivers have missed writes since the node stopped.
+     * it increases even if the node lost its record. If the clock is behind, it is the last generation plus one.
      */
     public NodeRecord startedAt(Instant now) {
         int next = (int) Math.max(generation + 1L, Math.min(now.getEpochSecond(), CLOCK_GENERATION_MAX));
-        return new NodeRecord(next, tokens, stage, isMember() ? List.of() : done, peers, metadata);
+        return new NodeRecord(next, tokens, stage, done, peers, metadata);
     }
 
     /** Returns whether the node was a ring member at its last run, and so has a member's data. */

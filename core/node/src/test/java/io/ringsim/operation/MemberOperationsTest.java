@@ -8,7 +8,6 @@ import io.ringsim.ring.NodeId;
 import io.ringsim.ring.RingView;
 import io.ringsim.spi.RangeStreamer;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -68,31 +67,14 @@ class MemberOperationsTest {
     }
 
     @Test
-    void cleanupWaitsARingDelayForGossipAboutADownMember() {
+    void withGossipACleanupTrustsItsViewAlthoughAMemberIsDown() {
         try (var ring = new SmallRing(1, 2).withTopologyByGossip()) {
             ring.members(4);
             ring.crash("n3");
             var outcomes = ring.operate("n2", new Cleanup(new NodeId("n2")));
-            ring.runFor(RING_DELAY.minusSeconds(1));
-            assertThat(ring.disk("n2").cleanups()).isEmpty();
-            ring.runFor(Duration.ofSeconds(2));
+            ring.runFor(Duration.ofSeconds(1));
 
             assertThat(outcomes).singleElement().isInstanceOf(Operation.Completed.class);
-        }
-    }
-
-    @Test
-    void cleanupIsRefusedWhenNoPeerIsUp() {
-        try (var ring = new SmallRing(1, 2).withTopologyByGossip()) {
-            ring.members(4);
-            List.of("n1", "n3", "n4").forEach(ring::crash);
-            var outcomes = ring.operate("n2", new Cleanup(new NodeId("n2")));
-            ring.runFor(RING_DELAY.plusSeconds(1));
-
-            assertThat(outcomes)
-                    .containsExactly(new Operation.Refused(
-                            "No peer of n2 is up, so its view of the ring may be stale. Start a peer first."));
-            assertThat(ring.disk("n2").cleanups()).isEmpty();
         }
     }
 

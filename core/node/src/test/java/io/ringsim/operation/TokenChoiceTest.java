@@ -22,24 +22,18 @@ class TokenChoiceTest {
     }
 
     @Test
-    void nodesThatSawTheSameRingGetDistinctTokensAndAreBalancedAfterOneRevision() {
-        var members = RingView.empty(Partitioner.MURMUR3);
-        for (int i = 1; i <= 6; i++) {
+    void nodesThatSawTheSameRingGetDistinctTokensAndALaterOneCountsTheJoiner() {
+        var view = RingView.empty(Partitioner.MURMUR3);
+        for (int i = 1; i <= 9; i++) {
             var node = new NodeId("n" + i);
-            members = members.with(endpoint(node, Status.NORMAL, CHOICE.allocate(members, node, SmallRing.RACK)));
-        }
-        var announced = members;
-        for (int i = 7; i <= 9; i++) {
-            var node = new NodeId("n" + i);
-            announced = announced.with(endpoint(node, Status.BOOT, CHOICE.allocate(members, node, SmallRing.RACK)));
+            var tokens = CHOICE.allocate(view, node, SmallRing.RACK);
+            assertThat(tokens).doesNotContainAnyElementsOf(CHOICE.allocate(view, new NodeId("other"), SmallRing.RACK));
+            view = view.with(endpoint(node, i <= 6 ? Status.NORMAL : Status.BOOT, tokens));
         }
 
-        var ring = members.ring();
-        for (var joiner : announced.joining().entrySet()) {
-            ring = ring.with(
-                    joiner.getKey(),
-                    SmallRing.RACK,
-                    CHOICE.revise(announced, joiner.getKey(), SmallRing.RACK, joiner.getValue()));
+        var ring = view.ring();
+        for (var joiner : view.joining().entrySet()) {
+            ring = ring.with(joiner.getKey(), SmallRing.RACK, joiner.getValue());
         }
 
         var shares = ring.ownership(new SimpleStrategy(3)).values();

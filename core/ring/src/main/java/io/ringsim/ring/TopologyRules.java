@@ -28,11 +28,10 @@ public enum TopologyRules {
 
     /** {@return the replicated system keyspaces with their default replication, as an immutable list sorted by name} */
     public List<Keyspace> systemKeyspaces() {
-        return switch (this) {
-            case RINGSIM, V0_6 -> List.of();
-            case V2_1 -> List.of(AUTH, TRACES);
-            case V3_11, V4_0, V5_0 -> List.of(AUTH, DISTRIBUTED, TRACES);
-        };
+        if (has(Improvement.NO_SYSTEM_KEYSPACES) || this == V0_6) {
+            return List.of();
+        }
+        return this == V2_1 ? List.of(AUTH, TRACES) : List.of(AUTH, DISTRIBUTED, TRACES);
     }
 
     /**
@@ -54,6 +53,11 @@ public enum TopologyRules {
         return this == RINGSIM || compareTo(V4_0) >= 0;
     }
 
+    /** {@return whether a node with pending ranges rejects a cleanup} Cassandra 3.11 and later do (CASSANDRA-16418, CASSANDRA-18824). */
+    public boolean checksPendingRangesForCleanup() {
+        return this == RINGSIM || compareTo(V3_11) >= 0;
+    }
+
     /**
      * {@return whether consistent range movement streams a range from the replica that loses it} Cassandra uses any source
      * if the range lacks replicas, even if they are missing in another datacenter
@@ -63,11 +67,11 @@ public enum TopologyRules {
      * @param factor the total replication factor of its keyspace
      */
     public boolean findsDisplacedReplica(int replicas, int factor) {
-        return this == RINGSIM || replicas == factor;
+        return has(Improvement.ALWAYS_STRICT_SOURCES) || replicas == factor;
     }
 
-    /** {@return whether these are the rules of a Cassandra version} */
-    public boolean isCassandra() {
-        return this != RINGSIM;
+    /** {@return whether these rules include an improvement on Cassandra} RingSim has all of them, and Cassandra none. */
+    public boolean has(Improvement improvement) {
+        return this == RINGSIM;
     }
 }

@@ -4,6 +4,7 @@ import akka.actor.ActorPath;
 import akka.actor.typed.ActorRef;
 import java.util.Optional;
 import java.util.function.BiConsumer;
+import java.util.function.Supplier;
 import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
@@ -23,6 +24,8 @@ public final class Probes {
     /** The actor for which the running task works. */
     private @Nullable ActorPath taskOwner;
 
+    private boolean isMuted;
+
     private Probes(EventLoop loop, BiConsumer<Object, Optional<ActorPath>> observer) {
         this.loop = loop;
         this.observer = observer;
@@ -41,7 +44,7 @@ public final class Probes {
     /** Reports the situation to the observer of the calling thread's simulation, if there is one. */
     public static void reach(Object probe) {
         var probes = current();
-        if (probes != null) {
+        if (probes != null && !probes.isMuted) {
             var actor = probes.loop.actor();
             probes.observer.accept(
                     probe,
@@ -54,6 +57,20 @@ public final class Probes {
     public static Runnable ownedBy(ActorRef<?> actor, Runnable task) {
         var probes = current();
         return probes == null ? task : () -> probes.runFor(actor.path(), task);
+    }
+
+    /** Calls product code for an inspection, whose probes are not part of the run. */
+    public static <T> T unobserved(Supplier<T> inspection) {
+        var probes = current();
+        if (probes == null) {
+            return inspection.get();
+        }
+        probes.isMuted = true;
+        try {
+            return inspection.get();
+        } finally {
+            probes.isMuted = false;
+        }
     }
 
     private void runFor(ActorPath owner, Runnable task) {

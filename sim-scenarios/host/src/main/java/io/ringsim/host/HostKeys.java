@@ -599,10 +599,7 @@ public final class HostKeys {
 
     private Tuning tuning() {
         var profile = profile();
-        var tuning = defaults(profile)
-                .with(engine().withStreamsSurviveSchemaChanges(profile == Profile.RINGSIM)
-                        .withKeepsTombstonesForStreams(profile == Profile.RINGSIM)
-                        .withProtectsPaxosState(profile == Profile.RINGSIM));
+        var tuning = defaults(profile).with(profile.withImprovements(engine()));
         for (var setting : SettingTable.ofRealNodes()) {
             tuning = read(setting, tuning, profile);
             if (setting.equals(SettingTable.STREAM_THROUGHPUT)) {

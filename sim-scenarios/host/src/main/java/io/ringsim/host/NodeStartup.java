@@ -9,6 +9,7 @@ import io.ringsim.operation.Join;
 import io.ringsim.operation.Replace;
 import io.ringsim.operation.Request;
 import io.ringsim.operation.TokenChoice;
+import io.ringsim.ring.Improvement;
 import io.ringsim.ring.Location;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.RingView;
@@ -135,9 +136,9 @@ final class NodeStartup {
         boolean isByLoad = operations.legacyDelays().isPresent()
                 && settings.nodes().getOrDefault(node, List.of()).isEmpty();
         // A seed of Cassandra never bootstraps (StorageService#shouldBootstrap; in 0.6, #initServer).
-        boolean isCassandra =
-                operations.rules().isCassandra() || operations.legacyDelays().isPresent();
-        boolean streams = joining.bootstrap() && !(joining.seed() && isCassandra);
+        boolean seedsBootstrap = operations.rules().has(Improvement.SEEDS_BOOTSTRAP)
+                && operations.legacyDelays().isEmpty();
+        boolean streams = joining.bootstrap() && (seedsBootstrap || !joining.seed());
         if (streams && isByLoad) {
             return new Bootstrap(node, locationOf(node), List.of());
         }

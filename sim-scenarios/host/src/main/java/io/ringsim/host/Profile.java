@@ -6,10 +6,14 @@ import io.ringsim.coordinator.HintSettings;
 import io.ringsim.coordinator.ReadRepair;
 import io.ringsim.coordinator.ReadRouting;
 import io.ringsim.operation.OperationSettings;
+import io.ringsim.operation.TopologyProtocol;
 import io.ringsim.ring.CassandraTokenAllocator;
+import io.ringsim.ring.Improvement;
 import io.ringsim.ring.Partitioner;
 import io.ringsim.ring.TopologyRules;
+import io.ringsim.storage.engine.EngineSettings;
 import io.ringsim.streaming.StreamingSettings;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -21,12 +25,7 @@ import org.apiguardian.api.API;
  */
 @API(status = API.Status.INTERNAL)
 public enum Profile {
-    /**
-     * A deployed RingSim ring, and the default. It has the rules of Cassandra 4.1, except that the cluster layer replaces
-     * gossip, that topology changes go through the metadata log and wait for confirmations instead of the ring delay, that the ranges of a dead node stream from several replicas,
-     * that a write needs its level among the old and the new replicas, that reads also speculate after an outage, that token allocation accepts any number of racks, and
-     * that streaming retries a corrupt file.
-     */
+    /** A deployed RingSim ring, and the default. It has the rules of Cassandra 4.1, and every {@link Improvement}. */
     RINGSIM("ringsim"),
     /** Cassandra 0.6. */
     V0_6("0.6"),
@@ -43,6 +42,9 @@ public enum Profile {
 
     /** 200 Mbit/s in bytes per second. A megabit has 1,000,000 bits since CASSANDRA-17243. */
     private static final long MEGABITS_200 = 25_000_000;
+
+    /** The least time of {@code Gossiper#waitToSettle}: 5 s, and three polls of 1 s. */
+    private static final Duration GOSSIP_SETTLE_WAIT = Duration.ofSeconds(8);
 
     private final String text;
 
@@ -72,6 +74,34 @@ public enum Profile {
         return release().compareTo(version.release()) >= 0;
     }
 
+    /** {@return whether the profile has an improvement on Cassandra} Only {@link #RINGSIM} has any. */
+    public boolean has(Improvement improvement) {
+        return rules().has(improvement);
+    }
+
+    /** {@return whether the profile models a Cassandra version whose real runs were never compared with it} */
+    public boolean lacksRecordings() {
+        return this != RINGSIM && this != V5_0;
+    }
+
+    private TopologyRules rules() {
+        return switch (this) {
+            case RINGSIM -> TopologyRules.RINGSIM;
+            case V0_6 -> TopologyRules.V0_6;
+            case V2_1 -> TopologyRules.V2_1;
+            case V3_11 -> TopologyRules.V3_11;
+            case V4_0, V4_1 -> TopologyRules.V4_0;
+            case V5_0 -> TopologyRules.V5_0;
+        };
+    }
+
+    /** {@return a copy of the settings with the storage engine's improvements on or off} */
+    public EngineSettings withImprovements(EngineSettings engine) {
+        return engine.withStreamsSurviveSchemaChanges(has(Improvement.STREAMS_SURVIVE_SCHEMA_CHANGES))
+                .withKeepsTombstonesForStreams(has(Improvement.KEEPS_TOMBSTONES_FOR_STREAMS))
+                .withProtectsPaxosState(has(Improvement.PROTECTS_PAXOS_STATE));
+    }
+
     private Profile release() {
         return this == RINGSIM ? V4_1 : this;
     }
@@ -80,7 +110,9 @@ public enum Profile {
     public Optional<CassandraTokenAllocator> tokenAllocator() {
         var allocator =
                 CassandraTokenAllocator.forLocalReplicationFactor(CassandraTokenAllocator.DEFAULT_REPLICATION_FACTOR);
-        return isAtLeast(V4_0) ? Optional.of(this == RINGSIM ? allocator.lenient() : allocator) : Optional.empty();
+        return isAtLeast(V4_0)
+                ? Optional.of(has(Improvement.ANY_NUMBER_OF_RACKS) ? allocator.lenient() : allocator)
+                : Optional.empty();
     }
 
     /** {@return the default {@code num_tokens}: 1 in 0.6, 256 in 2.1 and 3.11, and otherwise 16} */
@@ -99,8 +131,10 @@ public enum Profile {
 
     /** {@return the streaming protocol, with its default throttle, retries and timeouts} */
     public StreamingSettings streaming() {
+        if (has(Improvement.OWN_STREAM_PROTOCOL)) {
+            return StreamingSettings.defaults();
+        }
         return switch (this) {
-            case RINGSIM -> StreamingSettings.defaults();
             case V0_6 -> StreamingSettings.profile06();
             case V2_1 -> StreamingSettings.profile21();
             // CASSANDRA-10992 removed retries, and CASSANDRA-11841 replaced the socket timeout with keep-alives.
@@ -110,7 +144,7 @@ public enum Profile {
                         .withTimeouts(StreamingSettings.profile41().timeouts())
                         .withThroughput(MEGABITS_200, MEGABITS_200);
             case V4_0 -> StreamingSettings.profile41().withThroughput(MEGABITS_200, MEGABITS_200);
-            case V4_1, V5_0 -> StreamingSettings.profile41();
+            case V4_1, V5_0, RINGSIM -> StreamingSettings.profile41();
         };
     }
 
@@ -121,28 +155,29 @@ public enum Profile {
 
     /** {@return the rules and default delays of topology operations} */
     public OperationSettings operations() {
-        var cassandra = OperationSettings.defaults().withTopologyByGossip().withSingleSource();
+        var settings = OperationSettings.defaults()
+                .withRules(rules())
+                .withTopologyProtocol(has(Improvement.METADATA_LOG) ? TopologyProtocol.LOG : TopologyProtocol.GOSSIP)
+                .withQuorumSources(has(Improvement.QUORUM_SOURCES));
         return switch (this) {
-            case RINGSIM -> OperationSettings.defaults();
-            case V0_6 ->
-                cassandra
-                        .withConsistentRangeMovement(false)
-                        .with(OperationSettings.LegacyDelays.DEFAULTS)
-                        .withRules(TopologyRules.V0_6);
+            case RINGSIM -> settings;
+            case V0_6 -> settings.withConsistentRangeMovement(false).with(OperationSettings.LegacyDelays.DEFAULTS);
             // Bootstraps are resumable since 2.2 (CASSANDRA-8838), rebuilds and decommissions since 3.x.
-            case V2_1 -> cassandra.withRules(TopologyRules.V2_1).withoutResumption();
-            case V3_11 -> cassandra.withRules(TopologyRules.V3_11);
-            case V4_0, V4_1 -> cassandra.withRules(TopologyRules.V4_0);
-            case V5_0 -> cassandra.withRules(TopologyRules.V5_0);
+            case V2_1 -> settings.withoutResumption();
+            case V3_11, V4_0, V4_1, V5_0 -> settings.withGossipSettleWait(GOSSIP_SETTLE_WAIT);
         };
     }
 
     /** {@return the rules and default settings of client requests, such as the hint window and read repair} */
     public CoordinatorSettings requests() {
-        var routing = ReadRouting.defaults(ReadRouting.Speculation.UNBOUNDED);
+        var routing = ReadRouting.defaults(
+                has(Improvement.BOUNDED_SPECULATION)
+                        ? ReadRouting.Speculation.BOUNDED
+                        : ReadRouting.Speculation.UNBOUNDED);
+        var hints = HintSettings.defaults();
         var modern = CoordinatorSettings.defaults()
                 .withRouting(routing)
-                .withHints(HintSettings.defaults().withoutRejections());
+                .withHints(has(Improvement.HINTS_FOR_REJECTED_WRITES) ? hints : hints.withoutRejections());
         var before40 = modern.withReadRepair(ReadRepair.SOME).withRouting(routing.withBadnessThreshold(0.1));
         return switch (this) {
             case V0_6 ->
@@ -153,8 +188,7 @@ public enum Profile {
                                 .withDynamicSnitch(false));
             case V2_1 -> before40.withBatchlogAcknowledgements(1);
             case V3_11 -> before40;
-            case V4_0, V4_1, V5_0 -> modern;
-            case RINGSIM -> CoordinatorSettings.defaults();
+            case V4_0, V4_1, V5_0, RINGSIM -> modern;
         };
     }
 

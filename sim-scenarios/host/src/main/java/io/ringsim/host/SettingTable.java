@@ -131,6 +131,14 @@ public final class SettingTable {
             tuning -> tuning.operations().ringDelay(),
             (tuning, delay) -> tuning.with(tuning.operations().withRingDelay(delay)));
 
+    public static final Setting<Duration> GOSSIP_SETTLE_WAIT = add(
+            "gossip_settle_wait",
+            TIME,
+            "How long a new node waits for gossip to settle. In the Cassandra profiles, it waits twice more before it allocates tokens. `0s` is `cassandra.skip_wait_for_gossip_to_settle=0`.",
+            List.of("0s"),
+            tuning -> tuning.operations().gossipSettleWait(),
+            (tuning, wait) -> tuning.with(tuning.operations().withGossipSettleWait(wait)));
+
     public static final Setting<Duration> REPLACE_DELAY = add(
             "replace_delay",
             TIME,

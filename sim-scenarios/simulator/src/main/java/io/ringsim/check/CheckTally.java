@@ -3,6 +3,7 @@ package io.ringsim.check;
 import io.ringsim.check.exemption.Exemption;
 import io.ringsim.verdict.CheckResult;
 import io.ringsim.verdict.Violation;
+import io.ringsim.verdict.ViolationKind;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -29,14 +30,16 @@ public final class CheckTally {
     }
 
     /** Records an anomaly that a rule allows. */
-    public CheckTally tolerate(String anomaly, Exemption exemption) {
-        tolerated.add(new CheckResult.Tolerated(anomaly, exemption.toString()));
+    public CheckTally tolerate(ViolationKind kind, String anomaly, Exemption exemption) {
+        tolerated.add(new CheckResult.Tolerated(Optional.of(kind), anomaly, exemption.toString()));
         return this;
     }
 
     /** Records a violation, unless it has an exemption. */
     public CheckTally add(Violation violation, Optional<Exemption> exemption) {
-        return exemption.isPresent() ? tolerate(violation.message(), exemption.get()) : violation(violation);
+        return exemption.isPresent()
+                ? tolerate(violation.kind(), violation.message(), exemption.get())
+                : violation(violation);
     }
 
     /** Records that the check left something out. Each distinct reason is reported once. */

@@ -1,9 +1,11 @@
 package io.ringsim.check;
 
+import io.ringsim.check.exemption.ReadRules;
 import io.ringsim.deployment.RunningRing;
 import io.ringsim.history.RunLog;
 import io.ringsim.history.RunResult;
 import io.ringsim.scenario.CustomInvariant;
+import io.ringsim.scenario.Expectation;
 import io.ringsim.scenario.Scenario;
 import io.ringsim.sim.Invariant;
 import io.ringsim.sim.SimulatedRing;
@@ -105,6 +107,21 @@ public final class InvariantChecks {
     public void reportAlways(Check check, CheckResult result) {
         report(check, result);
         hasFatalViolation |= !result.violations().isEmpty() && !isExpectedToFail(check.title());
+    }
+
+    /** Records the acknowledged writes that no replica has any more. They fail the run, unless the scenario expects losses. */
+    public void reportLostWrites(List<Violation> lost) {
+        boolean isExpected = isExpectedToFail(Check.READS_ARE_CONSISTENT.title())
+                || scenario.expect().stream().anyMatch(Expectation::allowsDocumentedLoss);
+        var tally = new CheckTally();
+        for (var write : lost) {
+            tally.add(
+                    write.withKind(ViolationKind.LOST_WRITE),
+                    isExpected ? Optional.of(ReadRules.EXPECTED_LOSS) : Optional.empty());
+        }
+        if (!lost.isEmpty()) {
+            report(Check.WRITES_ARE_DURABLE, tally.result());
+        }
     }
 
     /** Records that a check was due, but could not be evaluated. */

@@ -7,16 +7,20 @@ import io.ringsim.deployment.RunningRing;
 import io.ringsim.deployment.StreamLedger;
 import io.ringsim.node.Mode;
 import io.ringsim.node.Node;
+import io.ringsim.operation.Replace;
+import io.ringsim.ring.Improvement;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.NodeSet;
 import io.ringsim.ring.RingView;
 import io.ringsim.ring.Status;
+import io.ringsim.ring.Token;
 import io.ringsim.spi.NodeRecord;
 import io.ringsim.storage.Coverage;
 import io.ringsim.verdict.CheckResult;
 import io.ringsim.verdict.Violation;
 import io.ringsim.verdict.ViolationKind;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
@@ -147,7 +151,7 @@ public final class RingInvariants {
         if (states.isEmpty()) {
             return noRunningMember();
         }
-        var violations = new ArrayList<Violation>();
+        var violations = new ArrayList<>(tokenCollisions(ring));
         var first = states.get(0);
         // Each message lists all members, so the nodes that have the same view share one.
         states.stream()
@@ -162,6 +166,32 @@ public final class RingInvariants {
                                 + " sees " + brief(same.get(0)) + ", " + first.node() + " sees " + brief(first),
                         same.stream().map(Node.State::node).toList())));
         return CheckResult.of(states.size(), violations);
+    }
+
+    /** Finds the running nodes that announce the first token of another one, without replacing it. */
+    public static List<Violation> tokenCollisions(RunningRing ring) {
+        var owners = new HashMap<Token, NodeId>();
+        var violations = new ArrayList<Violation>();
+        if (ring.settings().operations().rules().has(Improvement.DISTINCT_TOKENS)) {
+            return violations;
+        }
+        for (var node : ring.nodes()) {
+            boolean announces =
+                    node.isRunning() && node.isPresent() && (node.mode() == Mode.JOINING || node.mode() == Mode.NORMAL);
+            if (!announces
+                    || node.resumption() instanceof Replace
+                    || node.tokens().isEmpty()) {
+                continue;
+            }
+            var other = owners.putIfAbsent(node.tokens().get(0), node.id());
+            if (other != null) {
+                var message = other + " and " + node.id() + " both announce token "
+                        + node.tokens().get(0)
+                        + ", and each peer ignores one of them (CASSANDRA-16364); start one node at a time, or give them tokens";
+                violations.add(Violation.of(ViolationKind.TOKEN_COLLISION, message, node.id(), other));
+            }
+        }
+        return violations;
     }
 
     /** Checks that every running member of a settled ring marks exactly the running members as up. */

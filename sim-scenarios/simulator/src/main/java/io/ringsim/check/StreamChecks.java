@@ -59,7 +59,7 @@ public record StreamChecks(
             var failure = streams.failureOf(session);
             var exemption = rules.of(failure);
             if (exemption.isPresent()) {
-                tally.tolerate(failed + ": " + session.failure(), exemption.get());
+                tally.tolerate(ViolationKind.STREAM_FAILED, failed + ": " + session.failure(), exemption.get());
             } else {
                 var message = failed + ", but no fault affected it: " + session.failure();
                 tally.violation(Violation.of(ViolationKind.STREAM_FAILED, message, session.node(), session.peer())

@@ -97,7 +97,6 @@ public final class BackgroundTraffic implements NetworkObserver {
         private double hints;
         private long secondsDown;
         private double unflushed;
-        private long rewritten;
 
         Replica(CompactionBacklog backlog) {
             this.backlog = backlog;
@@ -155,9 +154,6 @@ public final class BackgroundTraffic implements NetworkObserver {
 
     private long skippedMax = SECONDS_PER_UPDATE_MAX;
 
-    /** Whether a flush has passed since the bytes of streams and cleanups were last added to the backlogs. */
-    private boolean areRewritesDue;
-
     private long startedAt;
     private Duration updatedAt = Duration.ZERO;
     private EventQueue.@Nullable Event nextUpdate;
@@ -192,13 +188,18 @@ public final class BackgroundTraffic implements NetworkObserver {
         return requestRate;
     }
 
-    /** Returns the bytes that the node's compaction has yet to rewrite. The value stays when the traffic stops. */
+    /** Returns the flushed bytes that the node has yet to rewrite. The value stays when the traffic stops. */
     long compactionBacklog(NodeId node) {
         return Math.round(tables.stream()
                 .flatMap(table -> Stream.ofNullable(replicas.getOrDefault(table.id(), Collections.emptyMap())
                         .get(node)))
-                .mapToDouble(replica -> replica.backlog.flushedBytes() + replica.backlog.streamedBytes())
+                .mapToDouble(replica -> replica.backlog.flushedBytes())
                 .sum());
+    }
+
+    /** Returns the bytes per second that the node rewrites because of background writes. */
+    double compactionRate(NodeId node) {
+        return isStopped ? 0 : compacting.getOrDefault(node, Compacting.NONE).rate();
     }
 
     /** Returns the node's part of the hints, which all serving nodes store equally. */
@@ -268,10 +269,6 @@ public final class BackgroundTraffic implements NetworkObserver {
         }
         routed = topology;
         var work = advance(1);
-        if (areRewritesDue && routed.isPresent()) {
-            areRewritesDue = false;
-            tables.forEach(table -> addRewrites(table.id()));
-        }
         work.forEach(this::apply);
         scheduleUpdate(seconds + secondsToSkip());
     }
@@ -467,6 +464,7 @@ public final class BackgroundTraffic implements NetworkObserver {
 
             var work = entry.getValue();
             double writes = share.writes + replayed;
+            replica.backlog.setStreamed(node.sizedDisk().backlog(table.id()).overlap());
             double sstables = replica.backlog.sstablesPerRead();
             work.backlogs.add(replica.backlog);
             work.reads += share.reads;
@@ -478,14 +476,9 @@ public final class BackgroundTraffic implements NetworkObserver {
             exchange(work.sent, work.received, share.rowsSent, entryBytes);
             exchange(work.received, work.sent, share.rowsReceived + replayed, entryBytes);
             replica.unflushed += length * writes * rowBytes;
-            var store = node.sizedDisk().store();
-            replica.backlog.addFlushed(
-                    length * writes * rowBytes,
-                    store.table(table.id()).bytes()
-                            + store.table(NodeDisks.newRowsOf(table.id())).bytes());
+            replica.backlog.addFlushed(length * writes * rowBytes, bytesOf(node, table.id()));
             if (seconds % SECONDS_PER_FLUSH < length) {
                 flush(node, table.id(), share.ranges, replica);
-                areRewritesDue = true;
             }
         }
         for (int i = 0; stored + delivered > 0 && i < topology.serving().size(); i++) {
@@ -513,29 +506,28 @@ public final class BackgroundTraffic implements NetworkObserver {
         }
     }
 
+    private static long bytesOf(RingNode node, TableId table) {
+        var store = node.sizedDisk().store();
+        return store.table(table).bytes()
+                + store.table(NodeDisks.newRowsOf(table)).bytes();
+    }
+
     /** Grows the table. */
     private void flush(RingNode node, TableId table, Coverage ranges, Replica replica) {
         var disk = node.sizedDisk();
-        long bytes = Math.min(
-                (long) replica.unflushed, disk.free(node.settings().storage().capacityOf(node.id())));
+        long capacity = node.settings().storage().capacityOf(node.id());
+        long bytes = Math.min((long) replica.unflushed, disk.free(capacity));
         if (bytes > 0 && !ranges.isEmpty() && !disk.faults().isReadOnly()) {
             disk.grow(NodeDisks.newRowsOf(table), ranges, bytes);
+            long copy = replica.backlog.largestCompactionAfter(bytes, bytesOf(node, table));
+            if (copy > 0) {
+                disk.noteCompaction(copy, capacity);
+            }
         }
         if (bytes < (long) replica.unflushed && !disk.faults().isFull() && failure.isEmpty()) {
             failure = Optional.of(new FilledDisk(node.id(), table, ring.now()));
         }
         replica.unflushed %= 1;
-    }
-
-    /** Adds the bytes that streams and cleanups have written to the backlogs. Skipped seconds would compact them unseen. */
-    private void addRewrites(TableId table) {
-        for (var node : ring.nodes()) {
-            var replica = requireNonNull(requireNonNull(replicas.get(table)).get(node.id()));
-            var disk = node.sizedDisk();
-            long before = replica.rewritten;
-            replica.rewritten = disk.rewritten(table) + disk.rewritten(NodeDisks.newRowsOf(table));
-            replica.backlog.addStreamed(Math.max(0, replica.rewritten - before));
-        }
     }
 
     private void apply(RingNode node, Work work) {
@@ -554,7 +546,8 @@ public final class BackgroundTraffic implements NetworkObserver {
                 disk.availableToBackground(now) / (perRead + perWritten), cpu.availableToBackground(now) / cpuPerByte);
         double throttle =
                 orUnlimited(node.tuningAt(ring.now()).engine().compaction().throughput());
-        double limit = roleOf(node) == NodeRole.STOPPED ? 0 : Math.min(possible, throttle);
+        double share = node.sizedDisk().isRewriting() ? throttle / 2 : throttle;
+        double limit = roleOf(node) == NodeRole.STOPPED ? 0 : Math.min(possible, share);
         double compacted = compact(work.backlogs, limit);
         var before = compacting.getOrDefault(node.id(), Compacting.NONE);
         compacting.put(node.id(), before.next(limit, compacted, (double) compactionBacklog(node.id())));
@@ -574,24 +567,19 @@ public final class BackgroundTraffic implements NetworkObserver {
                 List.of(node.cpu().arrivals(requests - work.sharedRequests, factor)),
                 new SharedArrivals(arrivalSeed, commonRate, node.cpu().arrivals(work.sharedRequests, factor)),
                 compacted * cpuPerByte);
-        node.cpu().setSSTablesPerRead(sstables);
-        node.sizedDisk().queue().setSSTablesPerRead(sstables);
+        node.setSSTablesPerRead(sstables);
         if (settings.engine().sync() instanceof SyncMode.Batch) {
             node.cpu().awaitSyncsOf(work.writes, storage.syncTime());
         }
         ring.network().setBackground(node.id(), StorageMessage.CHANNEL, work.sent, work.received);
     }
 
-    /** Compacts up to {@code limit} bytes, flushed data before streamed data, and returns the bytes compacted. */
+    /** Compacts up to {@code limit} bytes, and returns the bytes compacted. */
     private static double compact(List<CompactionBacklog> backlogs, double limit) {
         double flushed =
                 backlogs.stream().mapToDouble(CompactionBacklog::flushedBytes).sum();
-        double streamed =
-                backlogs.stream().mapToDouble(CompactionBacklog::streamedBytes).sum();
-        double left = Math.max(0, limit - flushed);
-        backlogs.forEach(backlog ->
-                backlog.compact(flushed <= limit ? 1 : limit / flushed, streamed <= left ? 1 : left / streamed));
-        return Math.min(limit, flushed + streamed);
+        backlogs.forEach(backlog -> backlog.compact(flushed <= limit ? 1 : limit / flushed));
+        return Math.min(limit, flushed);
     }
 
     private static double orUnlimited(long bytesPerSecond) {

@@ -3,13 +3,10 @@ package io.ringsim.deployment;
 import io.ringsim.storage.engine.EngineSettings;
 import io.ringsim.storage.sized.Compaction;
 
-/** The compaction work that one size-only table has pending on one node, and its effect on reads. */
+/** The compaction work that the background writes to one table have left on one node, and its effect on reads. */
 final class CompactionBacklog {
     /** {@code LeveledCompactionStrategy#DEFAULT_LEVEL_FANOUT_SIZE}. */
     private static final int LEVEL_FAN_OUT = 10;
-
-    /** The windows of a TWCS table. Cassandra's documentation of the strategy recommends 20 to 30. */
-    private static final int WINDOWS = 30;
 
     private final Compaction strategy;
     private final long memtableBytes;
@@ -20,7 +17,10 @@ final class CompactionBacklog {
 
     private double flushes;
 
-    /** The bytes to rewrite because of streams and cleanups, which add no overlapping SSTables. */
+    /** The bytes of all flushes so far. */
+    private long written;
+
+    /** The mean number of streamed SSTables that wait for compaction, and cover a token. */
     private double streamed;
 
     CompactionBacklog(Compaction strategy, EngineSettings engine) {
@@ -33,25 +33,38 @@ final class CompactionBacklog {
         return flushed;
     }
 
-    double streamedBytes() {
-        return streamed;
-    }
-
     void addFlushed(double bytes, long tableBytes) {
         double rewrites = rewrites(tableBytes);
         flushed += bytes * rewrites;
         flushes += rewrites == 0 ? 0 : bytes / memtableBytes;
     }
 
-    void addStreamed(long bytes) {
-        streamed += (double) bytes;
+    /**
+     * Counts a flush, and returns the size of the largest compaction that it causes, or 0. The flushed bytes fill one
+     * size tier after the other.
+     */
+    long largestCompactionAfter(long bytes, long tableBytes) {
+        long before = written;
+        written += bytes;
+        long largest = 0;
+        for (long tier = memtableBytes * fanOut; written / tier > before / tier; tier *= fanOut) {
+            largest = tier;
+        }
+        return Math.min(largest, strategy.compactionBytesMax(tableBytes));
     }
 
-    /** Completes the given fractions of the two kinds of work. */
-    void compact(double ofFlushed, double ofStreamed) {
-        flushed *= 1 - ofFlushed;
-        flushes *= 1 - ofFlushed;
-        streamed *= 1 - ofStreamed;
+    void setStreamed(double overlap) {
+        streamed = overlap;
+    }
+
+    /** Completes the given fraction of the work. */
+    void compact(double fraction) {
+        flushed *= 1 - fraction;
+        flushes *= 1 - fraction;
+    }
+
+    double sstablesPerRead() {
+        return sstablesPerRead(flushes + streamed, fanOut);
     }
 
     /**
@@ -59,8 +72,8 @@ final class CompactionBacklog {
      * are merged first, also by LCS ({@code LeveledManifest#getSTCSInL0CompactionCandidate}), so the waiting ones form
      * size tiers that are half full on average.
      */
-    double sstablesPerRead() {
-        return 1 + (fanOut - 1) / 2.0 * StrictMath.log1p(flushes) / StrictMath.log(fanOut);
+    static double sstablesPerRead(double waiting, int fanOut) {
+        return 1 + (fanOut - 1) / 2.0 * StrictMath.log1p(waiting) / StrictMath.log(fanOut);
     }
 
     /** Returns how often compaction rewrites a flushed byte. */
@@ -68,7 +81,7 @@ final class CompactionBacklog {
         return switch (strategy) {
             case SIZE_TIERED, UNIFIED -> tiers(tableBytes);
             // Only the newest window has tiers, and it is compacted once more when it closes.
-            case TIME_WINDOW -> Math.min(tiers(tableBytes), tiers(tableBytes / WINDOWS) + 1);
+            case TIME_WINDOW -> Math.min(tiers(tableBytes), tiers(tableBytes / Compaction.WINDOWS) + 1);
             // A byte is merged with the overlapping part of each level, which is half full on average.
             case LEVELED ->
                 StrictMath.log10(Math.max(1, (double) tableBytes / Compaction.LEVELED_BYTES)) * (LEVEL_FAN_OUT + 1) / 2;

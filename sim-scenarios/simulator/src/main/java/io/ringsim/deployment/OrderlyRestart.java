@@ -4,6 +4,7 @@ import io.ringsim.data.Amounts;
 import io.ringsim.node.Mode;
 import io.ringsim.operation.Drain;
 import io.ringsim.operation.Operation;
+import io.ringsim.ring.Improvement;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -46,7 +47,8 @@ final class OrderlyRestart {
         node.openToClients(false);
         report("stops accepting clients");
         // On SIGTERM, StorageService#drain announces the shutdown as soon as it has closed the client servers.
-        after(ring.settings().operations().rules().isCassandra() ? Duration.ZERO : CLIENT_GRACE, this::drain);
+        boolean waits = ring.settings().operations().rules().has(Improvement.CLIENTS_LEAVE_BEFORE_DRAIN);
+        after(waits ? CLIENT_GRACE : Duration.ZERO, this::drain);
     }
 
     private void drain() {

@@ -10,7 +10,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The large steps of all streams and cleanups of a ring. A step is a paced transfer, whose rate is its fair share of the
+ * The large steps of all streams, cleanups and compactions of a ring. A step is a paced transfer, whose rate is its fair share of the
  * resources that it uses. It needs an event only when it ends, or when a resource changes.
  */
 final class PacedSteps {

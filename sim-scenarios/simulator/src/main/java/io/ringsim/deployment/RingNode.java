@@ -72,7 +72,7 @@ public final class RingNode {
     private final NodeId id;
     private final Location location;
     private final NodeCpu cpu;
-    private final CleanupSteps cleanupSteps;
+    private final RewriteSteps rewriteSteps;
     private final DiscardHistory discards = new DiscardHistory();
     private final RingSettings settings;
 
@@ -119,7 +119,7 @@ public final class RingNode {
         this.location = location;
         this.tokens = List.copyOf(tokens);
         this.disk = disk;
-        this.cleanupSteps = new CleanupSteps(ring, this);
+        this.rewriteSteps = new RewriteSteps(ring, this);
         tunings.put(Duration.ZERO, ring.settings().tuning());
     }
 
@@ -188,6 +188,9 @@ public final class RingNode {
     public Request resumption() {
         if (mode == Mode.LEAVING) {
             return new Decommission(id, false);
+        }
+        if (tokens.isEmpty() && unfinishedJoin != null) {
+            return unfinishedJoin; // the node has yet to allocate its tokens
         }
         return replaced == null ? new Bootstrap(id, location, tokens) : new Replace(id, replaced, location);
     }
@@ -448,7 +451,7 @@ public final class RingNode {
 
     /** Returns the store of a new process, behind this node's CPU. */
     Behavior<LocalStore.Command> running(Behavior<LocalStore.Command> store) {
-        sizedDisk().setCleanupPacer(cleanupSteps);
+        sizedDisk().setPacer(rewriteSteps);
         Behavior<LocalStore.Command> quiet = Behaviors.setup(context -> {
             var holder = new QuietStore(ring, context);
             quietStore = holder;
@@ -467,7 +470,7 @@ public final class RingNode {
     }
 
     void onSteadyStateEnded() {
-        cleanupSteps.end();
+        rewriteSteps.end();
         if (quietStore != null) {
             quietStore.onSteadyStateEnded();
         }
@@ -485,6 +488,11 @@ public final class RingNode {
     /** {@return the mean number of SSTables that a read of a size-only table visits} */
     public double sstablesPerRead() {
         return cpu.sstablesPerRead();
+    }
+
+    void setSSTablesPerRead(double sstables) {
+        cpu.setSSTablesPerRead(sstables);
+        sizedDisk().queue().setSSTablesPerRead(sstables);
     }
 
     public SizedDisk sizedDisk() {
@@ -516,10 +524,16 @@ public final class RingNode {
             return 0;
         }
         return switch (backlog) {
-            case COMPACTION_BACKLOG -> ring.traffic().compactionBacklog(id);
+            case COMPACTION_BACKLOG -> ring.traffic().compactionBacklog(id) + streamedBacklog();
             case PENDING_HINTS ->
                 ring.traffic().pendingHints(id) + ring.requests().pendingHints(id);
         };
+    }
+
+    private long streamedBacklog() {
+        return sizedDisk().store().tables().keySet().stream()
+                .mapToLong(table -> sizedDisk().backlog(table).bytes())
+                .sum();
     }
 
     public ActorRef<Node.Command> process() {

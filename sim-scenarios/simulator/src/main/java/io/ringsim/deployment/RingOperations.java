@@ -5,6 +5,7 @@ import io.ringsim.operation.Operation;
 import io.ringsim.operation.Operation.Outcome;
 import io.ringsim.operation.OperationKind.Effect;
 import io.ringsim.operation.Request;
+import io.ringsim.ring.Improvement;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -80,7 +81,7 @@ final class RingOperations {
     /** Repeats an unfinished join, as StorageService#joinTokenRing does at every start. A host has its own retries. */
     void onStarted(RingNode node) {
         if (!ring.deployment().joinsAutomatically()
-                && ring.settings().operations().rules().isCassandra()) {
+                && !ring.settings().operations().rules().has(Improvement.METADATA_LOG)) {
             node.unfinishedJoin().ifPresent(request -> {
                 var operation = trackAutomatic(node, request);
                 send(node, request, outcome -> onStartupJoinEnded(node, operation, outcome));

@@ -489,6 +489,7 @@ public final class RunningRing implements AutoCloseable {
             system.tell(new Guardian.Stop(node.process()));
             node.stopped();
             streams.processEnded(node.id());
+            pacer.onProcessEnded(node.id());
         }
     }
 

@@ -11,6 +11,7 @@ import io.ringsim.runtime.EventQueue;
 import io.ringsim.setup.Shortcut;
 import io.ringsim.streaming.Pacer;
 import io.ringsim.streaming.Pacer.Flow;
+import io.ringsim.streaming.StreamProtocol;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -52,6 +53,9 @@ final class StreamPacer implements Pacer {
 
     /** A smaller difference between the rates of the two ends is a rounding error. */
     private static final double FASTER = 1.001;
+
+    /** The time within which all sessions of a plan are prepared in one datacenter. */
+    private static final long HANDSHAKE_NANOS = 20_000_000;
 
     private static final int MEBIBYTE = 1 << 20;
 
@@ -241,6 +245,8 @@ final class StreamPacer implements Pacer {
     private final Map<Flow, Sender> senders = new LinkedHashMap<>();
     private final Map<Flow, LongConsumer> receivers = new HashMap<>();
 
+    private final Map<NodeId, FilePermits> permits = new HashMap<>();
+
     StreamPacer(RunningRing ring) {
         this.ring = ring;
         var streaming = ring.settings().streaming();
@@ -268,6 +274,53 @@ final class StreamPacer implements Pacer {
     }
 
     @Override
+    public void onFileQueued(Flow flow) {
+        if (ring.settings().streaming().protocol() == StreamProtocol.V4_1) {
+            int cores = ring.node(flow.from()).settings().costs().cores();
+            permits.computeIfAbsent(
+                            flow.from(),
+                            any -> new FilePermits(
+                                    cores,
+                                    this::canUseWholeThrottle,
+                                    task -> ring.simulation().events().schedule(HANDSHAKE_NANOS, task)))
+                    .onQueued(flow);
+        }
+    }
+
+    /** Returns whether the one thread of a flow is fast enough for the sender's throttle. */
+    private boolean canUseWholeThrottle(Flow flow) {
+        long throttle = ring.node(flow.from())
+                .tuningAt(ring.now())
+                .streaming()
+                .throughput()
+                .outbound();
+        return throttle > 0 && ring.node(flow.to()).settings().costs().rewriteNanos(throttle) <= 1_000_000_000;
+    }
+
+    @Override
+    public boolean awaitPermit(Flow flow, Runnable onPermit) {
+        return permitsOf(flow).map(own -> own.await(flow, onPermit)).orElse(false);
+    }
+
+    @Override
+    public boolean isWaiting(Flow flow) {
+        return permitsOf(flow).map(own -> own.isWaiting(flow)).orElse(false);
+    }
+
+    @Override
+    public void onFileSent(Flow flow) {
+        permitsOf(flow).ifPresent(own -> own.onSent(flow));
+    }
+
+    private Optional<FilePermits> permitsOf(Flow flow) {
+        return Optional.ofNullable(permits.get(flow.from()));
+    }
+
+    void onProcessEnded(NodeId node) {
+        permits.remove(node);
+    }
+
+    @Override
     public boolean isSizeOnly(TableId table) {
         return ring.disks().isSizeOnly(table);
     }
@@ -284,6 +337,7 @@ final class StreamPacer implements Pacer {
 
     @Override
     public void onSenderStopped(Flow flow) {
+        permitsOf(flow).ifPresent(own -> own.onStopped(flow));
         var stopped = senders.remove(flow);
         if (stopped != null) {
             stopped.stop();

@@ -19,7 +19,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * The signs of trouble that do not fail a run: the risks of its operations, a fault that matched nothing, an outage of the clients, overload, and a nearly full disk.
+ * The signs of trouble that do not fail a run: the risks of its operations, expected data loss, a fault that matched nothing, an outage of the clients, overload, and a nearly full disk.
  * Of several runs, keeps the worst case of each kind. Not thread-safe.
  */
 public final class RunWarnings {
@@ -60,6 +60,10 @@ public final class RunWarnings {
      * faults also overload nodes and fill disks, and many of them match no message.
      */
     void add(RunResult run, Scenario scenario) {
+        if (run.outcome() == RunResult.Verdict.PASSED) {
+            run.dataLoss()
+                    .ifPresent(loss -> byKind.merge("data loss", new Warning(loss, 0, run.seed(), 1), Warning::plus));
+        }
         if (scenario.faults().isEmpty()) {
             boolean isWritten = scenario.operations().isEmpty();
             add(isWritten ? run : run.withWarnings(List.of()), any -> true, isWritten);

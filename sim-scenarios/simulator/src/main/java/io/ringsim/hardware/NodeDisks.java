@@ -12,6 +12,7 @@ import io.ringsim.storage.Coverage;
 import io.ringsim.storage.disk.DiskQueue;
 import io.ringsim.storage.disk.SimulatedDisk;
 import io.ringsim.storage.disk.SimulatedDiskSettings;
+import io.ringsim.storage.sized.Compaction;
 import io.ringsim.storage.sized.SizedDisk;
 import io.ringsim.storage.sized.SizedStore;
 import java.util.List;
@@ -34,6 +35,7 @@ public final class NodeDisks {
 
     private final TokenRing members;
     private final List<TableId> sizedTables;
+    private final SortedMap<TableId, Compaction> strategies = new TreeMap<>();
     private final BiFunction<NodeId, Location, RingSettings> settingsOf;
     private final Simulation simulation;
     private final SortedMap<NodeId, SizedStore> initial;
@@ -53,6 +55,10 @@ public final class NodeDisks {
         this.settingsOf = settingsOf;
         this.simulation = simulation;
         this.initial = design.tables().isEmpty() ? new TreeMap<>() : design.stores();
+        for (var table : design.tables()) {
+            strategies.put(table.id(), table.compaction());
+            strategies.put(newRowsOf(table.id()), table.compaction());
+        }
         for (var table : design.rowTables()) {
             tables.put(table.id(), TableRows.of(table, design.partitioner(), simulation.randomness()));
         }
@@ -117,6 +123,7 @@ public final class NodeDisks {
                 new SizedDisk(store, NodeRecord.NEW, queue),
                 settings.withCapacity(settings.capacityOf(node)),
                 simulation.clock());
+        sized.disk().setStrategies(table -> strategies.getOrDefault(table, Compaction.SIZE_TIERED));
         if (!hasEngine) {
             return sized;
         }

@@ -39,8 +39,11 @@ public record Limit(Kind kind, NodeId node, long bytesPerSecond, Duration time) 
         SESSION_OVERHEAD("round trips of sessions and files; no resource was saturated", "", ""),
         COMPACTION_THROTTLE("compaction throttle of %s", "raise", "model.compaction_throughput"),
         DISK_COPY("disk of %s, rewriting SSTables", "raise", "model.disk.read and write"),
+        CLEANUP_CORES("one core of %s per SSTable, rewriting rows", "lower", "model.cpu.per_rewritten_mib"),
         VALIDATION("Merkle tree validation", "raise", "model.disk.read"),
         RING_DELAY("ring delay", "lower", "model.ring_delay"),
+        JOIN_DELAYS(
+                "ring delay and waits for gossip to settle", "lower", "model.ring_delay and model.gossip_settle_wait"),
         REPLACE_DELAY("replace delay", "lower", "model.replace_delay"),
         FIXED_DELAY("fixed wait of the protocol", "", ""),
         DOWNTIME("drain, downtime and start-up of %s", "lower", "the key down: of the step"),

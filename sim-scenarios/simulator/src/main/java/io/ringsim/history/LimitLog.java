@@ -1,5 +1,6 @@
 package io.ringsim.history;
 
+import io.ringsim.deployment.RingNode;
 import io.ringsim.deployment.RingObserver;
 import io.ringsim.deployment.RingOperation;
 import io.ringsim.deployment.RunningRing;
@@ -12,11 +13,13 @@ import io.ringsim.network.WireMessage;
 import io.ringsim.network.simulated.NetworkObserver;
 import io.ringsim.node.Node;
 import io.ringsim.operation.Cleanup;
+import io.ringsim.operation.OperationKind.Effect;
 import io.ringsim.operation.Repair;
 import io.ringsim.operation.Replace;
 import io.ringsim.operation.Request;
 import io.ringsim.ring.NodeId;
 import io.ringsim.spi.RangeStreamer;
+import io.ringsim.storage.disk.DiskQueue;
 import io.ringsim.streaming.Pacer;
 import io.ringsim.streaming.StreamMessage;
 import java.time.Duration;
@@ -173,6 +176,9 @@ public final class LimitLog implements RingObserver, NetworkObserver {
                 && settings.replaceDelay().multipliedBy(2).compareTo(delay) > 0) {
             return Kind.REPLACE_DELAY;
         }
+        if (operation.has(Effect.JOINS) && !settings.gossipSettleWait().isZero()) {
+            return Kind.JOIN_DELAYS;
+        }
         return delay.compareTo(settings.ringDelay()) >= 0 ? Kind.RING_DELAY : Kind.FIXED_DELAY;
     }
 
@@ -180,19 +186,27 @@ public final class LimitLog implements RingObserver, NetworkObserver {
     private Limit workOf(RingOperation operation) {
         var id = operation.node();
         if (operation.is(Cleanup.class)) {
-            var node = ring.node(id);
-            var disk = node.settings().storage();
-            long throttle =
-                    node.tuningAt(operation.started()).engine().compaction().throughput();
-            boolean isThrottled = throttle > 0
-                    && disk.copyNanos(throttle) < Duration.ofSeconds(1).toNanos();
-            return isThrottled
-                    ? new Limit(Kind.COMPACTION_THROTTLE, id, throttle, Duration.ZERO)
-                    : new Limit(Kind.DISK_COPY, id, 0, Duration.ZERO);
+            return limitOfCleanup(ring.node(id), operation.started());
         }
         var kind = operation.isRestart()
                 ? Kind.DOWNTIME
                 : operation.is(Repair.class) ? Kind.VALIDATION : Kind.COORDINATION;
         return new Limit(kind, id, 0, Duration.ZERO);
+    }
+
+    /** Returns the slowest of the throttle, the disk, and the cores of the one or two threads. */
+    private static Limit limitOfCleanup(RingNode node, Duration started) {
+        long bytes = 1 << 30;
+        long throttle = node.tuningAt(started).engine().compaction().throughput();
+        boolean hasTwoThreads = node.sizedDisk().store().tables().values().stream()
+                .anyMatch(table -> table.sstables().size() > 1);
+        long cpuNanos = node.sizedDisk().store().bytes() == 0
+                ? 0
+                : node.settings().costs().rewriteNanos(hasTwoThreads ? bytes / 2 : bytes);
+        long diskNanos = node.settings().storage().copyNanos(bytes);
+        if (DiskQueue.nanosFor(bytes, throttle) > Math.max(cpuNanos, diskNanos)) {
+            return new Limit(Kind.COMPACTION_THROTTLE, node.id(), throttle, Duration.ZERO);
+        }
+        return new Limit(cpuNanos > diskNanos ? Kind.CLEANUP_CORES : Kind.DISK_COPY, node.id(), 0, Duration.ZERO);
     }
 }

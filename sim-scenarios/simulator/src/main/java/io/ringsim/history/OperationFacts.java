@@ -22,7 +22,9 @@ import org.immutables.value.Value;
  * @param index the position in {@link RunResult#operations}
  * @param step the last step that requested the operation; empty if a node or a Java test began it
  * @param after the topology at the end, which includes the operations that ended meanwhile
- * @param fullestDisk the fullest disk of a member at the end; empty if the ring has no member
+ * @param fullestDisk the highest use of a member's disk during the operation, or during the compaction of what it has
+ *     streamed; empty if the ring has no member
+ * @param fullestAtEnd the fullest disk of a member at the end, without temporary copies
  * @param freed the bytes by which the size-only tables of the operation's node have shrunk, without the rows of background traffic
  * @param emptySources present if the operation has relied on nodes that lacked the data
  * @param risks see {@link Risks#ofOperation}
@@ -36,6 +38,7 @@ public record OperationFacts(
         Topology before,
         Topology after,
         Optional<Disk> fullestDisk,
+        Optional<Disk> fullestAtEnd,
         long freed,
         Optional<EmptySources> emptySources,
         List<String> risks)
@@ -80,7 +83,7 @@ public record OperationFacts(
     /** The bytes on a node's disk, and the disk's capacity if it is known. */
     public record Disk(NodeId node, long bytes, Optional<Long> capacity) {
         /** Orders by the share in use. Disks of unknown capacity come first, ordered by bytes. */
-        static final Comparator<Disk> BY_FULLNESS =
+        public static final Comparator<Disk> BY_FULLNESS =
                 Comparator.comparingDouble(Disk::share).thenComparingLong(Disk::bytes);
 
         private double share() {

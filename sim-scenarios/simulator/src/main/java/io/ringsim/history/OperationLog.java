@@ -18,13 +18,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.function.ToLongFunction;
 
 /**
  * Follows the topology through the operations of a run, and records the {@link OperationFacts} of each. A change counts
  * when its operation completes, because the nodes learn of it at different times. Not thread-safe.
  */
 public final class OperationLog {
-    private record Start(int index, Topology before, long data) {}
+    private record Start(int index, Topology before, long data, long nanos) {}
 
     private final RunningRing ring;
     private final Consumer<OperationFacts> listener;
@@ -44,7 +45,13 @@ public final class OperationLog {
                 () -> new Topology(ring.design().ring(), ring.design().keyspaces(), List.of())));
         first = first.or(() -> Optional.of(before));
         latest = Optional.of(before);
-        open.put(operation, new Start(index, before, dataOf(operation.node())));
+        open.put(
+                operation,
+                new Start(
+                        index,
+                        before,
+                        dataOf(operation.node()),
+                        ring.simulation().clock().nanos()));
     }
 
     /** Records the step that has requested an operation, or has found it running. */
@@ -68,10 +75,8 @@ public final class OperationLog {
                 Optional.ofNullable(steps.get(operation)),
                 start.before(),
                 after,
-                after.ring().nodes().stream()
-                        .flatMap(node -> ring.find(node).stream())
-                        .map(OperationLog::diskOf)
-                        .max(OperationFacts.Disk.BY_FULLNESS),
+                fullest(after, node -> peakOf(node, operation, start)),
+                fullest(after, node -> node.sizedDisk().usedWithoutCopies()),
                 Math.max(0, start.data() - dataOf(operation.node())),
                 emptySources,
                 risks);
@@ -112,8 +117,21 @@ public final class OperationLog {
         return topology.withDown(down);
     }
 
-    private static OperationFacts.Disk diskOf(RingNode node) {
-        return new OperationFacts.Disk(node.id(), node.sizedDisk().usedByAll(), node.capacity());
+    private Optional<OperationFacts.Disk> fullest(Topology topology, ToLongFunction<RingNode> bytes) {
+        return topology.ring().nodes().stream()
+                .flatMap(node -> ring.find(node).stream())
+                .map(node -> new OperationFacts.Disk(node.id(), bytes.applyAsLong(node), node.capacity()))
+                .max(OperationFacts.Disk.BY_FULLNESS);
+    }
+
+    private static long peakOf(RingNode node, RingOperation operation, Start start) {
+        var disk = node.sizedDisk();
+        long peak = disk.peakSince(start.nanos() + 1).bytes();
+        if (operation.progress().total() == 0) {
+            return peak;
+        }
+        return Math.max(
+                peak, disk.comingPeak(node.capacity().orElse(Long.MAX_VALUE)).bytes());
     }
 
     /** Tables with rows do not count, because reading their size would open their files. */

@@ -128,7 +128,7 @@ public final class Risks {
                     needed,
                     table.compaction() == Compaction.SIZE_TIERED ? bytes : Math.round(bytes * INCREMENTAL_HEADROOM));
         }
-        long free = node.capacity().orElse(Long.MAX_VALUE) - node.sizedDisk().usedByAll();
+        long free = node.capacity().orElse(Long.MAX_VALUE) - node.sizedDisk().usedWithoutCopies();
         return needed > free
                 ? Optional.of(node.id() + " is left with " + Amounts.bytes(free) + " free, but compaction may need "
                         + Amounts.bytes(needed))

@@ -1,17 +1,22 @@
 package io.ringsim.history;
 
+import io.ringsim.coordinator.PartitionId;
 import io.ringsim.deployment.RingNode;
 import io.ringsim.deployment.RingObserver;
 import io.ringsim.deployment.RingOperation;
 import io.ringsim.deployment.RunningRing;
 import io.ringsim.deployment.Shutdown;
 import io.ringsim.node.Node;
+import io.ringsim.operation.Decommission;
+import io.ringsim.operation.OperationKind.Effect;
+import io.ringsim.ring.NodeId;
 import io.ringsim.scenario.Impact;
 import io.ringsim.workload.RunningWorkload;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * What has happened in a run so far: faults, processes, rings, operations, losses and the attempts of clients. Each is
@@ -20,6 +25,7 @@ import java.util.List;
 public final class RunHistory implements RingObserver {
     private final RunningRing ring;
     private final FaultHistory faults;
+    private final boolean allowsDocumentedLoss;
     private final ProcessHistory processes = new ProcessHistory();
     private final RingHistory rings;
     private final LossHistory losses;
@@ -27,7 +33,8 @@ public final class RunHistory implements RingObserver {
     private final List<StatementAttempt> statements = new ArrayList<>();
 
     /** Starts to record a ring. */
-    public RunHistory(RunningRing ring, FaultHistory faults) {
+    public RunHistory(RunningRing ring, FaultHistory faults, boolean allowsDocumentedLoss) {
+        this.allowsDocumentedLoss = allowsDocumentedLoss;
         this.ring = ring;
         this.faults = faults;
         this.rings = new RingHistory(ring);
@@ -38,6 +45,49 @@ public final class RunHistory implements RingObserver {
     /** Returns the ring, for what has no history: its settings, and the present state of its nodes and disks. */
     public RunningRing ring() {
         return ring;
+    }
+
+    /** Returns whether the scenario accepts the losses that a rule explains. */
+    public boolean allowsDocumentedLoss() {
+        return allowsDocumentedLoss;
+    }
+
+    /** Returns the operation that has last streamed a key to a replica. */
+    public Optional<RingOperation> lastStreamed(PartitionId partition, NodeId replica) {
+        var all = ring.operations();
+        for (int i = all.size() - 1; i >= 0; i--) {
+            for (var transfer : all.get(i).progress().transfers()) {
+                if (transfer.to().equals(replica)
+                        && transfer.keyspace().equals(partition.table().keyspace())
+                        && transfer.range().contains(partition.key().token())) {
+                    return Optional.of(all.get(i));
+                }
+            }
+        }
+        return Optional.empty();
+    }
+
+    /**
+     * Returns the failed decommission or join that has last streamed a key to a replica, if a repetition has skipped the
+     * key. The replica gets no write between the two.
+     */
+    public Optional<RingOperation> skippedSince(PartitionId partition, NodeId replica) {
+        if (ring.settings().operations().forgetsStreamedRanges()) {
+            return Optional.empty();
+        }
+        return lastStreamed(partition, replica)
+                .filter(attempt -> attempt.is(Decommission.class) || attempt.has(Effect.JOINS))
+                .filter(this::wasRepeated);
+    }
+
+    private boolean wasRepeated(RingOperation attempt) {
+        var all = ring.operations();
+        return attempt.isDone()
+                && !attempt.isCompleted()
+                && all.subList(all.indexOf(attempt) + 1, all.size()).stream()
+                        .anyMatch(later -> later.isBegun()
+                                && later.name().equals(attempt.name())
+                                && later.node().equals(attempt.node()));
     }
 
     public FaultHistory faults() {

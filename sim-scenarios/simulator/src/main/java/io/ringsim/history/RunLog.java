@@ -404,4 +404,12 @@ public final class RunLog implements RingObserver {
         }
         return runs;
     }
+
+    /** Returns whether the event completes the replacement or removal of a dead node. */
+    public static boolean hasRestoredDeadNode(Node.Event event) {
+        return event instanceof Node.OperationProgressed progress
+                && progress.event() instanceof Operation.Ended ended
+                && ended.outcome() instanceof Operation.Completed
+                && progress.request().dead().isPresent();
+    }
 }

@@ -218,12 +218,58 @@ public record RunResult(
         return outcome == Verdict.FAILED ? failure.map(Violation::headline) : Optional.empty();
     }
 
-    /** Returns the text that reports print for a run that did not pass: the {@link #headline}, then the details. */
+    /**
+     * Returns the text that follows the verdict: any lost data, the {@link #headline}, and the details. It is empty if
+     * the run passed and lost nothing.
+     */
     public String summary() {
-        if (headline().isEmpty()) {
-            return reason;
+        var details = headline().isEmpty()
+                ? reason
+                : failure.orElseThrow().describe(failedCheck().map(InvariantRun::name));
+        var firstLoss = failure.filter(first -> first.kind() == ViolationKind.LOST_WRITE);
+        var loss = dataLoss();
+        if (loss.isEmpty() || (firstLoss.isPresent() && lostWrites() == 1)) {
+            return details;
         }
-        return failure.orElseThrow().describe(failedCheck().map(InvariantRun::name));
+        if (details.isEmpty()) {
+            return "but " + loss.get();
+        }
+        return loss.get() + "; "
+                + firstLoss.map(first -> "the first: " + first.message()).orElse(details);
+    }
+
+    private long lostWrites() {
+        return count(Check.READS_ARE_CONSISTENT, ViolationKind.LOST_WRITE)
+                + count(Check.WRITES_ARE_DURABLE, ViolationKind.LOST_WRITE);
+    }
+
+    /** Returns how many acknowledged writes are on no replica, or else on too few, whether or not that failed the run. */
+    @JsonProperty
+    @JsonInclude(JsonInclude.Include.NON_EMPTY)
+    public Optional<String> dataLoss() {
+        long lost = lostWrites();
+        long writes = lost > 0 ? lost : count(Check.READS_ARE_CONSISTENT, ViolationKind.QUORUM_LOST);
+        if (writes == 0) {
+            return Optional.empty();
+        }
+        var text = Amounts.count(writes, "acknowledged write") + (writes == 1 ? " was lost" : " were lost");
+        return Optional.of(
+                lost > 0 ? text : text + " on all but a minority of the replicas, which a QUORUM read can miss");
+    }
+
+    private long count(Check check, ViolationKind kind) {
+        long count = 0;
+        for (var run : invariants) {
+            if (run.name().equals(check.title())) {
+                count += run.findings().stream()
+                        .filter(found -> found.kind() == kind)
+                        .count();
+                count += run.tolerated().stream()
+                        .filter(one -> one.kind().equals(Optional.of(kind)))
+                        .count();
+            }
+        }
+        return count;
     }
 
     /** Returns the check that found the {@link #failure}; empty if an expectation, a step or a test failed. */

@@ -24,7 +24,7 @@ public final class Gauges {
 
     private final Map<NodeResource, Gauge> utilization = new EnumMap<>(NodeResource.class);
     final Gauge compactionBacklog =
-            Gauge.ofLevel("compaction is measured only under background traffic; give a size-only table writes");
+            Gauge.ofLevel("compaction is measured only in size-only tables; add a table with data_per_node");
     final Gauge pendingHints = Gauge.ofLevel();
     final SortedMap<String, Gauge> skews = new TreeMap<>();
     private final SortedMap<String, Gauge> plugins = new TreeMap<>();

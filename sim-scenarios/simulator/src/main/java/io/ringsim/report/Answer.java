@@ -10,12 +10,14 @@ import io.ringsim.history.Risk;
 import io.ringsim.history.RunResult;
 import io.ringsim.history.RunResult.FaultRun;
 import io.ringsim.history.RunResult.OperationRun;
+import io.ringsim.host.Profile;
 import io.ringsim.metric.MetricTable;
 import io.ringsim.metric.Period;
 import io.ringsim.metric.RequestGroup;
 import io.ringsim.operation.OperationKind;
 import io.ringsim.scenario.Expectation;
 import io.ringsim.scenario.Impact;
+import io.ringsim.verdict.ViolationKind;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -23,6 +25,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.StringJoiner;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -49,6 +52,14 @@ public final class Answer {
 
     /** The SSTables per read from which compaction explains an overload. Without a backlog, a read visits one. */
     private static final double MANY_SSTABLES = 1.5;
+
+    private static final List<ViolationKind> STALE_DATA = List.of(
+            ViolationKind.STALE_READ,
+            ViolationKind.DELETED_VALUE_RETURNED,
+            ViolationKind.INCREMENT_MISSED,
+            ViolationKind.QUORUM_LOST,
+            ViolationKind.WRITE_NOT_DELIVERED);
+    private static final String CLEANUP_COPIES = "cleanup writes a copy of each SSTable before it deletes the original";
 
     private final RunResult run;
 
@@ -81,6 +92,7 @@ public final class Answer {
         run.clients()
                 .ifPresent(clients -> lines.add(
                         new Line("Clients", clients(clients), clients.total().failed() > 0)));
+        staleData().ifPresent(lines::add);
         run.overloads().stream()
                 .min(LONGEST_FIRST)
                 .ifPresent(longest -> lines.add(new Line("Overload", overload(longest, run), true)));
@@ -245,10 +257,22 @@ public final class Answer {
     }
 
     private static String causeOfGrowth(DiskUse disk, RunResult run) {
-        long growth = disk.peak() - disk.initial();
-        if (growth <= disk.peak() / 100) {
-            return "it started that way";
+        long growth = disk.peak() - disk.initial() - disk.compactionCopies() - disk.cleanupCopies();
+        var causes = new StringJoiner(", and ").setEmptyValue("it started that way");
+        if (growth > disk.peak() / 100) {
+            causes.add(causeOfData(disk, growth, run));
         }
+        if (disk.compactionCopies() > 0) {
+            causes.add("compaction needed " + Amounts.bytes(disk.compactionCopies()) + " of temporary space");
+        }
+        if (disk.cleanupCopies() > 0) {
+            causes.add(CLEANUP_COPIES + " (" + Amounts.bytes(disk.cleanupCopies()) + " at once)");
+        }
+        return causes.toString();
+    }
+
+    /** Explains the growth apart from the copies of size-only tables. */
+    private static String causeOfData(DiskUse disk, long growth, RunResult run) {
         long received = run.nodes().stream()
                 .filter(node -> node.node().equals(disk.node()))
                 .mapToLong(RunResult.NodeRun::bytesIn)
@@ -259,8 +283,9 @@ public final class Answer {
         boolean wasCleaned = run.operations().stream()
                 .anyMatch(one -> one.operation().equals(OperationKind.CLEANUP.toString())
                         && one.node().equals(disk.node()));
-        return wasCleaned && 2 * (disk.peak() - disk.end()) >= growth
-                ? "cleanup writes a copy of each SSTable before it deletes the original"
+        boolean hasCopiedRows = wasCleaned && disk.cleanupCopies() == 0 && disk.compactionCopies() == 0;
+        return hasCopiedRows && 2 * (disk.peak() - disk.end()) >= growth
+                ? CLEANUP_COPIES
                 : "writes added " + Amounts.bytes(growth - received);
     }
 
@@ -306,6 +331,51 @@ public final class Answer {
         return clients.summary()
                 + (errors.isEmpty() ? "" : " Errors: " + names(errors) + ".")
                 + (isFresh ? " No stale read." : "");
+    }
+
+    /** Reports the tolerated reads that missed a write, and the writes that a replica or a quorum lacks. */
+    private Optional<Line> staleData() {
+        var all = run.invariants().stream()
+                .flatMap(check -> check.tolerated().stream())
+                .toList();
+        var parts = new ArrayList<String>();
+        var reasons = new ArrayList<String>();
+        for (var kind : STALE_DATA) {
+            var ofKind = all.stream()
+                    .filter(one -> one.kind().equals(Optional.of(kind)))
+                    .toList();
+            if (!ofKind.isEmpty()) {
+                parts.add(kind.headline("") + " (" + Amounts.count(ofKind.size(), "time") + ")");
+                reasons.add(ofKind.get(0).reason());
+            }
+        }
+        return reasons.stream()
+                .findFirst()
+                .map(first -> new Line("Stale data", String.join("; ", parts) + "; first because " + first, true));
+    }
+
+    /** Returns the sentence that says which parts of a run's result no real cluster has confirmed, if there are any. */
+    public static Optional<String> caveat(RunResult run) {
+        return caveat(run.profile().stream().toList(), run.clients().isPresent());
+    }
+
+    /** Like {@link #caveat(RunResult)}, for results under the profiles with these names. */
+    public static Optional<String> caveat(List<String> profiles, boolean hasLatencies) {
+        var parts = new ArrayList<String>();
+        var unrecorded = profiles.stream()
+                .distinct()
+                .filter(name ->
+                        Profile.of(name).filter(Profile::lacksRecordings).isPresent())
+                .toList();
+        if (!unrecorded.isEmpty()) {
+            parts.add("profile " + String.join(", ", unrecorded) + " (only 5.0 was recorded)");
+        }
+        if (hasLatencies) {
+            parts.add("the latency model");
+        }
+        return parts.isEmpty()
+                ? Optional.empty()
+                : Optional.of("Not calibrated against a real cluster: " + String.join(", and ", parts) + ".");
     }
 
     /** Describes an overload, with its causes. */

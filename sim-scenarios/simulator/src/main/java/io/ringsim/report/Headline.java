@@ -22,7 +22,7 @@ final class Headline {
                 ? "\u2714"
                 : run.outcome() == RunResult.Verdict.FAILED ? "\u2718" : "?";
         var scenarioSummary = scenarioSummary(stored);
-        if (!run.reason().isEmpty()) {
+        if (!run.summary().isEmpty()) {
             scenarioSummary = scenarioSummary.add(element("p", "reason").text(capitalised(run.summary())));
         }
         var expected = Checks.expectedViolations(run);
@@ -104,6 +104,7 @@ final class Headline {
                         .add(fact(
                                 "Trace hash",
                                 element("dd").text(run.traceHash().isEmpty() ? "none" : run.traceHash()))));
+        facts = facts.add(Answer.caveat(run).stream().map(HtmlParts::paragraph).toList());
         if (!stored.isSaved()) {
             return facts;
         }

@@ -31,7 +31,7 @@ final class LogLine {
 
     static String verdict(RunResult run) {
         return oneLine(Amounts.timestamp(run.virtualTime()) + " " + RunJson.word(run.outcome())
-                + (run.reason().isEmpty() ? "" : ": " + run.summary()) + "; " + run.scenario() + " seed " + run.seed()
+                + (run.summary().isEmpty() ? "" : ": " + run.summary()) + "; " + run.scenario() + " seed " + run.seed()
                 + ", " + Amounts.count(run.events(), "event") + ", trace " + run.traceHash());
     }
 

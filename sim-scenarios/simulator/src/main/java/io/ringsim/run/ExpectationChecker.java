@@ -6,6 +6,7 @@ import io.ringsim.check.client.ClientChecks;
 import io.ringsim.check.client.WorkloadChecks;
 import io.ringsim.check.expectation.Expectations;
 import io.ringsim.check.operation.HangDetector;
+import io.ringsim.check.statement.StatementChecks;
 import io.ringsim.deployment.RingOperation;
 import io.ringsim.deployment.RunningRing;
 import io.ringsim.history.RunLog;
@@ -25,6 +26,7 @@ import io.ringsim.verdict.CheckResult;
 import io.ringsim.verdict.Violation;
 import io.ringsim.workload.RunningWorkload;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -39,6 +41,7 @@ final class ExpectationChecker implements Observations {
     private final RunningRing ring;
     private final RunLog log;
     private final ClientChecks clients;
+    private final StatementChecks statements;
     private final Supplier<Measurements> measurements;
     private final SettlingTracker settling;
     private final InvariantChecks invariants;
@@ -51,6 +54,7 @@ final class ExpectationChecker implements Observations {
             RunningRing ring,
             RunLog log,
             ClientChecks clients,
+            StatementChecks statements,
             Supplier<Measurements> measurements,
             SettlingTracker settling,
             InvariantChecks invariants,
@@ -63,6 +67,7 @@ final class ExpectationChecker implements Observations {
         this.ring = ring;
         this.log = log;
         this.clients = clients;
+        this.statements = statements;
         this.measurements = measurements;
         this.settling = settling;
     }
@@ -111,7 +116,9 @@ final class ExpectationChecker implements Observations {
 
     @Override
     public List<Violation> lostWrites() {
-        return clients.lostWrites();
+        var lost = new ArrayList<>(clients.lostWrites());
+        lost.addAll(statements.lostWrites());
+        return lost;
     }
 
     @Override

@@ -15,6 +15,7 @@ import io.ringsim.node.Node;
 import io.ringsim.operation.Bootstrap;
 import io.ringsim.operation.Operation;
 import io.ringsim.operation.Operation.Outcome;
+import io.ringsim.operation.Rebuild;
 import io.ringsim.operation.RemoveNode;
 import io.ringsim.ring.NodeId;
 import io.ringsim.scenario.Expectation;
@@ -42,7 +43,7 @@ import java.util.function.Predicate;
  * <p>A node that failed to join or leave blocks the replacement of a dead member, and may itself need that member's
  * data. Its operation is therefore aborted as an operator would do it: the process is stopped, and the operation is
  * retried once the dead member has been replaced or removed. A node whose replacement of itself is rejected also exits,
- * as Cassandra does, and restarts on the next retry. If Cassandra 5.0 does not resume a join, the retry restarts the node
+ * as Cassandra does, and restarts on the next retry. If Cassandra 5.0 does not resume a join or rebuild, the retry restarts the node
  * with {@code cassandra.reset_bootstrap_progress=true}.
  */
 final class OperationDriver implements RingObserver {
@@ -100,7 +101,11 @@ final class OperationDriver implements RingObserver {
 
     StepProgress start(Step step, OperatorAction operation) {
         if (operation instanceof OperatorAction.Resume resume) {
-            resume.resetProgress().ifPresent(reset -> restartJoin(resume.node(), reset));
+            var joining = ring.find(resume.node())
+                    .filter(node -> node.unfinishedJoin().isPresent());
+            if (joining.isPresent() && resume.resetProgress().isPresent()) {
+                restart(joining.get(), resume.resetProgress().get());
+            }
         }
         var begun = operator.begin(operation);
         log.requested(ring.now(), operation.name(), begun);
@@ -181,9 +186,11 @@ final class OperationDriver implements RingObserver {
             prepareRetry(new Start(operation.node()), operation.node());
         }
         if (!operator.isDone(operation, checker.members())) {
-            if (isResumeDisabled(operation.node()) && !(operation instanceof OperatorAction.Requested)) {
+            boolean isRebuild =
+                    operation instanceof OperatorAction.Requested requested && requested.request() instanceof Rebuild;
+            if (isResumeDisabled(operation.node()) && (isRebuild || !(operation instanceof OperatorAction.Requested))) {
                 log.add("restart", operation.node(), "the failed operation cannot be retried otherwise");
-                restartJoin(operation.node(), true);
+                restart(ring.node(operation.node()), true);
             }
             add(step, "the step did not complete and has the key retry");
         } else {
@@ -200,15 +207,13 @@ final class OperationDriver implements RingObserver {
                 .isPresent();
     }
 
-    /** Restarts a node whose join is unfinished, with a value for {@code cassandra.reset_bootstrap_progress}. */
-    private void restartJoin(NodeId id, boolean resetProgress) {
-        ring.find(id).filter(node -> node.unfinishedJoin().isPresent()).ifPresent(node -> {
-            if (node.isRunning()) {
-                new Crash(Crash.Kind.KILL, List.of(id), Optional.empty()).inject(faults);
-            }
-            node.setResetBootstrapProgress(resetProgress);
-            new Start(id).inject(faults);
-        });
+    /** Restarts a node with a value for {@code cassandra.reset_bootstrap_progress}. */
+    private void restart(RingNode node, boolean resetProgress) {
+        if (node.isRunning()) {
+            new Crash(Crash.Kind.KILL, List.of(node.id()), Optional.empty()).inject(faults);
+        }
+        node.setResetBootstrapProgress(resetProgress);
+        new Start(node.id()).inject(faults);
     }
 
     private void retryLater(Step step, OperatorAction operation) {

@@ -5,17 +5,23 @@ import io.ringsim.deployment.RingOperation;
 import io.ringsim.deployment.RunningRing;
 import io.ringsim.node.Launch;
 import io.ringsim.node.Mode;
+import io.ringsim.operation.Bootstrap;
+import io.ringsim.operation.Join;
 import io.ringsim.operation.Move;
 import io.ringsim.operation.Operation;
 import io.ringsim.operation.RemoveNode;
+import io.ringsim.operation.Request;
 import io.ringsim.operation.TakeSnapshot;
+import io.ringsim.operation.TokenChoice;
 import io.ringsim.ring.CassandraTokenAllocator;
+import io.ringsim.ring.Improvement;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Token;
 import io.ringsim.ring.TokenAllocator;
 import io.ringsim.ring.TokenRing;
 import io.ringsim.ring.movement.Refusal;
 import io.ringsim.scenario.OperatorAction;
+import io.ringsim.scenario.Scenario;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -30,6 +36,7 @@ final class Operator {
     private final Map<NodeId, List<Token>> joiners;
     private final Set<NodeId> allocated = new TreeSet<>();
     private final Supplier<TokenAllocator> allocator;
+    private final Scenario scenario;
 
     /**
      * Creates the operator of a ring.
@@ -37,7 +44,9 @@ final class Operator {
      * @param joiners the tokens of the nodes that will bootstrap
      * @param allocator chooses the tokens of the other nodes when they start
      */
-    Operator(RunningRing ring, Map<NodeId, List<Token>> joiners, Supplier<TokenAllocator> allocator) {
+    Operator(
+            Scenario scenario, RunningRing ring, Map<NodeId, List<Token>> joiners, Supplier<TokenAllocator> allocator) {
+        this.scenario = scenario;
         this.ring = ring;
         this.joiners = new TreeMap<>(joiners);
         this.allocator = allocator;
@@ -62,6 +71,10 @@ final class Operator {
             return refused(operation, "node " + operation.node() + " does not exist yet");
         }
         if (operation instanceof OperatorAction.Bootstrap bootstrap) {
+            if (allocatesItself(bootstrap)) {
+                return known.orElseGet(() -> ring.add(bootstrap.node(), bootstrap.location(), List.of()))
+                        .operate(withAllocation(bootstrap));
+            }
             try {
                 if (known.isEmpty()) {
                     ring.add(
@@ -163,6 +176,23 @@ final class Operator {
         removing.ifPresent(RingNode::forceRemoval);
         return removing.flatMap(RingNode::operation)
                 .orElseGet(() -> refused(force, "No nodes to force removal on, call 'removenode' first"));
+    }
+
+    /** Returns whether the node runs Cassandra's allocator on its own view, in which other new nodes may be missing. */
+    private boolean allocatesItself(OperatorAction.Bootstrap join) {
+        return join.tokens().isEmpty()
+                && !scenario.profile().has(Improvement.DISTINCT_TOKENS)
+                && scenario.model().plugins().usesCassandraAllocator(scenario.profile())
+                && !ring.deployment().joinsAutomatically();
+    }
+
+    private Request withAllocation(OperatorAction.Bootstrap join) {
+        var plugins = scenario.model().plugins();
+        int replicas = plugins.allocateForReplicas().orElse(CassandraTokenAllocator.DEFAULT_REPLICATION_FACTOR);
+        var choice = Optional.of(new TokenChoice(join.numTokens(), replicas, plugins.allocateForKeyspace()));
+        return join.streams()
+                ? new Bootstrap(join.node(), join.location(), List.of(), choice)
+                : new Join(join.node(), join.location(), List.of(), choice);
     }
 
     private static boolean wasRefused(RingNode node) {

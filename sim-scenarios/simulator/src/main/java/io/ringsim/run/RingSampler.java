@@ -55,8 +55,7 @@ final class RingSampler implements RingObserver {
         this.gauges = gauges;
         this.hasFaultOfRunningNodes = hasFaultOfRunningNodes;
         this.placement = new PlacementLog(ring, gauges);
-        this.measuresCompaction = ring.design().tables().stream()
-                .anyMatch(table -> !table.traffic().isIdle());
+        this.measuresCompaction = !ring.design().tables().isEmpty();
         ring.nodes()
                 .forEach(node -> initialBytes.put(node.id(), node.sizedDisk().usedByAll()));
         sample();
@@ -109,6 +108,17 @@ final class RingSampler implements RingObserver {
         }
         hasHints = sampleBacklog(NodeBacklog.PENDING_HINTS) > 0;
         sampleDraining();
+    }
+
+    /** Samples the peaks of the compactions that are left, which could take many hours of virtual time. */
+    void finishCompactions() {
+        sample();
+        for (var node : ring.nodes()) {
+            if (node.isRunning()) {
+                node.sizedDisk().finishCompactions(node.capacity().orElse(Long.MAX_VALUE));
+            }
+        }
+        sampleDisks();
     }
 
     private void sampleReplicas() {
@@ -186,8 +196,10 @@ final class RingSampler implements RingObserver {
             long bytes =
                     Math.round(byShare.isPresent() ? peak.highest() / 100 * capacity.orElseThrow() : peak.highest());
             long initial = initialBytes.getOrDefault(node.id(), 0L);
+            var disk = node.sizedDisk();
+            var copies = disk.peakSince(0);
             return new DiskUse(
-                    node.id(), capacity, initial, bytes, node.sizedDisk().usedByAll());
+                    node.id(), capacity, initial, bytes, disk.usedByAll(), copies.compaction(), copies.cleanup());
         });
     }
 }

@@ -20,6 +20,7 @@ import io.ringsim.metric.Period;
 import io.ringsim.node.Launch;
 import io.ringsim.node.Subsystems;
 import io.ringsim.plugin.PluginException;
+import io.ringsim.ring.Improvement;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Token;
 import io.ringsim.ring.TokenAllocator;
@@ -101,7 +102,7 @@ final class RunParts {
                     empty.observeStart(RunListener.SetUp.STARTING_NODES.reportingTo(listener, members));
                     start.applyOverrides(scenario, empty);
                     empty.useShortcuts(scenario.model().shortcuts());
-                    if (start.settings().operations().rules().isCassandra()) {
+                    if (!scenario.profile().has(Improvement.METADATA_LOG)) {
                         // Cassandra changes its schema without a majority, as when a dead datacenter is removed.
                         empty.excludeFromVoters(scenario.initiallyDown());
                     }
@@ -109,8 +110,8 @@ final class RunParts {
                     listener.beforeStart(empty);
                 });
         this.log = new RunLog(listener, ring);
-        this.stepClient = new StepClient(ring, agenda, listener, scenario.clientTimeout());
-        this.history = new RunHistory(ring, log.faults());
+        this.history = new RunHistory(
+                ring, log.faults(), scenario.expect().stream().anyMatch(Expectation::allowsDocumentedLoss));
         this.workloads = new Workloads(ring, history.rings(), ProtocolRules.of(ring)::withExcuses);
         this.health = new RingHealth(history, scenario.model(), scenario.membership());
         this.streams = new StreamHistory(history, ring.deployment().usesDataChannels());
@@ -125,12 +126,23 @@ final class RunParts {
         this.hangs = new HangDetector(scenario, ring, log, settling::undisturbedSince, invariants);
         this.clients = new ClientChecks(invariants, scenario.expect().stream().anyMatch(Expectation::allowsLostWrites));
         this.statements = new Statements(scenario, history, workloads, log, invariants, health, this::judge);
+        this.stepClient =
+                new StepClient(ring, agenda, listener, scenario.clientTimeout(), statements.checks()::acknowledged);
         this.watchers = RingWatchers.of(scenario, ring, log, invariants);
         var joining = start.joiners().values().stream().flatMap(List::stream).toList();
         scenario.workloads().forEach(workload -> startClients(workload, joining));
         this.checker = new ExpectationChecker(
-                scenario, ring, log, clients, this::measurements, settling, invariants, hangs, probes);
-        var operator = new Operator(ring, start.configuredTokens(scenario), this::tokenAllocator);
+                scenario,
+                ring,
+                log,
+                clients,
+                statements.checks(),
+                this::measurements,
+                settling,
+                invariants,
+                hangs,
+                probes);
+        var operator = new Operator(scenario, ring, start.configuredTokens(scenario), this::tokenAllocator);
         this.operations = new OperationDriver(ring, operator, agenda, log, checker, settling, invariants, faults);
         this.timeline = new StepScheduler(scenario.timeline(), checker, log, agenda, settling, this::act);
         ring.listen(log);

@@ -78,6 +78,7 @@ final class RunVerdict {
                         parts.availability().stream().flatMap(judged -> judged.counts().stream()),
                         parts.statements.checks().checkResponses().stream())
                 .toList();
+        parts.clients.reportLosses(parts.statements.checks().lostWrites());
         var histories =
                 parts.history.workloads().stream().map(RunningWorkload::history).toList();
         if (!histories.isEmpty()) {
@@ -189,6 +190,7 @@ final class RunVerdict {
     private RunResult abort(Failure failure) {
         invariants.report(Check.ASSERTIONS_HOLD, parts.assertions.evaluated());
         parts.clients.reportResponses();
+        parts.clients.reportLosses(List.of());
         var earlyEnd = new EarlyEnd(EarlyEnd.Kind.CHECK_FAILED, "the simulation was abandoned");
         var checked = invariants.results(Optional.of(earlyEnd.reason()));
         var result = result(

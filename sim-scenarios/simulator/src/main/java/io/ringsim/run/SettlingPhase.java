@@ -39,7 +39,7 @@ final class SettlingPhase {
         var began = ring.now();
         while (!limits.isPastDeadline() && limits.keepsWaiting(began, SETTLING_MAX)) {
             parts.scheduledChecks.runDue(ring.now());
-            if (parts.settling.isAgreed()
+            if ((parts.settling.isAgreed() || hasTokenCollision())
                     && RingInvariants.holds(RingInvariants.requestsEnd(ring))
                     && RingInvariants.holds(RingInvariants.nothingLeaks(ring))) {
                 break;
@@ -51,7 +51,9 @@ final class SettlingPhase {
         }
         if (parts.settling.faultFreeSince().isPresent()) {
             parts.statements.finish(limits);
-            if (limits.await(parts.watchers.metadata()::hasSpread, STEP, SPREADING_MAX)) {
+            if (hasTokenCollision()) {
+                invariants.skip(Check.VOTERS_ARE_MEMBERS, "two nodes have the same tokens");
+            } else if (limits.await(parts.watchers.metadata()::hasSpread, STEP, SPREADING_MAX)) {
                 parts.watchers.metadata().finish();
             }
             awaitRequests();
@@ -65,7 +67,13 @@ final class SettlingPhase {
                     .forEach(check -> invariants.skip(check, FAULT_AT_END));
         }
         checkSettledRing();
+        parts.sampler.finishCompactions();
         return Optional.empty();
+    }
+
+    /** Such a ring never agrees, and the check of the views reports why. */
+    private boolean hasTokenCollision() {
+        return !RingInvariants.tokenCollisions(ring).isEmpty();
     }
 
     /** After its response, a read waits for late replicas. The delivery of a hint is a request too. */

@@ -1,7 +1,11 @@
 package io.ringsim.run;
 
+import static java.util.Objects.requireNonNull;
+
+import io.ringsim.check.exemption.AcknowledgedWrite;
 import io.ringsim.client.ReadOutcome;
 import io.ringsim.client.WriteOutcome;
+import io.ringsim.coordinator.PartitionId;
 import io.ringsim.data.Bytes;
 import io.ringsim.data.Cell;
 import io.ringsim.data.Key;
@@ -24,6 +28,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /** The client that sends the requests of {@code read} and {@code write} steps, and logs their outcomes. */
 final class StepClient {
@@ -39,10 +45,21 @@ final class StepClient {
     private final RunListener listener;
     private final Map<RunEvent.RequestSent, ClientRequest<?>> open = new LinkedHashMap<>();
     private final Map<Integer, Duration> ends = new HashMap<>();
+    private final Consumer<AcknowledgedWrite> onAcknowledged;
+
+    /** For each write that was sent, the report of its acknowledgement. */
+    private final Map<Integer, Runnable> reports = new HashMap<>();
+
     private int count;
     private long timestamp;
 
-    StepClient(RunningRing ring, RunSchedule agenda, RunListener listener, Duration timeout) {
+    StepClient(
+            RunningRing ring,
+            RunSchedule agenda,
+            RunListener listener,
+            Duration timeout,
+            Consumer<AcknowledgedWrite> onAcknowledged) {
+        this.onAcknowledged = onAcknowledged;
         this.ring = ring;
         this.timeout = timeout;
         this.agenda = agenda;
@@ -82,6 +99,23 @@ final class StepClient {
                         Instant.EPOCH, ring.simulation().clock().instant()));
         var row =
                 Row.of(ROW, Cell.live(COLUMN, timestamp, Bytes.utf8(step.value().get())));
+        var began = ring.now();
+        long written = timestamp;
+        Predicate<Partition> isIn = copy -> copy.rows().stream()
+                .flatMap(stored -> stored.cell(COLUMN).stream())
+                .anyMatch(cell -> cell.timestamp() >= written);
+        var partition = new PartitionId(step.table(), key);
+        reports.put(
+                count,
+                () -> onAcknowledged.accept(new AcknowledgedWrite(
+                        partition,
+                        step.level(),
+                        Optional.of(node.id()),
+                        began,
+                        ring.now(),
+                        List.of(),
+                        List.of(),
+                        isIn)));
         return node.write(Mutation.of(step.table(), Partition.of(key, row)), step.level());
     }
 
@@ -97,6 +131,7 @@ final class StepClient {
 
     private void end(RunEvent.RequestSent sent, Object outcome) {
         if (outcome instanceof WriteOutcome.Written written) {
+            requireNonNull(reports.remove(sent.request())).run();
             end(
                     sent,
                     true,

@@ -2,16 +2,19 @@ package io.ringsim.run;
 
 import io.ringsim.check.DiskChecks;
 import io.ringsim.check.InvariantChecks;
+import io.ringsim.check.RingInvariants;
 import io.ringsim.check.availability.RingHealth;
 import io.ringsim.check.operation.HangDetector;
 import io.ringsim.deployment.RunningRing;
 import io.ringsim.history.EarlyEnd;
+import io.ringsim.history.RunLog;
 import io.ringsim.ring.NodeId;
 import io.ringsim.scenario.Condition;
 import io.ringsim.scenario.CustomInvariant;
 import io.ringsim.scenario.CustomMetric;
 import io.ringsim.scenario.Fault;
 import io.ringsim.verdict.Check;
+import io.ringsim.verdict.CheckResult;
 import io.ringsim.workload.Workload;
 import java.time.Duration;
 import java.util.Comparator;
@@ -49,6 +52,7 @@ final class TimelinePhase {
     private final RunLimits limits;
     private State state = State.NEW;
     private boolean areDisksDue;
+    private boolean areQuorumsDue;
 
     TimelinePhase(RunParts parts, RunLimits limits) {
         this.parts = parts;
@@ -58,6 +62,7 @@ final class TimelinePhase {
         this.settling = parts.settling;
         this.limits = limits;
         ring.listen((now, event) -> areDisksDue |= parts.log.restoresData(event));
+        ring.listen((now, event) -> areQuorumsDue |= RunLog.hasRestoredDeadNode(event));
         parts.scenario().workloads().forEach(this::include);
     }
 
@@ -170,6 +175,10 @@ final class TimelinePhase {
     /** Checks the invariants that the events since the previous call may have broken. */
     private void checkAfterEvents() {
         parts.log.takeMovers().forEach(this::checkPendingRanges);
+        if (areQuorumsDue) {
+            areQuorumsDue = false;
+            parts.clients.checkQuorums();
+        }
         parts.clients.reportAnomalies();
         if (areDisksDue) {
             areDisksDue = false;
@@ -178,6 +187,14 @@ final class TimelinePhase {
     }
 
     private void checkPendingRanges(NodeId mover) {
+        var collisions = RingInvariants.tokenCollisions(ring).stream()
+                .filter(found -> found.nodes().contains(mover))
+                .toList();
+        if (!collisions.isEmpty()) {
+            // The run continues, to show what becomes of the two nodes.
+            invariants.report(Check.VIEWS_AGREE, CheckResult.of(1, collisions));
+            return;
+        }
         var protocol = parts.watchers.protocol();
         BooleanSupplier isGossipTimely = () -> parts.faults.isFaultFreeFor(gossipLag())
                 && !hasRestartedRecently()

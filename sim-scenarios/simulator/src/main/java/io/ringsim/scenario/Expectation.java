@@ -51,6 +51,11 @@ public interface Expectation {
         return false;
     }
 
+    /** Returns whether the run is allowed to lose the writes and copies whose loss a rule explains. */
+    default boolean allowsDocumentedLoss() {
+        return allowsLostWrites();
+    }
+
     /** Returns whether this expectation cannot be judged from a sample of the requests. */
     default boolean needsEveryRequest() {
         return false;

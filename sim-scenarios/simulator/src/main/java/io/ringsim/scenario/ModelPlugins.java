@@ -7,6 +7,7 @@ import io.ringsim.input.Units;
 import io.ringsim.plugin.ConfiguredPlugin;
 import io.ringsim.plugin.PluginKind;
 import io.ringsim.ring.CassandraTokenAllocator;
+import io.ringsim.ring.Improvement;
 import io.ringsim.ring.Keyspace;
 import io.ringsim.ring.StreamSourcePolicy;
 import io.ringsim.ring.TokenAllocator;
@@ -83,7 +84,7 @@ public record ModelPlugins(
                 .map(name -> CassandraTokenAllocator.forKeyspace(name, keyspaces))
                 .orElseGet(() -> CassandraTokenAllocator.forLocalReplicationFactor(
                         allocateForReplicas.orElse(CassandraTokenAllocator.DEFAULT_REPLICATION_FACTOR)));
-        return profile == Profile.RINGSIM ? allocator.lenient() : allocator;
+        return profile.has(Improvement.ANY_NUMBER_OF_RACKS) ? allocator.lenient() : allocator;
     }
 
     public StreamSourcePolicy newSourcePolicy() {

@@ -8,6 +8,7 @@ import io.ringsim.host.HostSettings.Tuning;
 import io.ringsim.host.Profile;
 import io.ringsim.network.simulated.NetworkSettings;
 import io.ringsim.operation.OperationSettings;
+import io.ringsim.ring.Improvement;
 import io.ringsim.runtime.SchedulingPolicy;
 import io.ringsim.storage.engine.EngineSettings;
 import io.ringsim.storage.engine.SyncMode;
@@ -63,15 +64,12 @@ public record RingSettings(
         return new RingSettings(
                 SchedulingPolicy.SEEDED,
                 new Tuning(
-                        EngineSettings.simulated()
-                                .withStreamEntireSSTables(profile.streamsEntireSSTables())
-                                .withStreamsSurviveSchemaChanges(profile == Profile.RINGSIM)
-                                .withKeepsTombstonesForStreams(profile == Profile.RINGSIM)
-                                .withProtectsPaxosState(profile == Profile.RINGSIM),
+                        profile.withImprovements(EngineSettings.simulated())
+                                .withStreamEntireSSTables(profile.streamsEntireSSTables()),
                         profile.streaming(),
                         profile.operations(),
                         profile.requests()),
-                profile == Profile.RINGSIM ? MembershipKind.CLUSTER : MembershipKind.GOSSIP,
+                profile.has(Improvement.CLUSTER_LAYER) ? MembershipKind.CLUSTER : MembershipKind.GOSSIP,
                 ClusterSettings.defaults(List.of()),
                 gossip,
                 disks.withModel(disks.model().withEntireSSTables(profile.streamsEntireSSTables()))

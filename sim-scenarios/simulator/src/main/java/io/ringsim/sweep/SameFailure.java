@@ -77,7 +77,7 @@ final class SameFailure {
 
     /** Returns whether the expectation makes something acceptable that the scenario can still cause. */
     private static boolean permits(Expectation expectation, Scenario scenario) {
-        return (expectation.allowsLostWrites() && !scenario.workloads().isEmpty())
+        return (expectation.allowsLostWrites() ? !scenario.workloads().isEmpty() : expectation.allowsDocumentedLoss())
                 || scenario.invariants().stream().map(CustomInvariant::name).anyMatch(expectation::allowsViolationOf)
                 || Check.titles().stream().anyMatch(expectation::allowsViolationOf)
                 || operations(scenario).stream()

@@ -2,6 +2,7 @@ package io.ringsim.verdict;
 
 import io.ringsim.check.CheckTally;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * What a check examined and found. The {@link #status} follows from that, so a check that examined nothing cannot pass.
@@ -27,10 +28,11 @@ public record CheckResult(
     /**
      * An anomaly that does not fail the run.
      *
+     * @param kind the violation that the anomaly would be without its exemption; empty in the files of older runs
      * @param anomaly what was observed, with the key or range
      * @param reason the exemption that covers it
      */
-    public record Tolerated(String anomaly, String reason) {}
+    public record Tolerated(Optional<ViolationKind> kind, String anomaly, String reason) {}
 
     /** The status of a check. {@link #toString} returns the words that reports and JSON use. */
     public enum Status {

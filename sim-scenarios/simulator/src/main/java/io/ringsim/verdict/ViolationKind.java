@@ -10,6 +10,8 @@ public enum ViolationKind {
     STALE_READ("a read missed an acknowledged write"),
     /** No replica has the write any more. */
     LOST_WRITE("an acknowledged write was lost"),
+    /** Some replica still has the write, but a read at its own level can miss it. */
+    QUORUM_LOST("an acknowledged write is no longer on a quorum"),
     DELETED_VALUE_RETURNED("a deleted value returned"),
     UNWRITTEN_VALUE_READ("a read returned data that no client wrote"),
     REJECTED_WRITE_READ("a rejected write took effect"),
@@ -56,6 +58,7 @@ public enum ViolationKind {
     RESOURCE_LEAKED("a node leaked a session, reference or file"),
 
     // Membership and metadata
+    TOKEN_COLLISION("two nodes own the same tokens"),
     VIEWS_DIFFER("nodes disagree about the ring"),
     RING_UNSTEADY("the ring did not become steady after the last fault"),
     NO_MEMBER_RUNNING("no member of the ring is running"),
@@ -97,7 +100,8 @@ public enum ViolationKind {
         this.headline = headline;
     }
 
-    String headline(String subject) {
+    /** Returns what happened, in the user's terms. */
+    public String headline(String subject) {
         return headline.replace("%s", subject);
     }
 }

@@ -45,10 +45,12 @@ import java.util.stream.Stream;
 
 /**
  * Translates workload requests into node commands, and their outcomes into attempt results. Each key has three rows,
- * which every write sets to the same value.
+ * which every write sets to the same value. The rows share the workload's value size.
  *
  * <p>Each write also adds a marker: a separate row that no client reads or overwrites. A later write or a read repair
  * therefore cannot hide that a replica missed a write.
+ *
+ * @param valueBytes the size of the value of one row
  */
 public record TableRequests(TableId table, List<Key> keys, int valueBytes) {
     public static final List<Bytes> NAMES = List.of(Bytes.utf8("a"), Bytes.utf8("b"), Bytes.utf8("c"));
@@ -76,7 +78,7 @@ public record TableRequests(TableId table, List<Key> keys, int valueBytes) {
         return new TableRequests(
                 workload.table(),
                 workload.keys().keys(workload.keyPrefix(), partitioner, tokens, random.fork("keys")),
-                workload.valueBytes());
+                Math.max(Long.BYTES, (workload.valueBytes() + NAMES.size() - 1) / NAMES.size()));
     }
 
     /** Returns, for each key, the index of the preceding key in token order. */

@@ -30,7 +30,7 @@ import org.immutables.value.Value;
  *     0 to 1
  * @param clockSkew the greatest offset of a client's clock, from 0 to {@link #CLOCK_SKEW_MAX}. Every second client takes
  *     timestamps from its own clock, which is ahead or behind by a random part of this; the others use the coordinator's.
- * @param valueBytes the size of each value, in bytes; at least {@link #VALUE_BYTES_MIN}
+ * @param valueBytes the size of the values that a write stores under one key, in bytes; at least {@link #VALUE_BYTES_MIN}
  * @param duration the minimum virtual time for which a scenario runs the clients
  * @param requests the maximum total number of requests, after which the clients stop; at least 1
  * @param generator creates a custom request generator for each client; if empty, the clients follow the mix

@@ -114,7 +114,8 @@ class ChangingModelTest {
     void anOverrideLimitsALaterNode(String overrides, String bottleneck) {
         var steps =
                 "timeline=[{ at: 1s, do: bootstrap, node: n4, dc: dc2 }, { after: previous, wait: 5s, do: rebuild, node: n4, from: dc1 }]";
-        String[] settings = {UNTHROTTLED, "model.overrides=[" + overrides + "]", steps};
+        // With more SSTables, their compaction would share the disk and the CPU with the stream.
+        String[] settings = {UNTHROTTLED, ORDERS + "sstables=1", "model.overrides=[" + overrides + "]", steps};
 
         var rebuild = run(settings).operations().get(1);
 

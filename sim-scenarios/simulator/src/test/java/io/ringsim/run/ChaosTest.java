@@ -194,7 +194,14 @@ class ChaosTest {
                                 .distinct()
                                 .count()
                         == 1)
-                .containsExactly(SettingTable.STREAMING_SOCKET_TIMEOUT, SettingTable.RING_DELAY);
+                .containsExactly(
+                        SettingTable.STREAMING_SOCKET_TIMEOUT,
+                        SettingTable.RING_DELAY,
+                        SettingTable.GOSSIP_SETTLE_WAIT);
+        assertThat(generated(chaos("profile=4.1"))
+                        .map(any ->
+                                SettingTable.GOSSIP_SETTLE_WAIT.text(any.model().tuning())))
+                .contains("0s", "8s");
         assertThat(scenarios).extracting(any -> any.ring().datacenters().size()).contains(1, 2);
     }
 

@@ -65,7 +65,8 @@ class ClientsTest {
               - { at: 5s, fault: crash, node: n4, restart_after: 10s }
               - { at: 5s, fault: crash, node: n5, restart_after: 10s }
             """;
-        var allowed = run(steps + "model: { commitlog_sync: periodic(10s) }\n", 1);
+        var allowed =
+                run(steps + "model: { commitlog_sync: periodic(10s) }\nexpect: [{ documented_data_loss: true }]", 1);
         var notExpected = run(steps + """
             model: { commitlog_sync: periodic(10s) }
             expect: [{ acknowledged_writes_lost: 0 }]
@@ -77,8 +78,8 @@ class ClientsTest {
 
         assertThat(allowed.outcome()).as(allowed.reason()).isEqualTo(Verdict.PASSED);
         assertThat(notExpected.outcome()).isEqualTo(Verdict.FAILED);
-        assertThat(notExpected.reason())
-                .contains("acknowledged writes lost")
+        assertThat(notExpected.summary())
+                .contains("acknowledged writes were lost")
                 .contains("before the periodic sync of its commit log");
         assertThat(safe.outcome()).as(safe.reason()).isEqualTo(Verdict.PASSED);
     }
@@ -94,7 +95,7 @@ class ClientsTest {
         var lossy = run(steps + "model: { commitlog_sync: periodic(10s) }\n", 1);
         var safe = run(steps + "model: { commitlog_sync: batch }\n", 1);
 
-        assertThat(lossy.reason()).contains("acknowledged writes lost").contains("acknowledged at ANY");
+        assertThat(lossy.summary()).contains("acknowledged writes were lost").contains("acknowledged at ANY");
         assertThat(lossy.expectations().get(0).location()).isPresent();
         assertThat(safe.outcome()).as(safe.reason()).isEqualTo(Verdict.PASSED);
     }

@@ -81,11 +81,12 @@ class MetricsTest {
         assertThat(result.expectations())
                 .map(RunResult.ExpectationRun::passed)
                 .containsExactly(false, true, true, true);
-        long fullest =
-                result.nodes().stream().mapToLong(RunResult.NodeRun::load).max().orElseThrow();
+        var disk = result.fullestDisk().orElseThrow();
+        long fullest = disk.end() + disk.compactionCopies();
         assertThat(value(result, "disk_used.peak_percent")).isCloseTo(100.0 * fullest / (950 << 20), within(0.01));
         assertThat(answer(result))
-                .containsPattern("Fullest disk! n. at 9.*up from 63.2%: nearly full, because it received");
+                .containsPattern(
+                        "Fullest disk! n. at 9.*up from 63.2%.*: nearly full, because it received .*, and compaction");
     }
 
     @Test
@@ -143,6 +144,7 @@ class MetricsTest {
     void anExpectationOnAMetricThatTheRunLacksFailsAndSaysWhy() {
         var result = run(
                 JOIN,
+                ROWS,
                 "model.disk.capacity=unknown",
                 "expect=[{ disk_used.peak: 80% }, { decommission.duration: 1h }, { compaction_backlog.peak: 1GiB }]");
 
@@ -152,7 +154,7 @@ class MetricsTest {
                 .satisfiesExactly(
                         detail -> assertThat(detail).contains("set model.disk.capacity"),
                         detail -> assertThat(detail).contains("no decommission has completed"),
-                        detail -> assertThat(detail).contains("only under background traffic"));
+                        detail -> assertThat(detail).contains("only in size-only tables"));
     }
 
     @ParameterizedTest
@@ -387,11 +389,12 @@ class MetricsTest {
         assertThat(result.operations())
                 .map(operation -> operation.limits().get(0).kind())
                 .containsExactly(
-                        Limit.Kind.RING_DELAY,
+                        Limit.Kind.JOIN_DELAYS,
                         Limit.Kind.COMPACTION_THROTTLE,
                         Limit.Kind.VALIDATION,
                         Limit.Kind.DOWNTIME);
-        assertThat(answer(result)).contains("ring delay (lower model.ring_delay)", "raise model.compaction_throughput");
+        assertThat(answer(result))
+                .contains("(lower model.ring_delay and model.gossip_settle_wait)", "raise model.compaction_throughput");
     }
 
     @Test

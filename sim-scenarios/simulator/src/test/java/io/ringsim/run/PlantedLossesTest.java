@@ -36,6 +36,7 @@ import io.ringsim.verdict.ViolationKind;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.UnaryOperator;
@@ -126,7 +127,8 @@ class PlantedLossesTest {
     }
 
     private static RunResult run(String text, UnaryOperator<Subsystems> bug) {
-        var scenario = ScenarioReader.read(Source.of("test.yaml", text), Path.of("."), List.of(), new Problems());
+        var expecting = List.of("expect=[{ documented_data_loss: true }]");
+        var scenario = ScenarioReader.read(Source.of("test.yaml", text), Path.of("."), expecting, new Problems());
         return new RingRunner(bug).run(scenario, scenario.seed(), RunListener.SILENT);
     }
 
@@ -225,12 +227,14 @@ class PlantedLossesTest {
         // A read fsyncs the writes to its key, so only some seeds have an increment that is not fsynced.
         var scenario = IntStream.rangeClosed(1, 50)
                 .mapToObj(seed -> COUNTER + "seed: " + seed)
-                .filter(text ->
-                        !tolerated(run(text), Check.READS_ARE_CONSISTENT).isEmpty())
+                .filter(text -> run(text).dataLoss().isPresent())
                 .findFirst()
                 .orElseThrow();
 
-        assertExcused(run(scenario), Check.READS_ARE_CONSISTENT, Rule.UNSYNCED_WRITE);
+        assertThat(tolerated(run(scenario), Check.WRITES_ARE_DURABLE))
+                .filteredOn(anomaly -> anomaly.kind().equals(Optional.of(ViolationKind.LOST_WRITE)))
+                .isNotEmpty()
+                .allMatch(loss -> loss.anomaly().contains("[" + Rule.UNSYNCED_WRITE + "]"));
         assertFails(run(scenario, well -> new WithStore(well, forgetsTheCounter)), ViolationKind.INCREMENT_MISSED);
     }
 

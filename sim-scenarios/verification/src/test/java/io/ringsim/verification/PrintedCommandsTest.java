@@ -94,6 +94,7 @@ class PrintedCommandsTest {
                 Stream.of(
                         "docs/guides/tutorial.md",
                         "docs/reference/failures.md",
+                        "docs/reference/fidelity.md",
                         "docs/guides/find-a-bug.md",
                         "docs/guides/plan-a-change.md",
                         "README.md",

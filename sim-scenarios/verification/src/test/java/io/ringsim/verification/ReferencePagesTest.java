@@ -11,8 +11,11 @@ import io.ringsim.metric.Metric;
 import io.ringsim.metric.MetricTable;
 import io.ringsim.probe.Assertion;
 import io.ringsim.probe.Probe;
+import io.ringsim.ring.Improvement;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
 /** Generates the references of the commands and of the host configuration. */
@@ -60,6 +63,34 @@ class ReferencePagesTest {
         }
 
         Repository.assertGenerated("docs/reference/assertions.md", page);
+    }
+
+    @Test
+    void theFidelityPageListsEveryImprovement() throws IOException {
+        var source = Repository.read("core/ring/src/main/java/io/ringsim/ring/Improvement.java");
+        var constants = Pattern.compile(" {4}/\\*\\*(.*?)<p>(.*?)\\*/\\s+([A-Z_]+)", Pattern.DOTALL)
+                .matcher(source);
+        var table =
+                new StringBuilder("| improvement | profile `ringsim` | Cassandra and its profiles |\n|---|---|---|\n");
+        var names = new ArrayList<Improvement>();
+        while (constants.find()) {
+            names.add(Improvement.valueOf(constants.group(3)));
+            table.append("| `" + constants.group(3) + "` | " + markdown(constants.group(1)) + " | "
+                    + markdown(constants.group(2)) + " |\n");
+        }
+
+        assertThat(names).containsExactly(Improvement.values());
+        var path = "docs/reference/fidelity.md";
+        var page = Repository.read(path);
+        int start = page.indexOf("| improvement |");
+        Repository.assertGenerated(
+                path, page.substring(0, start) + table + page.substring(page.indexOf("\n\n", start) + 1));
+    }
+
+    private static String markdown(String javadoc) {
+        return javadoc.replaceAll("(\\s+\\*)+\\s", " ")
+                .replaceAll("\\{@code (.*?)}", "`$1`")
+                .strip();
     }
 
     @Test

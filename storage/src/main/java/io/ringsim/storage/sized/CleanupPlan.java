@@ -7,6 +7,8 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The work of a cleanup of size-only tables. Each table's SSTables that lie outside the owned ranges are deleted, and
@@ -15,13 +17,25 @@ import java.util.TreeMap;
  * @param rewrites the affected SSTables, in the order in which they are processed
  */
 record CleanupPlan(List<Rewrite> rewrites) {
-    /** An SSTable, with the ranges and the bytes of it that lie in the owned ranges. */
-    record Rewrite(SizedSSTable sstable, Coverage owned, Coverage inside, long kept) {
-        /** Returns the rewrite of an SSTable that may have changed since the plan was made. */
-        Rewrite of(SizedSSTable current) {
-            return current.equals(sstable)
-                    ? this
-                    : new Rewrite(current, owned, current.coverage().intersect(owned), current.bytesIn(owned));
+    /** Returns the part of an SSTable in the owned ranges. Most are like their predecessor, which saves the arithmetic. */
+    private static final class OwnedPart implements UnaryOperator<SizedSSTable> {
+        private final Coverage owned;
+        private @Nullable SizedSSTable previous;
+        private Coverage inside = Coverage.NONE;
+        private long kept;
+
+        OwnedPart(Coverage owned) {
+            this.owned = owned;
+        }
+
+        @Override
+        public SizedSSTable apply(SizedSSTable sstable) {
+            if (previous == null || !sstable.isLike(previous)) {
+                previous = sstable;
+                inside = sstable.coverage().intersect(owned);
+                kept = sstable.bytesIn(inside);
+            }
+            return sstable.withContent(kept, inside);
         }
     }
 
@@ -33,23 +47,18 @@ record CleanupPlan(List<Rewrite> rewrites) {
     static CleanupPlan of(SizedStore store, List<KeyspaceRanges> owned) {
         var all = new ArrayList<Rewrite>();
         for (var keyspace : owned) {
-            var coverage = Coverage.of(keyspace.ranges());
+            var ownedPart = new OwnedPart(Coverage.of(keyspace.ranges()));
             for (var table : store.tablesOf(keyspace.keyspace())) {
                 var rewrites = new ArrayList<Rewrite>();
-                var inside = Coverage.NONE;
-                long kept = 0;
-                for (int i = 0; i < table.sstables().size(); i++) {
-                    var sstable = table.sstables().get(i);
-                    if (!table.repeats(i)) {
-                        inside = sstable.coverage().intersect(coverage);
-                        kept = sstable.bytesIn(inside);
-                    }
-                    if (!inside.equals(sstable.coverage())) {
-                        rewrites.add(new Rewrite(sstable, coverage, inside, kept));
+                for (var file : table.files()) {
+                    var kept =
+                            new SizedFile(file.parts().stream().map(ownedPart).toList());
+                    if (!kept.equals(file)) {
+                        rewrites.add(new Rewrite(file.parts(), kept.bytes(), true, ownedPart));
                     }
                 }
                 rewrites.sort(Comparator.comparingLong(
-                        rewrite -> rewrite.kept() == 0 ? 0 : rewrite.sstable().bytes()));
+                        rewrite -> rewrite.bytes() == 0 ? 0 : new SizedFile(rewrite.inputs()).bytes()));
                 all.addAll(rewrites);
             }
         }

@@ -1,5 +1,6 @@
 package io.ringsim.storage.sized;
 
+import io.ringsim.storage.table.SizeTiered;
 import java.util.Arrays;
 import java.util.Optional;
 
@@ -22,6 +23,9 @@ public enum Compaction {
 
     /** The size of an SSTable of LCS, in bytes: the default of {@code sstable_size_in_mb}. */
     public static final long LEVELED_BYTES = 160L << 20;
+
+    /** The windows of a TWCS table. Cassandra's documentation of the strategy recommends 20 to 30. */
+    public static final int WINDOWS = 30;
 
     private static final long UNIFIED_BYTES = 1L << 30;
     private static final int BASE_SHARDS = 4;
@@ -49,6 +53,21 @@ public enum Compaction {
     /** {@return whether the SSTables are disjoint, in which case their number follows from the table's size} */
     public boolean isSharded() {
         return this == LEVELED || this == UNIFIED;
+    }
+
+    /**
+     * {@return the most bytes that one compaction rewrites, unless a single SSTable is larger} These are 32 SSTables of
+     * level 0 for LCS, four SSTables of one shard for UCS, and one window for TWCS.
+     *
+     * @param tableBytes the size of the table on the node
+     */
+    public long compactionBytesMax(long tableBytes) {
+        return switch (this) {
+            case SIZE_TIERED -> tableBytes;
+            case TIME_WINDOW -> tableBytes / WINDOWS;
+            case LEVELED -> SizeTiered.defaults().maxThreshold() * LEVELED_BYTES;
+            case UNIFIED -> SizeTiered.defaults().minThreshold() * UNIFIED_BYTES;
+        };
     }
 
     /** Returns the number of disjoint parts of a table. The formula for UCS is that of {@code Controller#getNumShards}. */

@@ -2,6 +2,7 @@ package io.ringsim.storage.sized;
 
 import io.ringsim.data.Amounts;
 import io.ringsim.data.TableId;
+import io.ringsim.probe.Assertion;
 import io.ringsim.ring.NodeId;
 import io.ringsim.runtime.Randomness;
 import io.ringsim.spi.NodeRecord;
@@ -9,33 +10,67 @@ import io.ringsim.storage.Coverage;
 import io.ringsim.storage.DiskFaults;
 import io.ringsim.storage.ReceiveId;
 import io.ringsim.storage.disk.DiskQueue;
-import io.ringsim.storage.sized.SizedIncomingFiles.Temporary;
+import io.ringsim.storage.sized.SizedSSTable.Origin;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 
 /**
  * The persistent state of a size-only store, which outlives the node's process. A restarted node finds its SSTables and
  * its node record here. Partly received files are deleted at startup.
  */
 public final class SizedDisk {
+    /**
+     * The SSTables of a table that wait for compaction because of streams, or are being compacted.
+     *
+     * @param overlap the mean number of them that cover a token, and have never been compacted
+     */
+    public record Backlog(long bytes, double overlap) {
+        static final Backlog NONE = new Backlog(0, 0);
+    }
+
+    /**
+     * The space in use at one time.
+     *
+     * @param bytes the value of {@link #usedByAll}
+     * @param compaction the part that the unfinished copies of compactions take
+     * @param cleanup the same for a cleanup
+     */
+    public record Usage(long bytes, long compaction, long cleanup) {}
+
     private final DiskFaults faults = new DiskFaults();
     private final SizedIncomingFiles temporaries = new SizedIncomingFiles();
     private final DiskQueue queue;
     private final SortedMap<TableId, SortedMap<String, Long>> obsolete = new TreeMap<>();
     private final SortedMap<TableId, Integer> generations = new TreeMap<>();
-    private final SortedMap<TableId, Long> rewritten = new TreeMap<>();
+    private final RunningRewrites rewrites = new RunningRewrites();
+
+    /** The backlog of each table that has received SSTables. Only those tables are compacted. */
+    private final SortedMap<TableId, Backlog> backlogs = new TreeMap<>();
+
+    /** The plans of those tables. A plan is removed when it is out of date. */
+    private final SortedMap<TableId, CompactionPlan> plans = new TreeMap<>();
+
+    /** The peaks that no later one has reached, by their time in nanoseconds. */
+    private final NavigableMap<Long, Usage> peaks = new TreeMap<>();
+
+    private Function<TableId, Compaction> strategies = table -> Compaction.SIZE_TIERED;
+    private LongSupplier clock = () -> 0;
     private LongSupplier occupied = () -> 0;
     private SizedStore store;
     private NodeRecord record;
     private long storedBytes;
     private long obsoleteBytes;
-    private long cleanupBytes;
-    private CleanupPacer cleanupPacer = CleanupPacer.NONE;
+    private boolean isCleaning;
+    private RewritePacer pacer = RewritePacer.NONE;
     private long peak;
     private Consumer<Optional<ReceiveId>> observer = received -> {};
     private Runnable onNextChange = () -> {};
@@ -55,6 +90,8 @@ public final class SizedDisk {
         this.store = store;
         this.storedBytes = store.bytes();
         this.record = record;
+        store.tables()
+                .forEach((id, table) -> generations.put(id, table.sstables().size()));
     }
 
     public static SizedDisk empty() {
@@ -98,9 +135,14 @@ public final class SizedDisk {
         return faults.isFull() ? 0 : Math.max(0, capacity - usedByAll());
     }
 
-    /** Returns the total bytes that streams and cleanups have written to a table. */
-    public long rewritten(TableId table) {
-        return rewritten.getOrDefault(table, 0L);
+    /** Returns the compaction that streams have left to do in a table. */
+    public Backlog backlog(TableId table) {
+        return backlogs.getOrDefault(table, Backlog.NONE);
+    }
+
+    /** Sets the compaction strategy of each table, which is STCS by default. */
+    public void setStrategies(Function<TableId, Compaction> ofTable) {
+        strategies = ofTable;
     }
 
     /** Adds flushed data to a table. Data of equal coverage is kept in one SSTable, as if it had been compacted. */
@@ -109,21 +151,18 @@ public final class SizedDisk {
         var same =
                 sstables.stream().filter(any -> any.coverage().equals(coverage)).findFirst();
         same.ifPresent(sstables::remove);
-        sstables.add(new SizedSSTable(
-                table,
-                same.map(SizedSSTable::name).orElseGet(() -> freshName(table)),
-                bytes + same.map(SizedSSTable::bytes).orElse(0L),
-                coverage));
+        sstables.add(same.map(grown -> grown.withContent(grown.bytes() + bytes, coverage))
+                .orElseGet(() -> new SizedSSTable(table, freshName(table), bytes, coverage)));
         replace(table, sstables);
     }
 
-    /** Lets the cleanups of this disk take large steps. */
-    public void setCleanupPacer(CleanupPacer pacer) {
-        cleanupPacer = pacer;
+    /** Replaces the pacer of this disk's cleanups and compactions. */
+    public void setPacer(RewritePacer other) {
+        pacer = other;
     }
 
-    CleanupPacer cleanupPacer() {
-        return cleanupPacer;
+    RewritePacer pacer() {
+        return pacer;
     }
 
     /** Returns the number of incoming files that are not committed yet. */
@@ -132,11 +171,11 @@ public final class SizedDisk {
     }
 
     /**
-     * Returns the disk space used, in bytes: live SSTables, incoming files, a cleanup's copy, and obsolete SSTables that
+     * Returns the disk space used, in bytes: live SSTables, incoming files, unfinished copies, and obsolete SSTables that
      * are still being streamed.
      */
     public long used() {
-        return storedBytes + temporaries.bytes() + obsoleteBytes + cleanupBytes;
+        return storedBytes + temporaries.bytes() + obsoleteBytes + rewrites.copied();
     }
 
     /** Returns the disk space in bytes that these tables and the {@linkplain #shareWith other data} use. */
@@ -151,19 +190,50 @@ public final class SizedDisk {
         return highest;
     }
 
+    /** Returns {@link #usedByAll} without the unfinished copies of cleanups and compactions. */
+    public long usedWithoutCopies() {
+        return usedByAll() - rewrites.copied();
+    }
+
+    private Usage usage() {
+        return new Usage(usedByAll(), isCleaning ? 0 : rewrites.copied(), isCleaning ? rewrites.copied() : 0);
+    }
+
+    /** Returns the highest usage at or after a time of the simulation's clock, in nanoseconds. */
+    public Usage peakSince(long nanos) {
+        var earlier = peaks.ceilingEntry(nanos);
+        var now = usage();
+        return earlier != null && earlier.getValue().bytes() > now.bytes() ? earlier.getValue() : now;
+    }
+
     /** Called before any space is freed. */
     private void notePeak() {
-        peak = Math.max(peak, usedByAll());
+        notePeak(usage());
+    }
+
+    private void notePeak(Usage usage) {
+        peak = Math.max(peak, usage.bytes());
+        while (!peaks.isEmpty() && peaks.lastEntry().getValue().bytes() <= usage.bytes()) {
+            peaks.pollLastEntry();
+        }
+        peaks.putIfAbsent(clock.getAsLong(), usage);
+    }
+
+    /** Counts the copy of a compaction of background writes for an instant, as far as it fits. */
+    public void noteCompaction(long bytes, long capacity) {
+        long copy = Math.min(bytes, spaceForCompaction(capacity));
+        var now = usage();
+        notePeak(new Usage(now.bytes() + copy, now.compaction() + copy, now.cleanup()));
     }
 
     /** Deletes the incoming files and obsolete SSTables of the previous process. Called at startup. */
-    void mount() {
-        notePeak();
+    void mount(LongSupplier nanos) {
+        clock = nanos;
+        abandonRewrites();
         onNextChange = () -> {};
         temporaries.clear();
         obsolete.clear();
         obsoleteBytes = 0;
-        cleanupBytes = 0;
     }
 
     public void remember(NodeRecord next) {
@@ -187,15 +257,98 @@ public final class SizedDisk {
         return temporaries.rejection(id);
     }
 
-    /** Reserves space for the copy that a cleanup is writing, in place of the previous reservation. */
-    void reserveForCleanup(long bytes) {
+    RunningRewrites rewrites() {
+        return rewrites;
+    }
+
+    /** Returns whether a cleanup or a compaction of streamed SSTables is running. */
+    public boolean isRewriting() {
+        return rewrites.threads() > 0;
+    }
+
+    /** Stops all rewrites, and deletes their copies. */
+    void abandonRewrites() {
         notePeak();
-        cleanupBytes = bytes;
+        rewrites.clear();
+        plans.clear();
+        isCleaning = false;
+    }
+
+    /** Starts a rewrite of a cleanup. The compactions must have been abandoned. */
+    void startCleanup(Rewrite rewrite) {
+        isCleaning = true;
+        rewrites.start(rewrite);
+    }
+
+    /** Gives each idle thread a compaction, if one is due and fits. */
+    void startCompactions(long capacity) {
+        for (var table : backlogs.keySet()) {
+            while (rewrites.hasIdleThread() && !faults.isReadOnly()) {
+                var next = planOf(table).start(spaceForCompaction(capacity));
+                if (next.isEmpty()) {
+                    break;
+                }
+                rewrites.start(next.get());
+            }
+        }
+    }
+
+    /** Unlike Cassandra, this also leaves room for the rest of the running streams. */
+    private long spaceForCompaction(long capacity) {
+        long promised = rewrites.remaining() + temporaries.outstanding();
+        return Math.max(0, StorageSettings.spaceForCompactions(free(capacity)) - promised);
+    }
+
+    private CompactionPlan planOf(TableId table) {
+        return plans.computeIfAbsent(
+                table, any -> new CompactionPlan(store.table(table), strategies.apply(table), rewrites.files(table)));
+    }
+
+    /** Brings the backlogs up to date, and notifies the pacer. */
+    void updateBacklogs() {
+        if (!backlogs.isEmpty()) {
+            backlogs.replaceAll((table, before) -> planOf(table).backlog());
+            pacer.onBacklogChanged();
+        }
+    }
+
+    /**
+     * Completes the running compactions and all that follow from them, without taking time, so that their peak is known.
+     * The backlogs keep their values.
+     */
+    public void finishCompactions(long capacity) {
+        if (isCleaning) {
+            return;
+        }
+        startCompactions(capacity);
+        while (isRewriting()) {
+            if (rewrites.untilNextEnd() > free(capacity)) {
+                abandonRewrites();
+            } else {
+                advanceRewrites(rewrites.untilNextEnd(), sstable -> false);
+            }
+            startCompactions(capacity);
+        }
+    }
+
+    /** Returns the highest usage from now until the compactions have ended, if nothing else happens. Changes nothing. */
+    public Usage comingPeak(long capacity) {
+        if (isCleaning || !isRewriting()) {
+            return usage();
+        }
+        var future = new SizedDisk(store, record, queue);
+        future.occupied = () -> usedWithoutCopies() - storedBytes;
+        future.strategies = strategies;
+        future.generations.putAll(generations);
+        future.backlogs.putAll(backlogs);
+        future.rewrites.copyFrom(rewrites);
+        future.finishCompactions(capacity);
+        return future.peakSince(0);
     }
 
     /** Returns whether a cleanup is rewriting an SSTable. */
     public boolean isCleaning() {
-        return cleanupBytes > 0;
+        return isCleaning;
     }
 
     boolean isReceiving(ReceiveId id) {
@@ -224,9 +377,10 @@ public final class SizedDisk {
         var files = temporaries.remove(id);
         var sstables = new ArrayList<>(store.table(id.table()).sstables());
         for (var file : files) {
-            sstables.add(sstableOf(file, id.table()));
-            rewritten.merge(id.table(), file.bytes(), Long::sum);
+            var name = freshName(id.table());
+            sstables.add(new SizedSSTable(id.table(), name, file.bytes(), file.coverage(), name, Origin.STREAMED));
         }
+        backlogs.putIfAbsent(id.table(), Backlog.NONE);
         replace(id.table(), sstables);
         observer.accept(Optional.of(id));
         return files.size();
@@ -238,23 +392,48 @@ public final class SizedDisk {
     }
 
     /**
-     * Replaces an SSTable with a new one that has the bytes that are left in the remaining ranges. If {@code keep} is true, the old
-     * SSTable is still being streamed, and occupies disk space until {@link #drop}.
+     * Adds bytes to the running copies, and replaces the SSTables whose copies are complete.
+     *
+     * @param isStreamed tests whether a replaced SSTable is still being streamed, and so occupies space until {@link #drop}
+     * @return the bytes by which the live tables have shrunk
      */
-    void shrink(SizedSSTable old, Coverage remaining, long left, boolean keep) {
-        notePeak();
-        var sstables = new ArrayList<>(store.table(old.table()).sstables());
-        sstables.remove(old);
-        if (left > 0) {
-            var rest = new Temporary(left, true, remaining);
-            sstables.add(sstableOf(rest, old.table()));
-            rewritten.merge(old.table(), left, Long::sum);
+    long advanceRewrites(long bytes, Predicate<SizedSSTable> isStreamed) {
+        long before = storedBytes;
+        rewrites.advance(bytes);
+        if (rewrites.untilNextEnd() == 0) {
+            notePeak();
+            rewrites.takeComplete().forEach(rewrite -> install(rewrite, isStreamed));
         }
-        replace(old.table(), sstables);
-        observer.accept(Optional.empty());
-        if (keep) {
-            obsolete.computeIfAbsent(old.table(), any -> new TreeMap<>()).put(old.name(), old.bytes());
-            obsoleteBytes += old.bytes();
+        return before - storedBytes;
+    }
+
+    private void install(Rewrite rewrite, Predicate<SizedSSTable> isStreamed) {
+        var table = rewrite.table();
+        var inputs = new HashSet<String>();
+        rewrite.inputs().forEach(input -> inputs.add(input.name()));
+        var sstables = new ArrayList<SizedSSTable>();
+        var outputs = new ArrayList<SizedSSTable>();
+        for (var old : store.table(table).sstables()) {
+            if (!inputs.remove(old.name())) {
+                sstables.add(old);
+                continue;
+            }
+            var output = rewrite.output().apply(old);
+            if (output.bytes() > 0) {
+                var name = freshName(table);
+                boolean isMerged = rewrite.merges() && !outputs.isEmpty();
+                outputs.add(output.renamed(name, isMerged ? outputs.get(0).file() : name));
+            }
+            if (isStreamed.test(old)) {
+                obsolete.computeIfAbsent(table, any -> new TreeMap<>()).put(old.name(), old.bytes());
+                obsoleteBytes += old.bytes();
+            }
+        }
+        Assertion.SSTABLES_ARE_REWRITTEN_ONCE.check(inputs.isEmpty(), "%s has lost inputs of a rewrite", table);
+        sstables.addAll(outputs);
+        replace(table, sstables);
+        if (isCleaning) {
+            observer.accept(Optional.empty());
         }
     }
 
@@ -268,27 +447,12 @@ public final class SizedDisk {
     private void replace(TableId table, List<SizedSSTable> sstables) {
         store = store.with(new SizedTable(table, sstables));
         storedBytes = store.bytes();
+        plans.remove(table);
         onNextChange.run();
         onNextChange = () -> {};
     }
 
-    private SizedSSTable sstableOf(Temporary file, TableId table) {
-        return new SizedSSTable(table, freshName(table), file.bytes(), file.coverage());
-    }
-
     private String freshName(TableId table) {
-        var taken = store.table(table).sstables();
-        int generation = generations.getOrDefault(table, taken.size());
-        String name;
-        do {
-            generation++;
-            name = SizedTable.nameOf(generation);
-        } while (isTaken(name, taken));
-        generations.put(table, generation);
-        return name;
-    }
-
-    private static boolean isTaken(String name, List<SizedSSTable> taken) {
-        return taken.stream().anyMatch(sstable -> sstable.name().equals(name));
+        return SizedTable.nameOf(generations.merge(table, 1, Integer::sum));
     }
 }

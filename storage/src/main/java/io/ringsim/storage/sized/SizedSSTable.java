@@ -15,8 +15,22 @@ import java.util.Optional;
  *
  * @param name the file name of the Data component, unique within the table, such as {@code nb-5-big-Data.db}
  * @param bytes the size of all components on disk
+ * @param file the name that this SSTable shares with those that compaction has merged it with; see {@link SizedFile}
  */
-public record SizedSSTable(TableId table, String name, long bytes, Coverage coverage) {
+public record SizedSSTable(TableId table, String name, long bytes, Coverage coverage, String file, Origin origin) {
+    /** What has written an SSTable. A cleanup keeps the origin. */
+    public enum Origin {
+        /** The initial data, or background writes, whose compaction is a rate. */
+        INITIAL,
+        STREAMED,
+        COMPACTED
+    }
+
+    /** Creates an SSTable that needs no compaction. */
+    public SizedSSTable(TableId table, String name, long bytes, Coverage coverage) {
+        this(table, name, bytes, coverage, name, Origin.INITIAL);
+    }
+
     public SizedSSTable {
         if (bytes < 0 || (bytes > 0 && coverage.isEmpty())) {
             throw new IllegalArgumentException(
@@ -30,6 +44,18 @@ public record SizedSSTable(TableId table, String name, long bytes, Coverage cove
      */
     public long bytesIn(Coverage requested) {
         return coverage.equals(requested) ? bytes : bytesOf(bytes, coverage.intersect(requested));
+    }
+
+    SizedSSTable withContent(long otherBytes, Coverage otherCoverage) {
+        return new SizedSSTable(table, name, otherBytes, otherCoverage, file, origin);
+    }
+
+    SizedSSTable renamed(String otherName, String otherFile) {
+        return new SizedSSTable(table, otherName, bytes, coverage, otherFile, origin);
+    }
+
+    SizedSSTable compacted() {
+        return new SizedSSTable(table, name, bytes, coverage, file, Origin.COMPACTED);
     }
 
     /** Returns whether the other SSTable has the same size and coverage, and so the same bytes in any range. */

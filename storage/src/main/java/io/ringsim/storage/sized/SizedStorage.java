@@ -56,14 +56,31 @@ public final class SizedStorage extends AbstractBehavior<LocalStore.Command> {
     private record CleanupTask(
             boolean isDiscard, Function<SizedStore, CleanupPlan> plan, Consumer<Maintenance.Result> reply) {}
 
-    /** The running task: the SSTables that remain, the bytes of the first that have been copied, and the bytes freed so far. */
-    private record Cleaning(CleanupTask task, List<CleanupPlan.Rewrite> remaining, long copied, long freed) {}
+    /** The running task, and the SSTables that it has not started on. */
+    private static final class Cleaning {
+        private final CleanupTask task;
+        private final Deque<Rewrite> remaining;
+        private long freed;
 
-    /** Signals that the disk has copied a slice for the cleanup with this number. */
-    record SliceCopied(int cleanup, long bytes) implements LocalStore.Extension {}
+        Cleaning(CleanupTask task, SizedStore store) {
+            this.task = task;
+            this.remaining = new ArrayDeque<>(task.plan().apply(store).rewrites());
+        }
+    }
 
-    /** The bytes that a cleanup copies at a time, so that it shares the disk with other work. */
-    private static final long CLEANUP_SLICE = 16 << 20;
+    /** Signals that the disk has copied the slice with this number. */
+    record SliceCopied(long slice, long bytes) implements LocalStore.Extension {}
+
+    /** The bytes that cleanups and compactions copy at a time, so that they share the disk with other work. */
+    private static final long SLICE_BYTES = 16 << 20;
+
+    /** Resumes the compactions that a full disk has stopped. */
+    enum CheckCompactions implements LocalStore.Extension {
+        INSTANCE
+    }
+
+    /** The interval of Cassandra's background compaction task ({@code CassandraDaemon#setup}). */
+    private static final Duration COMPACTION_CHECK = Duration.ofMinutes(1);
 
     private static final StreamStore.IoFailed NO_SPACE =
             new StreamStore.IoFailed(FailureCause.NO_SPACE, "No space left on device");
@@ -79,7 +96,9 @@ public final class SizedStorage extends AbstractBehavior<LocalStore.Command> {
     private final Deque<CleanupTask> waiting = new ArrayDeque<>();
 
     private @Nullable Cleaning cleaning;
-    private int cleanups;
+
+    /** The number of the last slice that was started or abandoned. */
+    private long slices;
 
     private SizedStorage(ActorContext<LocalStore.Command> context, SizedDisk disk, StorageSettings settings) {
         super(context);
@@ -87,8 +106,9 @@ public final class SizedStorage extends AbstractBehavior<LocalStore.Command> {
         this.disk = disk;
         this.settings = settings;
         this.clock = Clock.of(context.getSystem());
-        disk.mount();
+        disk.mount(clock::nanos);
         disk.queue().clear(clock.nanos());
+        compact();
     }
 
     /** Returns the behavior of a store on the disk. Only one store may use a disk at a time. */
@@ -123,6 +143,8 @@ public final class SizedStorage extends AbstractBehavior<LocalStore.Command> {
                     settings = settings.withCleanupBytesPerSecond(throttle.bytesPerSecond());
                     return this;
                 })
+                .onMessageEquals(
+                        CheckCompactions.INSTANCE, () -> cleaning == null && !disk.isRewriting() ? compact() : this)
                 .onMessage(SliceCopied.class, this::onSliceCopied)
                 .onMessage(Maintenance.Validate.class, this::onValidate)
                 .onMessage(Maintenance.GetSplitToken.class, this::onHalve)
@@ -292,6 +314,10 @@ public final class SizedStorage extends AbstractBehavior<LocalStore.Command> {
         if (disk.isReceiving(commit.id())) {
             int sstables = disk.commit(commit.id());
             replyAfter(sync(), commit.replyTo(), new StreamStore.Committed(commit.id(), sstables));
+            if (!disk.isRewriting()) {
+                return compact();
+            }
+            disk.updateBacklogs();
         }
         return this;
     }
@@ -336,26 +362,54 @@ public final class SizedStorage extends AbstractBehavior<LocalStore.Command> {
             return this;
         }
         if (cleaning != null) {
-            waiting.addFirst(cleaning.task());
-            abandonCopy();
+            waiting.addFirst(cleaning.task);
         }
         waiting.addFirst(task);
         return startNextCleanup();
     }
 
+    /** Starts the next cleanup, which stops the compactions ({@code ColumnFamilyStore#markAllCompacting}), or resumes those. */
     private Behavior<LocalStore.Command> startNextCleanup() {
+        abandonCopies();
         var task = waiting.poll();
-        return task == null
-                ? this
-                : clean(new Cleaning(task, task.plan().apply(disk.store()).rewrites(), 0, 0));
+        cleaning = task == null ? null : new Cleaning(task, disk.store());
+        return cleaning == null ? compact() : clean(cleaning);
     }
 
     private Behavior<LocalStore.Command> onSliceCopied(SliceCopied slice) {
-        if (cleaning == null || slice.cleanup() != cleanups) {
+        if (slice.slice() != slices || !disk.isRewriting()) {
             return this;
         }
-        return clean(new Cleaning(
-                cleaning.task(), cleaning.remaining(), cleaning.copied() + slice.bytes(), cleaning.freed()));
+        if (!hasRoomFor(slice.bytes())) {
+            return cleaning == null
+                    ? startNextCleanup()
+                    : failCleanup(cleaning, disk.rewrites().remaining());
+        }
+        boolean endsRewrite = slice.bytes() == disk.rewrites().untilNextEnd();
+        long freed = disk.advanceRewrites(slice.bytes(), this::isStreamed);
+        if (cleaning != null) {
+            cleaning.freed += freed;
+            return clean(cleaning);
+        }
+        if (endsRewrite) {
+            return compact();
+        }
+        disk.startCompactions(settings.capacity()); // SSTables may have arrived during the slice
+        return copy();
+    }
+
+    private boolean isStreamed(SizedSSTable sstable) {
+        return references.containsKey(new Reference(sstable.table(), sstable.name()));
+    }
+
+    /** Starts the compactions that are due. No slice may be running. */
+    private Behavior<LocalStore.Command> compact() {
+        disk.startCompactions(settings.capacity());
+        disk.updateBacklogs();
+        if (disk.faults().isFull()) {
+            getContext().scheduleOnce(COMPACTION_CHECK, getContext().getSelf(), CheckCompactions.INSTANCE);
+        }
+        return disk.isRewriting() ? copy() : this;
     }
 
     private Behavior<LocalStore.Command> onStopCleanup() {
@@ -364,72 +418,58 @@ public final class SizedStorage extends AbstractBehavior<LocalStore.Command> {
                 .filter(task -> !task.isDiscard())
                 .forEach(task -> task.reply().accept(stopped));
         waiting.removeIf(task -> !task.isDiscard());
-        return cleaning == null || cleaning.task().isDiscard() ? this : endCleanup(cleaning, stopped);
+        return cleaning == null || cleaning.task.isDiscard() ? this : endCleanup(cleaning, stopped);
     }
 
-    /** Replaces the SSTables whose copies are complete, and starts to copy the next slice. */
+    /** Gives each idle thread an SSTable of the current table, and starts to copy the next slice. */
     private Behavior<LocalStore.Command> clean(Cleaning state) {
-        var remaining = state.remaining();
-        long copied = state.copied();
-        long freed = state.freed();
-        while (!remaining.isEmpty() && copied == remaining.get(0).kept()) {
-            disk.reserveForCleanup(0);
-            freed += replace(remaining.get(0));
-            remaining = remaining.subList(1, remaining.size());
-            copied = 0;
+        var running = disk.rewrites();
+        while (!state.remaining.isEmpty() && running.hasIdleThread()) {
+            var next = state.remaining.getFirst();
+            if (disk.isRewriting() && running.files(next.table()).isEmpty()) {
+                break;
+            }
+            if (!hasRoomFor(running.remaining() + next.bytes())) {
+                return failCleanup(state, running.remaining() + next.bytes());
+            }
+            disk.startCleanup(state.remaining.removeFirst());
+            state.freed += disk.advanceRewrites(0, this::isStreamed); // an SSTable without owned rows needs no copy
         }
-        if (remaining.isEmpty()) {
-            return endCleanup(state, new Maintenance.Done(freed));
+        return disk.isRewriting() ? copy() : endCleanup(state, new Maintenance.Done(state.freed));
+    }
+
+    private Behavior<LocalStore.Command> failCleanup(Cleaning state, long needed) {
+        return endCleanup(
+                state,
+                new Maintenance.Failed(NO_SPACE.reason() + ": cleanup needs " + Amounts.bytes(needed)
+                        + " to rewrite up to two SSTables at a time, but "
+                        + Amounts.bytes(disk.free(settings.capacity())) + " are free"));
+    }
+
+    /** Starts to copy a slice or a large step of the running rewrites. */
+    private Behavior<LocalStore.Command> copy() {
+        var self = getContext().getSelf();
+        long number = ++slices;
+        long bytes = disk.rewrites().untilNextEnd();
+        int threads = disk.rewrites().threads();
+        if (!disk.pacer().pace(bytes, threads, settings, length -> self.tell(new SliceCopied(number, length)))) {
+            long slice = Math.min(SLICE_BYTES, bytes);
+            long nanos = Math.max(
+                    disk.pacer().startSlice(slice, threads, settings),
+                    disk.queue().transfer(clock.nanos(), settings.copyNanos(slice)));
+            getContext().scheduleOnce(Duration.ofNanos(nanos), self, new SliceCopied(number, slice));
         }
-        var next = remaining.get(0);
-        if (copied == 0 && !hasRoomFor(next.kept())) {
-            return endCleanup(
-                    state,
-                    new Maintenance.Failed(NO_SPACE.reason() + ": cleanup needs " + Amounts.bytes(next.kept())
-                            + " to rewrite " + next.sstable()));
-        }
-        disk.reserveForCleanup(next.kept());
-        cleaning = new Cleaning(state.task(), remaining, copied, freed);
-        copy(next.kept() - copied);
         return this;
     }
 
-    /** Starts to copy a slice or a large step of the bytes that are left of an SSTable. */
-    private void copy(long bytes) {
-        var self = getContext().getSelf();
-        int cleanup = cleanups;
-        if (!disk.cleanupPacer().pace(bytes, settings, length -> self.tell(new SliceCopied(cleanup, length)))) {
-            long slice = Math.min(CLEANUP_SLICE, bytes);
-            long nanos = Math.max(
-                    settings.cleanupTime(slice).toNanos(),
-                    disk.queue().transfer(clock.nanos(), settings.copyNanos(slice)));
-            getContext().scheduleOnce(Duration.ofNanos(nanos), self, new SliceCopied(cleanup, slice));
-        }
-    }
-
-    /** Replaces an SSTable with its copy, and returns the bytes freed. Background writes may have grown it meanwhile. */
-    private long replace(CleanupPlan.Rewrite rewrite) {
-        var reference =
-                new Reference(rewrite.sstable().table(), rewrite.sstable().name());
-        var current = disk.store().table(reference.table()).sstables().stream()
-                .filter(any -> any.name().equals(reference.sstable()))
-                .findFirst()
-                .orElseThrow();
-        var done = rewrite.of(current);
-        disk.shrink(current, done.inside(), done.kept(), references.containsKey(reference));
-        return current.bytes() - done.kept();
-    }
-
     private Behavior<LocalStore.Command> endCleanup(Cleaning state, Maintenance.Result result) {
-        abandonCopy();
-        state.task().reply().accept(result);
+        state.task.reply().accept(result);
         return startNextCleanup();
     }
 
-    private void abandonCopy() {
-        disk.reserveForCleanup(0);
-        cleaning = null;
-        cleanups++;
+    private void abandonCopies() {
+        disk.abandonRewrites();
+        slices++;
     }
 
     /** Builds the Merkle trees, and charges the time to read the data that a real store would hash. */
@@ -462,7 +502,7 @@ public final class SizedStorage extends AbstractBehavior<LocalStore.Command> {
         return this;
     }
 
-    /** Replies with success at once: flush and compaction have no effect on a size-only store. */
+    /** Replies with success at once: a flush and a major compaction have no effect on a size-only store. */
     private Behavior<LocalStore.Command> replyDone(ActorRef<? super Maintenance.Result> replyTo) {
         replyTo.tell(new Maintenance.Done(0));
         return this;

@@ -7,6 +7,7 @@ import io.ringsim.storage.Coverage;
 import io.ringsim.storage.StreamableFile;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 
@@ -96,6 +97,15 @@ public record SizedTable(TableId id, List<SizedSSTable> sstables) {
             sum += bytes;
         }
         return sum;
+    }
+
+    /** Returns the SSTables, with those that compaction has merged as one. */
+    List<SizedFile> files() {
+        var parts = new LinkedHashMap<String, List<SizedSSTable>>();
+        for (var sstable : sstables) {
+            parts.computeIfAbsent(sstable.file(), any -> new ArrayList<>()).add(sstable);
+        }
+        return parts.values().stream().map(SizedFile::new).toList();
     }
 
     /** Returns the ranges that any SSTable covers. */

@@ -18,7 +18,7 @@ import org.immutables.value.Value;
  * @param syncTime the duration of an fsync; not negative
  * @param capacity the disk capacity in bytes; {@link Long#MAX_VALUE} for no limit
  * @param capacities the capacities in bytes of the nodes whose disks differ
- * @param cleanupBytesPerSecond the throttle of a cleanup ({@code compaction_throughput}); 0 for no limit
+ * @param cleanupBytesPerSecond the throttle of cleanups and compactions ({@code compaction_throughput}); 0 for no limit
  * @param checksStreamSpace whether a stream that does not fit is rejected at its start, as in Cassandra 5.0
  */
 @Value.Builder
@@ -35,6 +35,9 @@ public record StorageSettings(
         implements WithStorageSettings {
     /** The default of {@code max_space_usable_for_compactions_in_percentage}. */
     private static final double USABLE_SPACE = 0.95;
+
+    /** The default of {@code min_free_space_per_drive}. */
+    private static final long FREE_BYTES_MIN = 50L << 20;
 
     /**
      * Validates the settings.
@@ -94,13 +97,9 @@ public record StorageSettings(
         return checksStreamSpace && incoming > free * USABLE_SPACE;
     }
 
-    /**
-     * {@return the duration of a cleanup on an idle disk}
-     *
-     * @param bytes the bytes that the cleanup rewrites
-     */
-    public Duration cleanupTime(long bytes) {
-        return Duration.ofNanos(Math.max(copyNanos(bytes), DiskQueue.nanosFor(bytes, cleanupBytesPerSecond)));
+    /** Returns the part of the free bytes that compactions may use ({@code Directories#getAvailableSpaceForCompactions}). */
+    static long spaceForCompactions(long free) {
+        return (long) (Math.max(0, free - FREE_BYTES_MIN) * USABLE_SPACE);
     }
 
     /** Returns the disk time in nanoseconds to read the bytes and to write them again. */

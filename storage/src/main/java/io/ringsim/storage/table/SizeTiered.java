@@ -49,8 +49,14 @@ public record SizeTiered(int minThreshold, int maxThreshold, double bucketLow, d
         }
     }
 
-    /** Groups SSTables into buckets of similar size, smallest first. */
-    <T> List<List<T>> buckets(List<T> tables, ToLongFunction<T> size) {
+    /**
+     * {@return the SSTables in buckets of similar size} The buckets and their members are ordered smallest first.
+     *
+     * @param <T> the type of an SSTable
+     * @param tables the SSTables
+     * @param size returns the size of an SSTable in bytes
+     */
+    public <T> List<List<T>> buckets(List<T> tables, ToLongFunction<T> size) {
         var buckets = new ArrayList<Bucket<T>>();
         for (var table : tables.stream().sorted(Comparator.comparingLong(size)).toList()) {
             long bytes = size.applyAsLong(table);

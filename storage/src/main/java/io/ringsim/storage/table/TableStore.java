@@ -417,6 +417,11 @@ public final class TableStore {
         reads.rowCache().clear();
     }
 
+    /** Starts a compaction in the background if the strategy selects any SSTables, as after a flush. */
+    public void compactIfDue() {
+        compactions.maybeStart();
+    }
+
     /** Returns a receiver for a streamed SSTable. */
     public ContentReceiver beginReceiving() throws IOException {
         availability.check();

@@ -1,6 +1,7 @@
 package io.ringsim.storage.sized;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
 
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
@@ -12,6 +13,7 @@ import io.ringsim.ring.KeyspaceRanges;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Token.LongToken;
 import io.ringsim.ring.TokenRange;
+import io.ringsim.runtime.Clock;
 import io.ringsim.runtime.Simulation;
 import io.ringsim.spi.LocalStore;
 import io.ringsim.spi.Maintenance;
@@ -244,5 +246,104 @@ class SizedStorageTest {
         tell(store, replyTo -> new Maintenance.Cleanup(List.of(new KeyspaceRanges("shop", List.of())), replyTo));
 
         assertThat(disk.used()).isZero();
+    }
+
+    /** Commits one streamed SSTable of the given MiB for each of the ranges (0, 100], (100, 200] and so on. */
+    private void receive(ActorRef<LocalStore.Command> store, int... mebibytes) {
+        store.tell(new StreamStore.Begin(RECEIVING, 0));
+        for (int i = 0; i < mebibytes.length; i++) {
+            var coverage = Coverage.of(List.of(range(100L * i, 100L * i + 100)));
+            store.tell(new StreamStore.Seal(RECEIVING, i, coverage, (long) mebibytes[i] * MIB, system.ignoreRef()));
+        }
+        store.tell(new StreamStore.Commit(RECEIVING, system.ignoreRef()));
+    }
+
+    private List<Long> fileSizes() {
+        return disk.store().table(TABLE).files().stream()
+                .map(file -> file.bytes() / MIB)
+                .toList();
+    }
+
+    @Test
+    void aBucketOfFourIsMergedWithTemporarySpaceAndEachRangeKeepsItsBytes() {
+        receive(start(), 100, 110, 120, 130, 500);
+        simulation.run();
+
+        assertThat(fileSizes()).containsExactly(3L, 3L, 3L, 500L, 460L);
+        assertThat(disk.peakSince(0)).isEqualTo(new SizedDisk.Usage((969L + 460) * MIB, 460L * MIB, 0));
+        assertThat(disk.used()).isEqualTo(969L * MIB);
+        assertThat(disk.store().table(TABLE).bytesIn(Coverage.of(List.of(range(0, 100)))))
+                .isCloseTo(100L * MIB + 9 * MIB / 10, within(3L));
+        assertThat(simulation.now()).isBetween(Duration.ofSeconds(7), Duration.ofMillis(7_300));
+    }
+
+    @Test
+    void aCompactionLeavesOutItsLargestSSTablesIfSpaceIsShort() {
+        receive(start(StorageSettings.defaults().withCapacity(800L * MIB)), 100, 110, 120, 130);
+        simulation.run();
+
+        assertThat(fileSizes()).containsExactly(3L, 3L, 3L, 120L, 130L, 210L);
+    }
+
+    @Test
+    void aCompactionThatAFullDiskStoppedStartsAgainWhenThereIsSpace() {
+        receive(start(), 100, 110, 120, 130);
+        simulation.runFor(Duration.ofSeconds(2));
+        disk.faults().full(true);
+        simulation.runFor(Duration.ofMinutes(3));
+        assertThat(disk.backlog(TABLE).bytes()).isPositive();
+
+        disk.faults().full(false);
+        simulation.run();
+
+        assertThat(disk.backlog(TABLE).bytes()).isZero();
+    }
+
+    @Test
+    void aCompactionWithoutSpaceStaysInTheBacklog() {
+        receive(start(StorageSettings.defaults().withCapacity(600L * MIB)), 100, 110, 120, 130);
+        simulation.run();
+
+        assertThat(disk.backlog(TABLE).bytes()).isEqualTo(460L * MIB);
+        assertThat(disk.peakSince(0).compaction()).isZero();
+    }
+
+    @Test
+    void compactedSSTablesStayOnDiskWhileTheyAreStreamed() {
+        var store = start();
+        receive(store, 100, 110, 120, 130);
+        store.tell(select(system.ignoreRef()));
+        simulation.run();
+
+        assertThat(disk.used()).isEqualTo((469L + 460) * MIB);
+        store.tell(new StreamStore.ReleaseAll("s"));
+        simulation.run();
+        assertThat(disk.used()).isEqualTo(469L * MIB);
+    }
+
+    @Test
+    void aCleanupStopsACompactionWhichThenStartsAgain() {
+        var store = start();
+        receive(store, 100, 110, 120, 130, 140);
+        simulation.runFor(Duration.ofSeconds(2));
+        var owned = List.of(new KeyspaceRanges("shop", List.of(range(100, 1000))));
+
+        tell(store, replyTo -> new Maintenance.Cleanup(owned, replyTo));
+
+        assertThat(fileSizes()).containsExactly(2L, 2L, 2L, 500L);
+        assertThat(disk.used()).isEqualTo(disk.store().bytes());
+    }
+
+    @Test
+    void aCleanupCopiesAMergedSSTableAsAWhole() {
+        var store = start();
+        receive(store, 100, 110, 120, 130);
+        simulation.run();
+        long merged = Clock.of(system).nanos();
+        var owned = List.of(new KeyspaceRanges("shop", List.of(range(100, 1000))));
+
+        tell(store, replyTo -> new Maintenance.Cleanup(owned, replyTo));
+
+        assertThat(disk.peakSince(merged + 1).cleanup()).isEqualTo(360L * MIB);
     }
 }

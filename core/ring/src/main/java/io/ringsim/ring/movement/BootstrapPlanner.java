@@ -1,5 +1,6 @@
 package io.ringsim.ring.movement;
 
+import io.ringsim.ring.Improvement;
 import io.ringsim.ring.Keyspace;
 import io.ringsim.ring.Location;
 import io.ringsim.ring.NodeId;
@@ -43,8 +44,8 @@ final class BootstrapPlanner {
         var after = before.with(node, location, tokens);
         var plans = new ArrayList<MovementPlan>();
         for (var keyspace : keyspaces) {
-            boolean mayDisplace =
-                    !choice.rules().isCassandra() || exceedsFactor(view, keyspace.replication(), node, location);
+            boolean mayDisplace = choice.rules().has(Improvement.ALWAYS_STRICT_SOURCES)
+                    || exceedsFactor(view, keyspace.replication(), node, location);
             boolean strict = choice.strict() && mayDisplace;
             var fetch = new FetchPlanner(keyspace, node, before, after, peer -> true, strict, choice);
             plans.add(fetch.plan(keyspace.replication().rangesOf(after, node)));
@@ -80,12 +81,12 @@ final class BootstrapPlanner {
      * Returns whether another topology change blocks this bootstrap. Nodes that started joining concurrently do not
      * block each other, which would deadlock.
      */
-    private static boolean isChanging(RingView view, NodeId node) {
+    static boolean isChanging(RingView view, NodeId node) {
         boolean othersJoin = !view.joining().isEmpty() && !view.joining().containsKey(node);
         return othersJoin || !view.leaving().isEmpty() || !view.moving().isEmpty();
     }
 
-    private static Refusal changing(RingView view, NodeId node, SourceChoice choice) {
+    static Refusal changing(RingView view, NodeId node, SourceChoice choice) {
         var joining = new TreeSet<>(view.joining().keySet());
         joining.remove(node);
         return Refusal.inconsistent(

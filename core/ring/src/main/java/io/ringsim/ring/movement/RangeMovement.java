@@ -9,6 +9,7 @@ import io.ringsim.ring.TokenRange;
 import io.ringsim.ring.TokenRing;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
@@ -186,5 +187,12 @@ public record RangeMovement(
             }
         }
         return new RangeMovement(node, transfers, missing, warnings);
+    }
+
+    /** {@return why consistent range movement rejects a join with any tokens; empty if no other change is in progress} */
+    public static Optional<Refusal> refusalOfConcurrentJoin(RingView view, NodeId node, SourceChoice choice) {
+        return choice.strict() && BootstrapPlanner.isChanging(view, node)
+                ? Optional.of(BootstrapPlanner.changing(view, node, choice))
+                : Optional.empty();
     }
 }

@@ -12,7 +12,7 @@ public record Refusal(String reason) implements MovementPlan {
     /** Returns a rejection that consistent range movement causes. Cassandra's message says how to skip the check. */
     static Refusal inconsistent(String reason, TopologyRules rules) {
         return new Refusal(
-                rules.isCassandra()
+                rules != TopologyRules.RINGSIM
                         ? reason + ". If you wish to move the data from a potentially inconsistent replica, restart the"
                                 + " node with -Dcassandra.consistent.rangemovement=false"
                         : reason);

@@ -15,6 +15,7 @@ import io.ringsim.forecast.LoadedRing;
 import io.ringsim.forecast.Plan;
 import io.ringsim.forecast.PlanVerdict;
 import io.ringsim.forecast.Runbook;
+import io.ringsim.history.OperationFacts;
 import io.ringsim.host.Profile;
 import io.ringsim.operation.Alter;
 import io.ringsim.operation.OperationKind.Effect;
@@ -22,6 +23,7 @@ import io.ringsim.operation.Rebuild;
 import io.ringsim.plan.Availability;
 import io.ringsim.plan.Balance;
 import io.ringsim.plan.Topology;
+import io.ringsim.report.Answer;
 import io.ringsim.report.DataTable;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.ReplicationStrategy;
@@ -131,6 +133,7 @@ final class PlanPrinter {
         lines("Read", ring.taken());
         lines("Unknown", unknowns);
         lines("Notes", forecast.notes());
+        Answer.caveat(List.of(profile.toString()), false).ifPresent(caveat -> line("Model", caveat));
         report.ifPresent(path -> line("Report", path.toString()));
         runbook();
         return text.toString();
@@ -268,12 +271,17 @@ final class PlanPrinter {
                                     .sum()) + " on "
                             + Amounts.count(cleanup.size(), "node") + " in another "
                             + Amounts.estimate(forecast.cleanupTime())
+                            + cleanup.stream()
+                                    .flatMap(plan -> plan.facts().fullestDisk().stream())
+                                    .max(OperationFacts.Disk.BY_FULLNESS)
+                                    .map(disk -> ", with a peak of " + disk)
+                                    .orElse("")
                             + Collections.max(
                                             cleanup,
                                             Comparator.comparing(
                                                     plan -> plan.run().ended()))
                                     .facts()
-                                    .fullestDisk()
+                                    .fullestAtEnd()
                                     .map(disk -> "; the fullest disk is then " + disk)
                                     .orElse(""));
         }

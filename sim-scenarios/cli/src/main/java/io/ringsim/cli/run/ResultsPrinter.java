@@ -12,10 +12,13 @@ import io.ringsim.experiment.ScenarioResult;
 import io.ringsim.experiment.ScenarioResult.Status;
 import io.ringsim.experiment.SuiteResult;
 import io.ringsim.history.RequestCounts;
+import io.ringsim.host.Profile;
 import io.ringsim.probe.Assertion;
 import io.ringsim.probe.Probe;
+import io.ringsim.report.Answer;
 import io.ringsim.report.DataTable;
 import io.ringsim.report.RunJson;
+import io.ringsim.scenario.Scenario;
 import io.ringsim.sweep.SweepResult;
 import java.io.PrintStream;
 import java.nio.file.Path;
@@ -69,6 +72,17 @@ final class ResultsPrinter {
     void printHeadline(SuiteResult sweep) {
         String totals = paint(sweep.sweepTotals(), sweep.passed(), sweep.warnings());
         out.print(sweep.scenarios().get(0).scenario() + ": " + totals + "\n");
+    }
+
+    /** Prints which parts of the scenarios' results no real cluster has confirmed, if there are any. */
+    void printCaveat(List<Scenario> scenarios) {
+        var profiles = scenarios.stream()
+                .flatMap(one -> one.profiles().stream())
+                .map(Profile::toString)
+                .toList();
+        boolean hasLatencies =
+                scenarios.stream().anyMatch(one -> !one.workloads().isEmpty());
+        Answer.caveat(profiles, hasLatencies).ifPresent(caveat -> out.print(caveat + "\n"));
     }
 
     /** Prints what the seeds of a variant covered: probes, assertions, requests and checks. */

@@ -286,6 +286,8 @@ public final class RunCommand implements Callable<Integer> {
         if (!scenarios.isSuite()) {
             printer.printHeadline(suite);
         }
+        printer.printCaveat(
+                variants.stream().map(variant -> variant.folder().scenario()).toList());
     }
 
     private RunPrinter runPrinter(VariantResult variant) {

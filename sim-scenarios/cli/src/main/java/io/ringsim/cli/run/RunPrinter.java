@@ -68,7 +68,7 @@ final class RunPrinter {
                 .append(result.seed())
                 .append(": ")
                 .append(shell.terminal().verdict(result.outcome()));
-        if (!result.reason().isEmpty()) {
+        if (!result.summary().isEmpty()) {
             text.append(", ").append(result.summary());
         }
         text.append('\n');
@@ -83,6 +83,7 @@ final class RunPrinter {
         resources(result.resources(), text);
         RunWarnings.besidesAnswer(result).forEach(warning -> text.append("Warning: " + warning + "\n\n"));
         text.append(CheckTables.ofRun(result, isVerbose, shell.terminal()));
+        Answer.caveat(result).ifPresent(caveat -> text.append(caveat).append('\n'));
         text.append("Virtual time ").append(Amounts.duration(result.virtualTime()));
         text.append(", wall time ").append(Amounts.duration(result.wallTime()));
         text.append(", ")

@@ -53,8 +53,9 @@ class PlanCommandTest {
                     .asDouble();
             assertThat(peer.get("bytes").asDouble()).isCloseTo(real, within(real * 0.03));
         });
-        // The real node took 55.7 s from JOINING to NORMAL. The plan also counts its first rounds of gossip.
-        assertThat(Duration.parse(ran.json().get("duration").get("likely").asText()))
+        // The real node took 55.7 s from JOINING to NORMAL. The plan also counts 13 s of waits before JOINING.
+        assertThat(Duration.parse(ran.json().get("duration").get("likely").asText())
+                        .minusSeconds(13))
                 .isBetween(Duration.ofSeconds(53), Duration.ofSeconds(58));
         assertThat(ran.json().get("limitedBy").asText()).contains("stream throttle of 127.0.9.1 at 2 MiB/s");
     }

@@ -13,6 +13,7 @@ import io.ringsim.run.ScenarioRunner;
 import io.ringsim.scenario.Scenario;
 import io.ringsim.verdict.Check;
 import io.ringsim.verdict.CheckResult;
+import io.ringsim.verdict.ViolationKind;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -56,7 +57,10 @@ class RunCommandTest {
                                     Check.VIEWS_AGREE,
                                     new CheckTally()
                                             .examined(3)
-                                            .tolerate("n1 lags", Rule.LOST_HINT.because("it was paused"))
+                                            .tolerate(
+                                                    ViolationKind.WRITE_NOT_DELIVERED,
+                                                    "n1 lags",
+                                                    Rule.LOST_HINT.because("it was paused"))
                                             .result()),
                             check(
                                     Check.RANGES_ARE_HELD,

@@ -323,7 +323,9 @@ public final class AvailabilityChecker implements RequestObserver, RingObserver 
             return CheckResult.skipped("only the first " + Amounts.count(LISTED_MAX)
                     + " failures are listed for the reason: " + exemption);
         }
-        return new CheckTally().tolerate(failure.message(), exemption).result();
+        return new CheckTally()
+                .tolerate(failure.kind(), failure.message(), exemption)
+                .result();
     }
 
     private Assessment assess(Sent sent) {
@@ -441,13 +443,13 @@ public final class AvailabilityChecker implements RequestObserver, RingObserver 
             var last = lastFailedReads.get(key);
             if (last == null || last.began().compareTo(since) < 0) {
                 var exemption = RequestRules.unreadableKey(Optional.of("no member was running"));
-                tally.tolerate("key " + key + " was not read", exemption.orElseThrow());
+                tally.tolerate(ViolationKind.REQUEST_FAILED, "key " + key + " was not read", exemption.orElseThrow());
                 continue;
             }
             var exemption =
                     RequestRules.unreadableKey(last.judgement().shortage()).or(last.judgement()::exemption);
             if (exemption.isPresent()) {
-                tally.tolerate(last.violation().message(), exemption.get());
+                tally.add(last.violation(), exemption);
             } else {
                 tally.examined(1).violation(last.violation());
             }

@@ -58,6 +58,19 @@ public final class ClientChecks {
         }
     }
 
+    /** Looks for writes that have lost their quorum. Call this when a dead node's ranges have been restored. */
+    public void checkQuorums() {
+        workloads.forEach(WorkloadChecks::checkQuorums);
+    }
+
+    /** Reports the lost writes that are not violations already, and those of the timeline's statements. */
+    public void reportLosses(List<Violation> ofStatements) {
+        var lost = new ArrayList<Violation>();
+        workloads.forEach(workload -> lost.addAll(workload.unreportedLosses(expectsLosses)));
+        lost.addAll(ofStatements);
+        invariants.reportLostWrites(lost);
+    }
+
     /** Returns the {@linkplain WorkloadChecks#lostWrites lost writes} of all workloads. */
     public List<Violation> lostWrites() {
         return workloads.stream()

@@ -102,8 +102,8 @@ final class ConsistencyChecker {
                 .toList();
     }
 
-    /** Returns whether a read has already shown a write to be lost. */
-    boolean isLost(Attempt write) {
-        return register(write).isLost(((Write) write.request()).version());
+    /** Returns whether a read has already shown a write to be lost, or a deletion may have removed it. */
+    boolean isLostOrDeleted(Attempt write) {
+        return register(write).isLostOrDeleted(((Write) write.request()).version());
     }
 }

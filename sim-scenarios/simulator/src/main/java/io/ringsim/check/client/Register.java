@@ -183,7 +183,10 @@ public final class Register {
         var version = missing.version();
         var exemption = exemption(missing, read);
         boolean isNew = reported.add(new Miss(version, exemption.isPresent()));
-        boolean isNewLoss = !lost.contains(version) && !losses.isOnAnyReplica(missing) && lost.add(version);
+        // A failed write may vanish after a read has returned it.
+        boolean isOwed =
+                exemption.isEmpty() || writeOf(version.number()).orElseThrow().result() instanceof Acknowledged;
+        boolean isNewLoss = isOwed && !lost.contains(version) && !losses.isOnAnyReplica(missing) && lost.add(version);
         var kind = version.isDeletion() ? ViolationKind.DELETED_VALUE_RETURNED : ViolationKind.STALE_READ;
         return isNew || isNewLoss
                 ? Optional.of(new Contradiction(kind, source, missing, exemption, isNewLoss))
@@ -217,8 +220,8 @@ public final class Register {
         return seen == null ? deletions.ceiling(version) == null : seen.compareTo(version) < 0;
     }
 
-    /** Returns whether a read has already shown the version to be lost. */
-    boolean isLost(Version version) {
-        return lost.contains(version);
+    /** Returns whether a read has already shown the version to be lost, or a deletion may have left no trace of it. */
+    boolean isLostOrDeleted(Version version) {
+        return lost.contains(version) || deletions.ceiling(version) != null;
     }
 }

@@ -121,7 +121,10 @@ public final class ReplicaData {
                         () -> (write.replicas().isEmpty()
                                         ? "only a hint had it"
                                         : write.replicas() + " acknowledged it")
-                                + expiry,
+                                + expiry
+                                + rules.hazard(forRules.stored(write), replica)
+                                        .map(cause -> "; " + cause)
+                                        .orElse(""),
                         () -> rules.mayHaveMissed(forRules.stored(write), replica))));
     }
 

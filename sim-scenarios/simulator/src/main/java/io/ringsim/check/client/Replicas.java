@@ -16,12 +16,11 @@ record Replicas(RunningRing ring, RingHistory rings) {
 
     /** Returns whether any replica, running or not, has a copy that passes the test. */
     boolean anyHas(PartitionId partition, Predicate<Partition> test) {
-        for (var replica : rings.replicas(partition)) {
-            if (disk(replica).contents(partition).filter(test).isPresent()) {
-                return true;
-            }
-        }
-        return false;
+        return rings.replicas(partition).stream().anyMatch(replica -> has(replica, partition, test));
+    }
+
+    boolean has(NodeId replica, PartitionId partition, Predicate<Partition> test) {
+        return disk(replica).contents(partition).filter(test).isPresent();
     }
 
     /** Returns the merged copies of all replicas, running or not. */

@@ -3,7 +3,6 @@ package io.ringsim.check.client;
 import io.ringsim.check.CheckTally;
 import io.ringsim.check.DataLocator;
 import io.ringsim.check.InvariantChecks;
-import io.ringsim.check.exemption.AcknowledgedWrite;
 import io.ringsim.check.exemption.Exemption;
 import io.ringsim.check.exemption.ProtocolRules;
 import io.ringsim.check.exemption.ReadRules;
@@ -12,7 +11,6 @@ import io.ringsim.client.ConsistencyLevel;
 import io.ringsim.coordinator.PartitionId;
 import io.ringsim.data.Amounts;
 import io.ringsim.data.Key;
-import io.ringsim.deployment.RingNode;
 import io.ringsim.deployment.RunningRing;
 import io.ringsim.history.RunHistory;
 import io.ringsim.host.HostSettings.Tuning;
@@ -31,19 +29,24 @@ import io.ringsim.workload.AttemptObserver;
 import io.ringsim.workload.RunningWorkload;
 import io.ringsim.workload.SideWorkload;
 import io.ringsim.workload.TableRequests;
+import io.ringsim.workload.Version;
 import io.ringsim.workload.Workload;
 import io.ringsim.workload.WorkloadRequest.Write;
 import io.ringsim.workload.Workloads;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -62,6 +65,7 @@ public final class WorkloadChecks implements AttemptObserver {
     private final ConsistencyChecker registers;
     private final Map<ReplicationStrategy, ConsistencyLevelCheck> levels = new HashMap<>();
     private final List<Anomaly> anomalies = new ArrayList<>();
+    private final Set<Version> withoutQuorum = new HashSet<>();
     private final Runnable onAnomaly;
     private final int tokens;
     private int reportedAnomalies;
@@ -242,12 +246,10 @@ public final class WorkloadChecks implements AttemptObserver {
                     + " tokens");
         }
         for (var anomaly : anomalies.subList(reportedAnomalies, anomalies.size())) {
-            var exemption = anomaly.exemption();
-            if (exemption.isEmpty() && expectsLosses && anomaly.isLoss()) {
-                exemption = Optional.of(ReadRules.EXPECTED_LOSS);
+            if (!isJudgedAtTheEnd(anomaly, expectsLosses)) {
+                var tally = anomaly.violation().kind() == ViolationKind.NOT_LINEARIZABLE ? serial : reads;
+                tally.add(anomaly.violation(), anomaly.exemption());
             }
-            var tally = anomaly.violation().kind() == ViolationKind.NOT_LINEARIZABLE ? serial : reads;
-            tally.add(anomaly.violation(), exemption);
         }
         reportedResponses = clients.successes();
         reportedAnomalies = anomalies.size();
@@ -255,51 +257,100 @@ public final class WorkloadChecks implements AttemptObserver {
         invariants.reportAlways(Check.CONDITIONAL_WRITES_ARE_LINEARIZABLE, serial.result());
     }
 
-    /** Returns one violation for each acknowledged write that a read missed and no replica had, even if a rule allows it. */
+    /** Returns one violation for each acknowledged write that no replica has any more, even if a rule allows it. */
     public List<Violation> lostWrites() {
+        return lostWrites(Anomaly::isLoss);
+    }
+
+    /** Returns the lost writes that {@link #report} leaves out. */
+    List<Violation> unreportedLosses(boolean expectsLosses) {
+        return lostWrites(anomaly -> isJudgedAtTheEnd(anomaly, expectsLosses));
+    }
+
+    /** A loss that is no bug does not end the run, so that all of them are counted. */
+    private static boolean isJudgedAtTheEnd(Anomaly anomaly, boolean expectsLosses) {
+        return anomaly.isLoss() && (expectsLosses || anomaly.exemption().isPresent());
+    }
+
+    private List<Violation> lostWrites(Predicate<Anomaly> isIncluded) {
         var lost = new ArrayList<Violation>();
         for (var anomaly : anomalies()) {
-            if (anomaly.isLoss()) {
+            if (isIncluded.test(anomaly)) {
                 var reason = anomaly.exemption().map(allowed -> " (" + allowed + ")");
                 lost.add(anomaly.violation().withMessage(anomaly.violation().message() + reason.orElse("")));
             }
         }
         if (clients.isDone()) {
-            lost.addAll(lostAtAny());
+            lost.addAll(lostOnDisk());
         }
         return lost;
     }
 
-    /** No read has to see a write at ANY. The last one of each key is lost if neither a replica nor a hint has it. */
-    private List<Violation> lostAtAny() {
+    /**
+     * Notes the keys whose last write was on a quorum until a node died, and is now on fewer replicas. Whether a read
+     * misses such a write before a repair restores it is a matter of luck. Only the reads judge a case without a rule.
+     */
+    void checkQuorums() {
+        for (var attempt : lastWrites()) {
+            var level = attempt.request().level();
+            var version = ((Write) attempt.request()).version();
+            var write = writes.visible(version, attempt);
+            boolean isLocal = level == ConsistencyLevel.LOCAL_QUORUM;
+            var reader = isLocal ? Register.reach(attempt) : ReplicaOverlap.Reach.QUORUM;
+            var exemption = isLocal || write.isOnQuorum()
+                    ? rules.mayMiss(write, reader, Duration.ZERO, ring.now(), ring.now())
+                    : Optional.<Exemption>empty();
+            if (exemption.isEmpty() || !replicas.anyHas(write.partition(), write.isIn())) {
+                continue;
+            }
+            var readable = history.rings().replicas(write.partition()).stream()
+                    .filter(node ->
+                            !isLocal || ring.node(node).location().datacenter().equals(attempt.datacenter()))
+                    .toList();
+            var holders = readable.stream()
+                    .filter(node -> replicas.has(node, write.partition(), write.isIn()))
+                    .toList();
+            if (2 * holders.size() < readable.size() && withoutQuorum.add(version)) {
+                var message = "of " + readable + ", only " + holders + " had " + version + " of key "
+                        + DataLocation.name(write.partition().key()) + " at " + Amounts.timestamp(ring.now())
+                        + ", which " + attempt.replicas() + " acknowledged at " + level;
+                add(
+                        write.partition(),
+                        new Anomaly(Violation.of(ViolationKind.QUORUM_LOST, message, holders), exemption, false),
+                        Optional.of(attempt));
+            }
+        }
+    }
+
+    /** Returns the last acknowledged write of each key. */
+    private Collection<Attempt> lastWrites() {
         var last = new TreeMap<Integer, Attempt>();
         for (var attempt : clients.history().attempts()) {
-            if (attempt.request().level() == ConsistencyLevel.ANY && attempt.result() instanceof Attempt.Acknowledged) {
+            if (attempt.result() instanceof Attempt.Acknowledged && attempt.request() instanceof Write) {
                 last.put(attempt.request().key(), attempt);
             }
         }
+        return last.values();
+    }
+
+    /** Finds the losses that no read has shown, because none had to see the write, or its key could not be read. */
+    private List<Violation> lostOnDisk() {
         var locator = new DataLocator(ring, history.rings().latest(), replication(), table.table());
         var lost = new ArrayList<Violation>();
-        for (var attempt : last.values()) {
+        for (var attempt : lastWrites()) {
             var version = ((Write) attempt.request()).version();
             var write = writes.visible(version, attempt);
-            if (!replicas.anyHas(write.partition(), write.isIn()) && !isHinted(write) && !registers.isLost(attempt)) {
+            if (!registers.isLostOrDeleted(attempt) && !write.survives(history)) {
                 var key = DataLocation.name(write.partition().key());
-                var message = "no replica or hint has " + version + " of key " + key + ", which "
-                        + attempt.coordinator() + " acknowledged at ANY at " + Amounts.timestamp(attempt.ended());
+                var message =
+                        "no replica or hint has " + version + " of key " + key + ", which " + attempt.coordinator()
+                                + " acknowledged at " + write.level() + " at " + Amounts.timestamp(attempt.ended());
                 lost.add(Violation.of(ViolationKind.LOST_WRITE, message, attempt.coordinator())
                         .withRequests(List.of(attempt.ref()))
                         .at(locator.of(write.partition().key())));
             }
         }
         return lost;
-    }
-
-    private boolean isHinted(AcknowledgedWrite write) {
-        return ring.nodes().stream()
-                .filter(RingNode::isPresent)
-                .flatMap(node -> history.losses().hintsOn(node.id()).stream())
-                .anyMatch(write::isIn);
     }
 
     /** Checks that each request got a response, and that the final reads have ended. */

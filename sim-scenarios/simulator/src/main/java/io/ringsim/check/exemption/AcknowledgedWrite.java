@@ -4,8 +4,14 @@ import io.ringsim.client.ConsistencyLevel;
 import io.ringsim.coordinator.PartitionId;
 import io.ringsim.coordinator.StoredHint;
 import io.ringsim.data.Partition;
+import io.ringsim.deployment.RingNode;
+import io.ringsim.hardware.RowsNodeDisk;
+import io.ringsim.history.RunHistory;
 import io.ringsim.ring.NodeId;
+import io.ringsim.runtime.Probes;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -36,7 +42,7 @@ public record AcknowledgedWrite(
                 partition, ConsistencyLevel.QUORUM, Optional.empty(), began, ended, List.of(), List.of(), isIn);
     }
 
-    boolean isOnQuorum() {
+    public boolean isOnQuorum() {
         return level == ConsistencyLevel.QUORUM
                 || level == ConsistencyLevel.EACH_QUORUM
                 || level == ConsistencyLevel.ALL;
@@ -45,6 +51,31 @@ public record AcknowledgedWrite(
     /** Returns whether the write began after a time. */
     boolean isAfter(Duration time) {
         return began.compareTo(time) > 0;
+    }
+
+    /** Returns whether a current replica, running or not, or a hint still has this write. */
+    public boolean survives(RunHistory history) {
+        // A test may ask more often than the replay of its scenario does.
+        return Probes.unobserved(() -> isOnDisk(history));
+    }
+
+    private boolean isOnDisk(RunHistory history) {
+        var ring = history.ring();
+        var replicas = new ArrayList<>(history.rings().replicas(partition));
+        // Reading a stopped node opens all of its files.
+        replicas.sort(Comparator.comparing(replica -> !ring.node(replica).isRunning()));
+        for (var replica : replicas) {
+            if (((RowsNodeDisk) ring.node(replica).disk())
+                    .contents(partition)
+                    .filter(isIn)
+                    .isPresent()) {
+                return true;
+            }
+        }
+        return ring.nodes().stream()
+                .filter(RingNode::isPresent)
+                .flatMap(node -> history.losses().hintsOn(node.id()).stream())
+                .anyMatch(this::isIn);
     }
 
     /** Returns whether a hint carries this write. */

@@ -85,6 +85,21 @@ final class GapRules {
     private void changedReplicas(RingHistory.Change change) {
         var before = replicasIn(change.before(), change.at());
         var after = replicasIn(change.after(), change.at());
+        for (var replica : after) {
+            var attempt = before.contains(replica)
+                    ? Optional.<RingOperation>empty()
+                    : history.skippedSince(partition, replica);
+            if (attempt.isPresent()) {
+                var kept = after.stream().filter(before::contains).toList();
+                add(
+                        ReplicaRules.skippedRange(attempt.get()),
+                        attempt.get().node(),
+                        change.at(),
+                        change.at(),
+                        kept,
+                        false);
+            }
+        }
         var cause = causeOf(change);
         if (cause.isEmpty() || (before.containsAll(after) && after.containsAll(before))) {
             return;

@@ -31,8 +31,7 @@ public final class ReadRules {
     public record Increment(Duration began, Duration ended) {}
 
     /** A scenario that expects lost writes bounds their number itself. */
-    public static final Exemption EXPECTED_LOSS =
-            Rule.EXPECTED_LOSS.because("the scenario expects acknowledged_writes_lost");
+    public static final Exemption EXPECTED_LOSS = Rule.EXPECTED_LOSS.because("the scenario expects data loss");
 
     private final RunningRing ring;
     private final RunHistory history;

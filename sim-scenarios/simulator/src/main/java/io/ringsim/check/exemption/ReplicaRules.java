@@ -16,6 +16,7 @@ import io.ringsim.operation.Cleanup;
 import io.ringsim.operation.Decommission;
 import io.ringsim.operation.OperationKind.Effect;
 import io.ringsim.operation.Replace;
+import io.ringsim.ring.Improvement;
 import io.ringsim.ring.NodeId;
 import io.ringsim.scenario.Impact;
 import java.time.Duration;
@@ -66,6 +67,10 @@ public final class ReplicaRules {
 
     /** Returns why neither the write itself, nor a hint, nor streaming need have reached a replica. */
     public Optional<Exemption> mayHaveMissed(AcknowledgedWrite write, NodeId replica) {
+        var hazard = hazard(write, replica);
+        if (hazard.isPresent()) {
+            return history.allowsDocumentedLoss() ? hazard : Optional.empty();
+        }
         return unsyncedWrite(write, replica)
                 .or(() -> rejectedWrite(write, replica))
                 .or(() -> hintsDisabled(write, replica))
@@ -74,6 +79,42 @@ public final class ReplicaRules {
                 .or(() -> strandedHint(write, replica))
                 .or(() -> protocol.staleView(this, write, replica))
                 .or(() -> hasStreamed(write, replica) ? mayBeMissingAtSource(write, replica) : Optional.empty());
+    }
+
+    /**
+     * Returns the cause if a known hazard of Cassandra has kept a write from a new replica for good. It excuses the
+     * replica only if the scenario expects such losses.
+     */
+    public Optional<Exemption> hazard(AcknowledgedWrite write, NodeId replica) {
+        if (write.sentTo().contains(replica)) {
+            return Optional.empty();
+        }
+        return history.skippedSince(write.partition(), replica)
+                .filter(attempt -> write.isAfter(attempt.started()))
+                .map(ReplicaRules::skippedRange)
+                .or(() -> evictedJoiner(write, replica));
+    }
+
+    private Optional<Exemption> evictedJoiner(AcknowledgedWrite write, NodeId replica) {
+        if (ring.settings().operations().rules().has(Improvement.METADATA_LOG)) {
+            return Optional.empty();
+        }
+        var coordinator = write.coordinator().orElseThrow();
+        var join = history.lastStreamed(write.partition(), replica).filter(any -> any.has(Effect.JOINS));
+        boolean wasStreaming = join.isPresent()
+                && join.get().progress().began().filter(write::isAfter).isPresent()
+                && !write.isAfter(join.get().ended().orElseGet(ring::now));
+        boolean wasUnknown = rings.timelines().statesSince(coordinator, write.began()).stream()
+                .anyMatch(state -> !state.knowledge().view().knows(replica));
+        return Rule.EVICTED_JOINER.when(
+                wasStreaming && wasUnknown,
+                coordinator + " did not know " + replica + " while it streamed (CASSANDRA-15439); run repair");
+    }
+
+    static Exemption skippedRange(RingOperation attempt) {
+        return Rule.SKIPPED_RANGE.because("the repeated " + attempt.name() + " of " + attempt.node()
+                + " skipped the ranges that it had streamed before the write ("
+                + (attempt.is(Decommission.class) ? "CASSANDRA-16290" : "CASSANDRA-17679") + "); run repair");
     }
 
     private Optional<Exemption> mayBeMissingAtSource(AcknowledgedWrite write, NodeId replica) {

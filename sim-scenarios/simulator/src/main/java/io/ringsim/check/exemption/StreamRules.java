@@ -4,6 +4,7 @@ import io.ringsim.history.FaultHistory;
 import io.ringsim.history.FaultHistory.Period;
 import io.ringsim.history.RunResult.SessionRun;
 import io.ringsim.history.StreamHistory.Failure;
+import io.ringsim.ring.Improvement;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.TopologyRules;
 import io.ringsim.scenario.Impact;
@@ -63,7 +64,8 @@ public record StreamRules(
     /** Returns why a bootstrap with consistent range movement need not stream a range from the replica that loses it. */
     public static Optional<Exemption> mayUseAnySource(TopologyRules rules, int replicas, int factor) {
         return Rule.INCONSISTENT_MOVEMENT.when(
-                rules.isCassandra() && replicas < factor, "the range has " + replicas + " of " + factor + " replicas");
+                !rules.has(Improvement.ALWAYS_STRICT_SOURCES) && replicas < factor,
+                "the range has " + replicas + " of " + factor + " replicas");
     }
 
     /** A session lives in the memory of two processes. An orderly restart ends it earlier, when the node drains. */

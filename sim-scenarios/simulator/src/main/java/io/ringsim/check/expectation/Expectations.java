@@ -3,6 +3,7 @@ package io.ringsim.check.expectation;
 import io.ringsim.input.Suggestion;
 import io.ringsim.metric.Metric;
 import io.ringsim.metric.MetricTable;
+import io.ringsim.scenario.DocumentedLoss;
 import io.ringsim.scenario.Expectation;
 import io.ringsim.scenario.OperatorAction;
 import io.ringsim.scenario.ScenarioSymbols;
@@ -27,6 +28,10 @@ public final class Expectations {
                         ViewsAgree.KIND,
                         SettlesWithin.KIND,
                         WritesLost.KIND,
+                        new ExpectationKind<>(
+                                DocumentedLoss.class,
+                                ExpectationKind.key("documented_data_loss", ExpectationKind.TRUE)
+                                        .map(any -> new DocumentedLoss(), any -> true)),
                         Violated.KIND)
                 .forEach(kind -> KINDS.put(kind.key(), kind));
     }

@@ -3,8 +3,10 @@ package io.ringsim.check.expectation;
 import static io.ringsim.check.expectation.ExpectationKind.key;
 
 import io.ringsim.data.Amounts;
+import io.ringsim.scenario.ClientStep;
 import io.ringsim.scenario.Expectation;
 import io.ringsim.scenario.Observations;
+import io.ringsim.scenario.Statement;
 import io.ringsim.scenario.syntax.KeyType;
 import io.ringsim.verdict.Violation;
 import io.ringsim.workload.RunningWorkload;
@@ -13,14 +15,16 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Expects the number of acknowledged writes that a read has missed and no replica had, for any reason, to be within bounds. */
+/** Expects the number of acknowledged writes that no replica has any more, for any reason, to be within bounds. */
 public record WritesLost(Bounds bounds) implements Expectation {
 
     private static final KeyType<Bounds> BOUNDS = Bounds.orSingle(
                     KeyType.COUNT, Bounds::atMost, "use acknowledged_writes_lost: 0")
             .withSchema(MappingSchema.either("count", "bounds"))
             .checked((bounds, known) -> KeyType.require(
-                    known.hasClients(),
+                    known.hasClients()
+                            || !Statement.of(known.timeline()).isEmpty()
+                            || known.timeline().stream().anyMatch(step -> step.action() instanceof ClientStep.Send),
                     "the scenario has no workload, so no write can be lost",
                     "add workload: {}, or remove the expectation"));
     static final ExpectationKind<WritesLost> KIND = new ExpectationKind<>(

@@ -72,6 +72,7 @@ public final class HangDetector {
         var replaceDelay = scenario.model().tuning().operations().replaceDelay();
         this.silenceMax = (replaceDelay.compareTo(FIXED_WAITS) > 0 ? replaceDelay : FIXED_WAITS)
                 .plus(scenario.model().ringDelay().multipliedBy(RING_DELAYS))
+                .plus(scenario.model().tuning().operations().gossipSettleWait().multipliedBy(2))
                 .plus(RingHealth.detectionTime(scenario.model()).multipliedBy(2));
     }
 

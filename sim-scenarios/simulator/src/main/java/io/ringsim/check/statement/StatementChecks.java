@@ -9,6 +9,7 @@ import io.ringsim.check.exemption.Exemption;
 import io.ringsim.check.exemption.ReadRules;
 import io.ringsim.check.exemption.ReplicaOverlap;
 import io.ringsim.check.exemption.ReplicaRules;
+import io.ringsim.coordinator.PartitionId;
 import io.ringsim.data.Amounts;
 import io.ringsim.data.TableId;
 import io.ringsim.deployment.RingNode;
@@ -22,12 +23,15 @@ import io.ringsim.ring.NodeId;
 import io.ringsim.scenario.Statement;
 import io.ringsim.verdict.Check;
 import io.ringsim.verdict.CheckResult;
+import io.ringsim.verdict.DataLocation;
 import io.ringsim.verdict.Violation;
 import io.ringsim.verdict.ViolationKind;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -35,6 +39,7 @@ import java.util.TreeMap;
 /** Checks the attempts of the timeline's CQL steps, and what their writes have left on the replicas. Not thread-safe. */
 public final class StatementChecks {
     private final RunHistory history;
+    private final Map<PartitionId, AcknowledgedWrite> keyedWrites = new LinkedHashMap<>();
     private final RunningRing ring;
     private final InvariantChecks invariants;
     private final ReadRules readRules;
@@ -122,14 +127,51 @@ public final class StatementChecks {
             for (var write : writes) {
                 rules.mayHaveMissed(TableHistory.asWrite(write), replica)
                         .ifPresentOrElse(
-                                exemption -> tally.tolerate(replica + " lacks " + write, exemption),
+                                exemption -> tally.tolerate(
+                                        ViolationKind.WRITE_NOT_DELIVERED, replica + " lacks " + write, exemption),
                                 () -> missing.add(write));
             }
             if (!missing.isEmpty()) {
-                tally.violation(neverReceived(replica, missing));
+                var cause = rules.hazard(TableHistory.asWrite(missing.get(0)), replica);
+                tally.violation(neverReceived(
+                        replica, missing, cause.map(known -> "; " + known).orElse("")));
             }
         });
         return tally.result();
+    }
+
+    /** Records the acknowledged request of a {@code write} step with a key. */
+    public void acknowledged(AcknowledgedWrite write) {
+        history.rings().watch();
+        keyedWrites.put(write.partition(), write);
+    }
+
+    /** Returns a violation for each row whose last change is an acknowledged write that no replica has. */
+    public List<Violation> lostWrites() {
+        var last = new LinkedHashMap<PartitionId, StatementAttempt>();
+        history.statements().forEach(attempt -> attempt.row().ifPresent(row -> last.put(row.partition(), attempt)));
+        var tables = tables();
+        var lost = new ArrayList<Violation>();
+        for (var attempt : last.values()) {
+            boolean isOwed = attempt.kind() == Statement.Kind.WRITE
+                    && attempt.isAcknowledged()
+                    && !requireNonNull(tables.get(attempt.table().id())).mayBeCleared(attempt);
+            if (isOwed && !TableHistory.asWrite(attempt).survives(history)) {
+                lost.add(Violation.of(ViolationKind.LOST_WRITE, "no replica has " + attempt, attempt.via())
+                        .withRequests(List.of(attempt.ref())));
+            }
+        }
+        for (var write : keyedWrites.values()) {
+            boolean mayBeCleared = tables.containsKey(write.partition().table());
+            if (!mayBeCleared && !write.survives(history)) {
+                var coordinator = write.coordinator().orElseThrow();
+                var message = "no replica or hint has the value of key "
+                        + DataLocation.name(write.partition().key()) + ", which " + coordinator + " acknowledged at "
+                        + write.level() + " at " + Amounts.timestamp(write.ended());
+                lost.add(Violation.of(ViolationKind.LOST_WRITE, message, coordinator));
+            }
+        }
+        return lost;
     }
 
     private static boolean isOn(RingNode node, AcknowledgedWrite write) {
@@ -139,9 +181,9 @@ public final class StatementChecks {
                 .isPresent();
     }
 
-    private static Violation neverReceived(NodeId replica, List<StatementAttempt> writes) {
+    private static Violation neverReceived(NodeId replica, List<StatementAttempt> writes, String cause) {
         var message = replica + " never receives writes that it missed (" + Amounts.count(writes.size(), "write")
-                + "; the first: " + writes.get(0) + ")";
+                + "; the first: " + writes.get(0) + ")" + cause;
         return Violation.of(ViolationKind.WRITE_NOT_DELIVERED, message, replica)
                 .withRequests(List.of(writes.get(0).ref()))
                 .withKeys(writes.stream()

@@ -203,7 +203,7 @@ final class TableHistory {
                 + source.map(write -> "v = " + write.number()).orElse("no row");
         var exemption = isCurrent ? Optional.<Exemption>empty() : mayMiss.apply(required, read);
         if (exemption.isPresent()) {
-            findings.tally.tolerate(read + ": " + anomaly, exemption.get());
+            findings.tally.tolerate(findings.kind, read + ": " + anomaly, exemption.get());
             return;
         }
         findings.tally.examined(1);
@@ -355,7 +355,10 @@ final class TableHistory {
                     ? Optional.<Exemption>empty()
                     : concurrentChange(call, call.kind().changesTable() ? allChanges : changes);
             if (exemption.isPresent()) {
-                tally.tolerate(call + " failed: " + call.response().error(), exemption.get());
+                tally.tolerate(
+                        ViolationKind.REQUEST_FAILED,
+                        call + " failed: " + call.response().error(),
+                        exemption.get());
             } else {
                 required.add(call);
             }

@@ -10,6 +10,7 @@ import io.ringsim.client.ConsistencyLevel;
 import io.ringsim.host.Profile;
 import io.ringsim.host.Setting;
 import io.ringsim.host.SettingTable;
+import io.ringsim.ring.Improvement;
 import io.ringsim.ring.Location;
 import io.ringsim.ring.NodeId;
 import io.ringsim.runtime.Randomness;
@@ -218,7 +219,7 @@ public final class ConfigurationGenerator {
     /** Chooses between the profile's default and random tokens. Cassandra's allocator rejects two racks for three replicas. */
     private static Scenario withAllocator(Scenario scenario, Randomness random) {
         var plugins = scenario.model().plugins();
-        boolean mayReject = scenario.profile() != Profile.RINGSIM
+        boolean mayReject = !scenario.profile().has(Improvement.ANY_NUMBER_OF_RACKS)
                 && plugins.usesCassandraAllocator(scenario.profile())
                 && scenario.ring().datacenters().stream()
                         .anyMatch(any -> any.racks().size() > 1);

@@ -289,9 +289,10 @@ final class FaultGenerator {
         }
         var operation = random.pick(begins);
         var begin = ((Step.At) operation.start()).time();
+        var settleWait = scenario.model().tuning().operations().gossipSettleWait();
         var window = scenario.model().tuning().operations().pendingRangeDelay().isZero()
                 ? settings.span().dividedBy(WINDOWS_PER_SPAN)
-                : scenario.model().ringDelay().multipliedBy(DELAYS);
+                : scenario.model().ringDelay().multipliedBy(DELAYS).plus(settleWait.multipliedBy(DELAYS));
         var moment = RandomChoices.between(begin, begin.plus(window), random);
         return Optional.of(new During(moment, ((OperatorAction) operation.action()).node()))
                 .filter(any -> any.moment().compareTo(settings.from()) >= 0)

@@ -6,9 +6,11 @@ import io.ringsim.operation.Decommission;
 import io.ringsim.operation.RemoveNode;
 import io.ringsim.operation.RequestForm;
 import io.ringsim.operation.RequestForms;
+import io.ringsim.ring.Improvement;
 import io.ringsim.ring.Location;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.ReplicationStrategy;
+import io.ringsim.ring.Token;
 import io.ringsim.runtime.FaultChoices;
 import io.ringsim.runtime.Randomness;
 import io.ringsim.scenario.KeyspaceSpec;
@@ -29,6 +31,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
@@ -128,11 +131,19 @@ public final class OperationGenerator {
             }
         }
         for (var kind : listed) {
-            if (MAINTENANCE.contains(kind) && random.withProbability(MAINTENANCE_SHARE)) {
+            boolean isHazard = kind.equals("cleanup") && !steps.isEmpty() && mayCleanUpGainedRanges();
+            if (MAINTENANCE.contains(kind) && random.withProbability(MAINTENANCE_SHARE) && !isHazard) {
                 addMaintenance(kind);
             }
         }
         return steps;
+    }
+
+    /** Cassandra deletes what a node has just received if its view is stale, and before 3.11 also if it is not. */
+    private boolean mayCleanUpGainedRanges() {
+        var rules = scenario.model().tuning().operations().rules();
+        boolean mayBeStale = scenario.faults().isPresent() && !rules.has(Improvement.CLEANUP_CONFIRMS_VIEW);
+        return mayBeStale || !rules.checksPendingRangesForCleanup();
     }
 
     /** Returns the start times of the topology changes, in order. */
@@ -275,7 +286,24 @@ public final class OperationGenerator {
         var location = new Location(datacenter.name(), random.pick(racksForNewProcess(datacenter)));
         var node = new RingSpec.Node(newProcess(), location, datacenter.numTokens(), List.of());
         members.add(node);
-        add(at, node, id -> new OperatorAction.Bootstrap(id, location, node.numTokens(), List.of(), true));
+        boolean mayCollide = !scenario.profile().has(Improvement.DISTINCT_TOKENS)
+                && scenario.model().plugins().usesCassandraAllocator(scenario.profile())
+                && steps.stream().anyMatch(step -> step.action() instanceof OperatorAction.Bootstrap);
+        int count = node.numTokens();
+        add(
+                at,
+                node,
+                id -> new OperatorAction.Bootstrap(
+                        id, location, count, mayCollide ? randomTokens(count) : List.of(), true));
+    }
+
+    /** Returns the {@code initial_token} with which an operator avoids CASSANDRA-16364. */
+    private List<Token> randomTokens(int count) {
+        var tokens = new TreeSet<Token>();
+        while (tokens.size() < count) {
+            tokens.add(scenario.ring().partitioner().randomToken(random));
+        }
+        return List.copyOf(tokens);
     }
 
     /**

@@ -2,9 +2,11 @@ package io.ringsim.scenario.generate;
 
 import io.ringsim.ring.NodeId;
 import io.ringsim.runtime.Randomness;
+import io.ringsim.scenario.DocumentedLoss;
 import io.ringsim.scenario.Fault;
 import io.ringsim.scenario.RingSpec;
 import io.ringsim.scenario.Scenario;
+import io.ringsim.scenario.Statement;
 import io.ringsim.scenario.Step;
 import io.ringsim.scenario.StepOrder;
 import io.ringsim.scenario.fault.Start;
@@ -30,8 +32,23 @@ public final class ScenarioGenerator {
         boolean seeksBugs = written.operations().isPresent()
                 || written.faults().isPresent()
                 || !written.drawn().isEmpty();
-        return withRandomSteps(
+        var generated = withRandomSteps(
                 seeksBugs ? scenario.withModel(scenario.model().withoutSampling()) : scenario, Randomness.of(seed));
+        return written.operations().isPresent() || written.faults().isPresent()
+                ? expectingDocumentedLoss(generated)
+                : generated;
+    }
+
+    /** Random steps can destroy every copy of a write, as two power losses before an fsync do. That is no bug. */
+    private static Scenario expectingDocumentedLoss(Scenario scenario) {
+        boolean hasWrites = !scenario.workloads().isEmpty()
+                || !Statement.of(scenario.timeline()).isEmpty();
+        if (!hasWrites || scenario.expect().contains(new DocumentedLoss())) {
+            return scenario;
+        }
+        var expectations = new ArrayList<>(scenario.expect());
+        expectations.add(new DocumentedLoss());
+        return scenario.withExpect(expectations);
     }
 
     private static Scenario withRandomSteps(Scenario scenario, Randomness random) {

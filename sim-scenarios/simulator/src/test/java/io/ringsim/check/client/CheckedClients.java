@@ -13,7 +13,7 @@ import java.util.List;
 /** The clients of a ring without a scenario, and what their checks have found. */
 public record CheckedClients(WorkloadChecks checks) {
     public static CheckedClients start(RunningRing ring, Workload workload) {
-        var history = new RunHistory(ring, new FaultHistory(ring::now));
+        var history = new RunHistory(ring, new FaultHistory(ring::now), false);
         var workloads = new Workloads(ring, history.rings(), ProtocolRules.of(ring)::withExcuses);
         return new CheckedClients(new WorkloadChecks(history, workloads, workload, List.of(), () -> {}));
     }

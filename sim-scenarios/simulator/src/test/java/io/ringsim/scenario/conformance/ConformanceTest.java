@@ -1,149 +1,165 @@
 package io.ringsim.scenario.conformance;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.withinPercentage;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
-import io.ringsim.fixtures.Golden;
+import io.ringsim.scenario.conformance.Comparison.Pair;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.util.HashMap;
+import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Compares simulated runs with the recordings of a real Cassandra 5.0.5 ring in {@code recordings/}, whose README
- * describes the files.
+ * Compares simulated runs with the recordings of real Cassandra 5.0.5 rings in {@code recordings/}, whose README
+ * describes the files. A recording agrees if at most two of the seeds 1 to 20 disagree.
  */
+@Tag("seeds")
 class ConformanceTest {
-    /** Shorter intervals depend on the machine of the recording. */
-    private static final double TIMER_MIN = 5;
+    private static final int SEEDS = 20;
+    private static final int DISAGREEING_MAX = 2;
 
-    /** The scenario that covers several recordings. */
-    private static final String SERIES = "replica-down-with-hints";
+    /** Without the nightly tests, so many agreeing seeds are enough for a recording that is expected to agree. */
+    private static final int AGREEING_ENOUGH = 2;
 
-    private static final Map<String, ObservedRun> RUNS = new HashMap<>();
+    private static final Path ROOT = Path.of(System.getProperty("ringsim.root"));
+    private static final List<Recording> RECORDINGS =
+            Recording.all().stream().filter(Recording::isRecorded).toList();
+    private static final Comparison COMPARISON = new Comparison(RECORDINGS, List.of());
 
-    /** A line of the recording and its counterpart. {@code timer} says whether, and from where, the time is compared. */
-    private record Milestone(String real, String simulated, String timer) {}
-
-    @ParameterizedTest
-    @ValueSource(strings = {"freeze-without-speculation", "dead-joiner"})
-    void aRunAgreesWithItsRecording(String name) throws IOException {
-        compare(name, name, 3);
+    static List<String> names() {
+        return RECORDINGS.stream().map(Recording::name).toList();
     }
 
     @Tag("full")
     @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "kill",
-                "freeze",
-                "graceful-restart",
-                "join",
-                "restarted-joiner",
-                "decommission",
-                "decommission-with-a-node-down",
-                "rolling-restart",
-                "conditional-writes-with-a-frozen-replica"
-            })
-    void theOtherRunsAgreeWithTheirRecordings(String name) throws IOException {
-        compare(name, name, 3);
+    @MethodSource("names")
+    void theFirstSeedsAgreeUnlessTheFidelityPageListsTheRecording(String name) throws IOException {
+        assertAsListed(name, AGREEING_ENOUGH);
     }
 
+    @Tag("nightly")
+    @ParameterizedTest
+    @MethodSource("names")
+    void eighteenOfTwentySeedsAgreeUnlessTheFidelityPageListsTheRecording(String name) throws IOException {
+        assertAsListed(name, SEEDS - DISAGREEING_MAX);
+    }
+
+    /** Runs the seeds in order, until the result is certain or enough of them agree with an unlisted recording. */
+    private static void assertAsListed(String name, int enough) throws IOException {
+        boolean isListed = listedAsDisagreeing().contains(name);
+        int needed = isListed ? SEEDS - DISAGREEING_MAX : enough;
+        var recording = Recording.named(name);
+        var disagreeing = new ArrayList<String>();
+        int agreeing = 0;
+        for (int seed = 1; agreeing < needed && disagreeing.size() <= DISAGREEING_MAX; seed++) {
+            var differences = COMPARISON.disagreements(recording, seed);
+            if (differences.isEmpty()) {
+                agreeing++;
+            } else {
+                disagreeing.add("seed " + seed + ": " + differences);
+            }
+        }
+
+        if (isListed) {
+            assertThat(agreeing)
+                    .as("%s agrees; remove it from fidelity.md", name)
+                    .isLessThan(needed);
+        } else {
+            assertThat(disagreeing)
+                    .as("%s does not agree; fix the model, or list it in fidelity.md", name)
+                    .hasSizeLessThanOrEqualTo(DISAGREEING_MAX);
+        }
+    }
+
+    /** Returns the names in the first column of the page's table. */
+    private static List<String> listedAsDisagreeing() throws IOException {
+        var page = Files.readString(ROOT.resolve("docs/reference/fidelity.md"));
+        var section = page.split("\n### Recordings that do not agree\n", -1)[1].split("\n#", -1)[0];
+        return Pattern.compile("(?m)^\\| `([\\w-]+)` \\| \\S")
+                .matcher(section)
+                .results()
+                .map(row -> row.group(1))
+                .toList();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"README.md", "docs/benchmarks.md"})
+    void thePagesCountTheRecordingsThatAgree(String page) throws IOException {
+        var listed = listedAsDisagreeing();
+        int agreeing = RECORDINGS.size() - listed.size();
+
+        assertThat(listed).doesNotHaveDuplicates().isSubsetOf(names());
+        assertThat(Files.readAllLines(ROOT.resolve(page)))
+                .filteredOn(line -> line.contains("that agree with the simulation"))
+                .singleElement()
+                .asString()
+                .endsWith("| " + agreeing + " of " + RECORDINGS.size() + " |");
+    }
+
+    /** A quantity must disagree that agrees with the right setting, so that a listed recording proves something too. */
     @Tag("full")
     @ParameterizedTest
-    @CsvSource({"replica-down-with-hints, 3", "repair-with-a-replica-down, 3", "replace, 3", "removenode, 6"})
-    void aSeriesOfOutagesAgreesWithItsRecordings(String name, int errorFactor) throws IOException {
-        compare(name, SERIES, errorFactor);
+    @CsvSource({
+        "model.max_hint_window=1s, hints",
+        "model.stream_throughput_outbound=500KiB/s, replace removenode",
+        "keyspaces.shop.replication.datacenter1=2, join decommission",
+        "model.cpu.per_rewritten_mib=200ms, cleanup",
+        "model.network.latency=30ms, freeze"
+    })
+    void aWrongSettingMakesRecordingsDisagree(String setting, String names) {
+        var recordings = Stream.of(names.split(" ", -1)).map(Recording::named).toList();
+        var withSetting = new Comparison(recordings, List.of(setting));
+
+        for (var recording : recordings) {
+            var right = namesOf(COMPARISON.disagreements(recording, 1));
+            assertThat(namesOf(withSetting.disagreements(recording, 1)))
+                    .as(recording.name())
+                    .anyMatch(quantity -> !right.contains(quantity));
+        }
+    }
+
+    private static List<String> namesOf(List<Pair> pairs) {
+        return pairs.stream().map(pair -> pair.real().name()).toList();
     }
 
     @Test
-    void withoutSpeculationAllTimeoutsFallInTheFirstSecondsOfAFreeze() throws IOException {
-        var name = "freeze-without-speculation";
-        var real = ObservedRun.read(Golden.resource("recordings").resolve(name));
-        double frozen = simulated(name).timesOf(List.of("fault: pause"))[0];
+    void theBytesAndTheOutcomeOfADecommissionAreDerivedFromItsLog() {
+        var recording = Recording.named("decommission-with-a-node-down");
 
-        assertThat(real.errors(List.of("read"), 8, Double.POSITIVE_INFINITY)).isEmpty();
-        assertThat(simulated(name).errors(List.of("read"), frozen + 8, Double.POSITIVE_INFINITY))
-                .isEmpty();
+        assertThat(COMPARISON.pairs(recording, 1))
+                .filteredOn(Pair::agrees)
+                .extracting(pair -> pair.real().name() + " = " + pair.real().value())
+                .contains(
+                        "decommission n5: outcome = failed",
+                        "decommission n5: bytes n5>n1 = 21.34 MiB",
+                        "decommission n5 #2: outcome = completed",
+                        "decommission n5 #2: sessions = n5>n4");
     }
 
-    private static ObservedRun simulated(String scenario) {
-        return RUNS.computeIfAbsent(
-                scenario,
-                any -> SimulatedRecorder.run(Golden.resource("recordings").resolve(scenario + "/scenario.yaml")));
+    @Test
+    void anUnknownLogLineIsAnError() {
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> LineReader.read(0, "n1", "ERROR Gossiper - Something new"))
+                .withMessageContaining("Something new");
     }
 
-    private static void compare(String name, String scenario, int errorFactor) throws IOException {
-        var folder = Golden.resource("recordings");
-        var real = ObservedRun.read(folder.resolve(name));
-        var simulated = simulated(scenario);
-        var milestones = Files.readAllLines(folder.resolve(name + "/milestones.txt")).stream()
-                .map(line -> line.split(" +\\| ", -1))
-                .map(cells -> new Milestone(cells[0], cells[1], cells[2]))
-                .toList();
-        var expected = real.timesOf(milestones.stream().map(Milestone::real).toList());
-        var actual =
-                simulated.timesOf(milestones.stream().map(Milestone::simulated).toList());
+    @ParameterizedTest
+    @ValueSource(strings = {"seed", "timeline", "expect"})
+    void aRingCannotChooseHowItIsSimulated(String key, @TempDir Path folder) throws IOException {
+        Files.writeString(folder.resolve("ring.yaml"), key + ": 1");
 
-        compareTimers(milestones, expected, actual);
-        double end = actual[actual.length - 1] + 1;
-        compareStates(real, simulated, actual[0], end);
-        boolean isSeries = scenario.equals(SERIES);
-        compareErrors(
-                real, simulated, isSeries ? actual[0] - 1 : 0, isSeries ? end : Double.POSITIVE_INFINITY, errorFactor);
-    }
-
-    private static void compareTimers(List<Milestone> milestones, double[] expected, double[] actual) {
-        for (int i = 1; i < milestones.size(); i++) {
-            var kind = milestones.get(i).timer();
-            if (kind.startsWith("timed")) {
-                int from = kind.equals("timed from the first") ? 0 : i - 1;
-                double real = expected[i] - expected[from];
-                var timer = assertThat(actual[i] - actual[from])
-                        .as("seconds until %s", milestones.get(i).real());
-                if (real < TIMER_MIN) {
-                    timer.isLessThan(TIMER_MIN);
-                } else {
-                    timer.isCloseTo(real, withinPercentage(20));
-                }
-            }
-        }
-    }
-
-    /** A recording that begins with a status has polled it throughout. The others have only some of the states. */
-    private static void compareStates(ObservedRun real, ObservedRun simulated, double from, double until) {
-        boolean isPolled = real.lines().get(0).text().contains(ObservedRun.STATUS);
-        for (var node : List.of("n1", "n2", "n3", "n4", "n5", "n6", "n7")) {
-            var expected = real.statesOf(node, Double.NEGATIVE_INFINITY, Double.POSITIVE_INFINITY);
-            var actual = simulated.statesOf(node, from, until);
-            if (isPolled) {
-                assertThat(actual).as("states of %s", node).isEqualTo(expected);
-            } else if (!expected.isEmpty()) {
-                assertThat(actual).as("states of %s", node).containsSubsequence(expected);
-            }
-        }
-    }
-
-    /** The number of errors depends on the tokens and on the snitch's scores, so it may differ by a factor. */
-    private static void compareErrors(ObservedRun real, ObservedRun simulated, double from, double until, int factor) {
-        var types = real.requests().stream()
-                .map(ObservedRun.Requests::type)
-                .distinct()
-                .toList();
-        var expected = real.errors(types, Double.NEGATIVE_INFINITY, Double.POSITIVE_INFINITY);
-        var actual = simulated.errors(types, from, until);
-
-        assertThat(types)
-                .allMatch(type -> simulated.requests().stream()
-                        .anyMatch(some -> some.type().equals(type)));
-        assertThat(actual.keySet()).isEqualTo(expected.keySet());
-        expected.forEach(
-                (error, count) -> assertThat(actual.get(error)).as(error).isBetween(count / factor, count * factor));
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> new Recording(folder))
+                .withMessageContaining(key);
     }
 }

@@ -1,0 +1,119 @@
+package io.ringsim.ring;
+
+import org.apiguardian.api.API;
+
+/**
+ * A rule in which profile {@code ringsim} deliberately differs from Cassandra. No Cassandra profile has any of them, so
+ * code that makes RingSim safer must depend on one: see {@link TopologyRules#has}.
+ *
+ * <p>The table in {@code docs/reference/fidelity.md} is generated from the comments below. The first paragraph of each
+ * describes RingSim, and the second Cassandra.
+ */
+@API(status = API.Status.INTERNAL)
+public enum Improvement {
+    /**
+     * Membership and failure detection run on Akka Cluster.
+     *
+     * <p>Nodes gossip Syn, Ack and Ack2.
+     */
+    CLUSTER_LAYER,
+    /**
+     * A topology change is an entry of the metadata log, and waits for confirmations. A write needs its level among
+     * the old and the new replicas, a replica corrects a stale coordinator, and hints follow their range.
+     *
+     * <p>A change is gossiped, and the node sleeps for the ring delay. Each pending replica raises the number of
+     * acknowledgements (CASSANDRA-833), and an evicted joiner continues without its writes (CASSANDRA-15439).
+     */
+    METADATA_LOG,
+    /**
+     * A replacement or removal streams each range from enough replicas to get every write of a quorum.
+     *
+     * <p>Each range comes from one replica, which may have missed writes.
+     */
+    QUORUM_SOURCES,
+    /**
+     * A bootstrap always streams a range from the replica that loses it.
+     *
+     * <p>Any source is used while a range has fewer replicas than its factor, even in another datacenter.
+     */
+    ALWAYS_STRICT_SOURCES,
+    /**
+     * A node forgets which ranges it has streamed when it restarts, and when the operation completes.
+     *
+     * <p>A repeated decommission, bootstrap or rebuild skips those ranges, whatever was written since (CASSANDRA-16290,
+     * CASSANDRA-17679). 5.0 aborts a bootstrap or rebuild instead.
+     */
+    FORGETS_STREAMED_RANGES,
+    /**
+     * A cleanup first confirms that the node's view of the ring is current.
+     *
+     * <p>A cleanup trusts the node's view.
+     */
+    CLEANUP_CONFIRMS_VIEW,
+    /**
+     * Token allocation counts the nodes that are joining, and gives concurrent nodes distinct tokens.
+     *
+     * <p>Only members count, so nodes that start together take the same tokens (CASSANDRA-16364).
+     */
+    DISTINCT_TOKENS,
+    /**
+     * Token allocation accepts any number of racks.
+     *
+     * <p>A node does not start if its datacenter has several racks, but fewer than replicas.
+     */
+    ANY_NUMBER_OF_RACKS,
+    /**
+     * Only the user's keyspaces decide whether an operation can run.
+     *
+     * <p>{@code system_auth} has one replica, so any dead node can stop a bootstrap.
+     */
+    NO_SYSTEM_KEYSPACES,
+    /**
+     * A seed bootstraps like any other new node.
+     *
+     * <p>A seed joins without its data.
+     */
+    SEEDS_BOOTSTRAP,
+    /**
+     * A node that is restarted stops accepting clients before it drains.
+     *
+     * <p>The node drains at once.
+     */
+    CLIENTS_LEAVE_BEFORE_DRAIN,
+    /**
+     * A replica that rejects a write, as with a full disk, gets a hint.
+     *
+     * <p>Only a replica that is down or times out gets one.
+     */
+    HINTS_FOR_REJECTED_WRITES,
+    /**
+     * A percentile of {@code speculative_retry} counts as at most half the read timeout.
+     *
+     * <p>After many timeouts, no read speculates for minutes.
+     */
+    BOUNDED_SPECULATION,
+    /**
+     * A stream session uses credit-based flow control, and retries a corrupt file.
+     *
+     * <p>Each version has its own protocol. Since 3.0, a corrupt file fails the session (CASSANDRA-10992).
+     */
+    OWN_STREAM_PROTOCOL,
+    /**
+     * A stream session continues if one of its tables is dropped, or is not yet known to the receiver.
+     *
+     * <p>The session fails, and with it the operation.
+     */
+    STREAMS_SURVIVE_SCHEMA_CHANGES,
+    /**
+     * No tombstone is purged while older data may still arrive by streaming.
+     *
+     * <p>Compaction considers only the data on disk.
+     */
+    KEEPS_TOMBSTONES_FOR_STREAMS,
+    /**
+     * Paxos state is fsynced in every sync mode, and moves with its range.
+     *
+     * <p>Paxos v1 does neither.
+     */
+    PROTECTS_PAXOS_STATE
+}
