@@ -67,10 +67,12 @@ class RandomFileFaultsTest {
             simulation.crash(sender);
             FileStreaming.get(simulation.restart(sender)).offer("set", source);
             simulation.runFor(Duration.ofMinutes(1));
-            if (isBlocked(
-                    simulation,
-                    receiver,
-                    sender)) { // one in an address of its handshake can disable the receiver's Artery for good
+            // A bit flipped in an address of its handshake can disable the receiver's Artery for good.
+            // A copy that has completed all the same must be exact.
+            boolean isStillBlocked = isBlocked(simulation, receiver, sender);
+            var result = transfer.result().toCompletableFuture();
+            boolean isCopied = result.isDone() && !result.isCompletedExceptionally();
+            if (isStillBlocked && !isCopied) {
                 assertThatThrownBy(() -> simulation.await(transfer.result(), Duration.ofHours(1)))
                         .hasMessageContaining("unreachable");
                 return;
