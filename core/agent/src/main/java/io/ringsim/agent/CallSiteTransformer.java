@@ -119,6 +119,9 @@ final class CallSiteTransformer implements ClassFileTransformer {
         int nameAndType = reader.getItem(reader.readUnsignedShort(method + 2));
         var name = reader.readUTF8(nameAndType, buffer);
         var descriptor = reader.readUTF8(nameAndType + 2, buffer);
+        if (FileWrite.of(owner, name) != null) {
+            return true;
+        }
         if (!Rules.mayRedirect(owner)) {
             return Rules.mayBeInherited(owner, name, descriptor) && hierarchy.find(owner, name, descriptor) != null;
         }

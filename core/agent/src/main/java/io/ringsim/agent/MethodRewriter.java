@@ -33,6 +33,11 @@ final class MethodRewriter extends MethodVisitor {
 
     @Override
     public void visitMethodInsn(int opcode, String type, String name, String descriptor, boolean isInterface) {
+        var fileWrite = isRealWorld ? null : FileWrite.of(type, name);
+        if (fileWrite != null) {
+            owner.markChanged();
+            fileWrite.emitHook(mv, descriptor);
+        }
         if (!isRealWorld && opcode == Opcodes.INVOKESPECIAL && type.equals(TypeNames.THREAD) && name.equals("start")) {
             owner.markChanged();
             emitThreadStart(owner.name(), mv);

@@ -77,6 +77,7 @@ public final class Rules {
         TimeRules.addTo(CALLS);
         ThreadRules.addTo(CALLS);
         sockets(CALLS);
+        temporaryFiles(CALLS);
         FORBIDDEN.forEach(call -> CALLS.inspect(call.substring(0, call.indexOf('.'))));
         CALLS.inspect(COMPLETION_STAGE);
         CALLS.inspect(METHOD);
@@ -94,6 +95,14 @@ public final class Rules {
         calls.statics(SOCKET_HOOKS, address, "getByName", "(Ljava/lang/String;)L" + address + ";");
         calls.statics(SOCKET_HOOKS, address, "getAllByName", "(Ljava/lang/String;)[L" + address + ";");
         calls.statics(SOCKET_HOOKS, address, "getLocalHost", "()L" + address + ";");
+    }
+
+    private static void temporaryFiles(RedirectedCalls calls) {
+        String files = "java/nio/file/Files";
+        String first = "(Ljava/nio/file/Path;Ljava/lang/String;";
+        String last = "[Ljava/nio/file/attribute/FileAttribute;)Ljava/nio/file/Path;";
+        calls.statics(TypeNames.FILE_HOOKS, files, "createTempFile", first + "Ljava/lang/String;" + last);
+        calls.statics(TypeNames.FILE_HOOKS, files, "createTempDirectory", first + last);
     }
 
     /** Returns the hook for a call, or null if the call is not redirected. */

@@ -11,6 +11,7 @@ final class TypeNames {
     static final String COLLECTION_HOOKS = RUNTIME + "CollectionHooks";
     static final String THREAD_HOOKS = RUNTIME + "ThreadHooks";
     static final String SOCKET_HOOKS = RUNTIME + "SocketHooks";
+    static final String FILE_HOOKS = RUNTIME + "FileHooks";
     static final String MONITOR_HOOKS = RUNTIME + "MonitorHooks";
     static final String COUNTER_HOOKS = RUNTIME + "CounterHooks";
     static final String FORK_JOIN_HOOKS = RUNTIME + "ForkJoinHooks";

@@ -1,13 +1,17 @@
 package io.ringsim.runtime;
 
+import akka.actor.ActorPath;
+import akka.actor.ActorRef;
 import akka.actor.Cell;
 import akka.actor.typed.ActorSystem;
+import akka.actor.typed.DeathPactException;
 import akka.dispatch.sysmsg.SystemMessage;
 import io.ringsim.runtime.SimulatedJournal.Failure;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -16,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Generates and injects the {@link RandomFaults} of one run.
  *
- * <p>A fault follows an <em>activity</em>: an application message, a journal request or a clock tick. The length of the
+ * <p>A fault follows an <em>activity</em>: an application message, a journal request, disk I/O or a clock tick. The length of the
  * run is unknown, so each type of activity is counted separately, and its nth occurrence has the weight 1/n. A rare
  * message late in a run is thus as likely to be hit as the first message, and long runs get only a few more faults.
  */
@@ -31,8 +35,14 @@ final class FaultSchedule {
     private static final double MAX_INTENSITY = 0.9;
     private static final double OVERLAP_PROBABILITY = 0.25;
     private static final double BYSTANDER_PROBABILITY = 0.25;
-    private static final List<RandomFault> HOST_FAULTS =
-            List.of(RandomFault.CRASH, RandomFault.PARTITION, RandomFault.PAUSE);
+    private static final double OUTAGE_PROBABILITY = 0.5; // of a power loss, that it hits all hosts with a disk
+    private static final List<RandomFault> HOST_FAULTS = List.of(
+            RandomFault.CRASH,
+            RandomFault.PARTITION,
+            RandomFault.PAUSE,
+            RandomFault.DISK_FULL,
+            RandomFault.DISK_SLOW,
+            RandomFault.DISK_FAILURE);
     private static final String JOURNAL_FAILURE = "akka.persistence.typed.internal.JournalFailureException";
 
     private enum Mode {
@@ -69,6 +79,7 @@ final class FaultSchedule {
     private final List<VirtualProcess> excluded = new ArrayList<>();
     private final List<VirtualProcess> paused = new ArrayList<>();
     private final List<Runnable> repairs = new ArrayList<>();
+    private final Set<ActorPath> excused = new LinkedHashSet<>(); // actors that an injected fault has stopped
     private Mode mode = Mode.WITHIN_CALLS;
     private boolean isTicking;
     private boolean hasInjected;
@@ -118,6 +129,8 @@ final class FaultSchedule {
             case PARTITION -> "systems on two hosts that are not excluded and have joined their cluster, if any";
             case JOURNAL_FAILURE -> "an actor that uses the simulated journal";
             case JOURNAL_REJECTION -> "an actor that writes to the simulated journal";
+            case DISK_FULL, DISK_SLOW, DISK_FAILURE ->
+                "a system from Simulation.start that is not excluded and uses a Simulation.directory";
         };
         return "it needs " + target
                 + "; after faults().heal(), or in calls shorter than a second, it also needs faults().start()";
@@ -166,7 +179,7 @@ final class FaultSchedule {
         }
     }
 
-    /** May inject a crash, partition or pause after the current turn, usually into the given process. */
+    /** May inject a crash, partition, pause or disk fault after the current turn, usually into the given process. */
     void onActivity(String type, @Nullable VirtualProcess process) {
         if (!isOn()) {
             return;
@@ -195,7 +208,7 @@ final class FaultSchedule {
         if (choices == null || !admit(Injection.Kind.JOURNAL_FAILURE, operation, choices, Duration.ZERO)) {
             return false;
         }
-        world.supervisor.onJournalFault(client);
+        world.supervisor.onStorageFault(client);
         return true;
     }
 
@@ -207,19 +220,47 @@ final class FaultSchedule {
         return paused.contains(process) && world.supervisor.isUnknownToAMember(process);
     }
 
+    /** Like {@link #excuses(Throwable)}, and also excuses the watchers that fail because such an actor has stopped. */
+    boolean excuses(ActorRef actor, Throwable thrown) {
+        boolean isExcused = excuses(thrown) || isExcusedDeathPact(PendingErrors.cause(thrown));
+        if (isExcused) {
+            excused.add(actor.path());
+        }
+        return isExcused;
+    }
+
+    private boolean isExcusedDeathPact(Throwable failure) {
+        ActorPath dead;
+        if (failure instanceof DeathPactException typed) {
+            dead = typed.ref().path();
+        } else if (failure instanceof akka.actor.DeathPactException classic) {
+            dead = classic.dead().path();
+        } else {
+            return false;
+        }
+        while (!excused.contains(dead) && !dead.equals(dead.root())) { // an actor stops with its parent
+            dead = dead.parent();
+        }
+        return excused.contains(dead);
+    }
+
     /**
-     * Returns whether an actor's failure is Akka's documented reaction to an injection. A persistent actor stops when
-     * its journal fails or times out. A shard restarts by throwing when its store of remembered entities does.
+     * Returns whether an actor's failure is the expected reaction to an injection. An actor may stop with the error of
+     * a disk. A persistent actor stops when its journal fails or times out. A shard restarts by throwing when its store
+     * of remembered entities does.
      */
     boolean excuses(Throwable thrown) {
         var failure = PendingErrors.cause(thrown);
         var cause = failure.getCause();
+        if (TestIdentity.rootCause(failure) instanceof VirtualDisk.InjectedError) {
+            return true;
+        }
         if (cause instanceof JournalException journal) {
             return journal.isInjected();
         }
         if (failure.getClass().getName().equals(JOURNAL_FAILURE)) {
             var process = world.process();
-            return Timeouts.isTimeout(cause) && process != null && world.supervisor.hasRecentJournalFault(process);
+            return Timeouts.isTimeout(cause) && process != null && world.supervisor.hasRecentStorageFault(process);
         }
         return isShardingRestart(failure) && world.injections.list().stream().anyMatch(this::isRecentOutage);
     }
@@ -266,7 +307,7 @@ final class FaultSchedule {
         return excluded.stream().anyMatch(other -> other.current() == process);
     }
 
-    /** Returns the processes into which a crash, partition or pause can be injected now. */
+    /** Returns the processes into which a crash, partition, pause or disk fault can be injected now. */
     private List<VirtualProcess> targets(RandomFault kind) {
         if (kind != RandomFault.CRASH && !isClusterStable()) {
             return List.of();
@@ -278,6 +319,7 @@ final class FaultSchedule {
             return candidates
                     .filter(process ->
                             process.isRunning() && !isExcluded(process) && world.processes.isRestartable(process))
+                    .filter(process -> !VirtualDisks.FAULTS.contains(kind) || hasDisk(process))
                     .toList();
         }
         var spared = hosts(excluded);
@@ -293,6 +335,10 @@ final class FaultSchedule {
     private boolean isClusterStable() {
         return !world.supervisor.hasCluster()
                 || (world.clock.nanos() >= unstableUntilNanos && world.supervisor.isStable());
+    }
+
+    private boolean hasDisk(VirtualProcess process) {
+        return !world.disks.of(process).isEmpty();
     }
 
     private static List<String> hosts(List<VirtualProcess> processes) {
@@ -317,9 +363,10 @@ final class FaultSchedule {
             targets.add(0, busy);
         }
         switch (kind) {
-            case CRASH -> crash(targets.get(0), duration, choices);
+            case CRASH -> crash(targets, duration, choices);
             case PAUSE -> pause(targets.get(0), duration, choices);
-            default -> partition(hosts(targets), duration, choices);
+            case PARTITION -> partition(hosts(targets), duration, choices);
+            default -> diskFault(kind, targets.get(0), duration, choices);
         }
     }
 
@@ -332,12 +379,27 @@ final class FaultSchedule {
 
     // ---- injecting faults
 
-    private void crash(VirtualProcess process, Duration duration, Randomness choices) {
+    /** Crashes the first target. Replication hides a missing fsync, unless the other replicas lose power too. */
+    private void crash(List<VirtualProcess> targets, Duration duration, Randomness choices) {
+        var first = targets.get(0);
+        boolean isPowerLoss = choices.withProbability(0.5);
+        crash(first, isPowerLoss, duration, choices);
+        if (isPowerLoss && hasDisk(first) && choices.withProbability(OUTAGE_PROBABILITY)) {
+            for (var other : targets) {
+                if (other != first && hasDisk(other)) {
+                    var own = choices.fork(other.name());
+                    crash(other, true, duration(RandomFault.CRASH, own), own);
+                }
+            }
+        }
+    }
+
+    private void crash(VirtualProcess process, boolean isPowerLoss, Duration duration, Randomness choices) {
         if (!admit(Injection.Kind.CRASH, process.name(), choices, duration)) {
             return;
         }
         var system = world.processes.system(process);
-        if (choices.withProbability(0.5)) {
+        if (isPowerLoss) {
             world.processes.crash(system);
         } else {
             world.processes.kill(system);
@@ -352,10 +414,17 @@ final class FaultSchedule {
             paused.add(process);
             repairAfter(duration, () -> {
                 if (world.journal.isUsedBy(process)) {
-                    world.supervisor.onJournalFault(process); // a recovery may have timed out
+                    world.supervisor.onStorageFault(process); // a recovery may have timed out
                 }
                 process.resume();
             });
+        }
+    }
+
+    private void diskFault(RandomFault kind, VirtualProcess process, Duration duration, Randomness choices) {
+        var disk = choices.pick(world.disks.of(process));
+        if (admit(VirtualDisks.kindOf(kind), disk.name, choices, duration)) {
+            repairAfter(duration, disk.inject(kind, duration.toNanos()));
         }
     }
 

@@ -7,7 +7,7 @@ import java.time.Duration;
  * {@link SimulationSettings#injections(java.util.function.Predicate)} reruns a seed with some of them. Immutable.
  *
  * @param kind the type of delay or fault
- * @param target the name of the affected actor, task, host or journal
+ * @param target the name of the affected actor, task, host, journal or disk
  * @param number distinguishes the injections of one kind
  * @param at the virtual time at which the injection began
  * @param duration the length in virtual time, or zero if the injection has none
@@ -36,7 +36,16 @@ public record Injection(Kind kind, String target, long number, Duration at, Dura
         PARTITION,
 
         /** An operation of the journal or the snapshot store failed. */
-        JOURNAL_FAILURE
+        JOURNAL_FAILURE,
+
+        /** A simulated disk was full. */
+        DISK_FULL,
+
+        /** A simulated disk was slow. */
+        DISK_SLOW,
+
+        /** The operations of a simulated disk failed. */
+        DISK_FAILURE
     }
 
     /**

@@ -55,6 +55,9 @@ final class InjectionText {
             case PROCESS_PAUSE -> count(count, "process pause", "process pauses");
             case PARTITION -> count(count, "partition", "partitions");
             case JOURNAL_FAILURE -> count(count, "journal failure", "journal failures");
+            case DISK_FULL -> count(count, "full disk", "full disks");
+            case DISK_SLOW -> count(count, "slow disk", "slow disks");
+            case DISK_FAILURE -> count(count, "failing disk", "failing disks");
         };
     }
 
@@ -78,6 +81,9 @@ final class InjectionText {
             case CRASH -> "chosen to be down" + length;
             case PARTITION -> "PARTITIONED" + length;
             case JOURNAL_FAILURE -> "FAILS in the journal";
+            case DISK_FULL -> "DISK IS FULL" + length;
+            case DISK_SLOW -> "DISK IS SLOW" + length;
+            case DISK_FAILURE -> "DISK FAILS" + length;
         };
     }
 

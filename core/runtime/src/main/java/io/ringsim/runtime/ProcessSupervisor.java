@@ -48,25 +48,26 @@ final class ProcessSupervisor {
 
     private boolean onTerminated(VirtualProcess process, CoordinatedShutdown shutdown) {
         boolean isDowned = shutdown.getShutdownReason().equals(Optional.of(CoordinatedShutdown.clusterDowningReason()));
-        if (isClosed || !world.faults.hasInjected() || !(isDowned || hasRecentJournalFault(process))) {
+        if (isClosed || !world.faults.hasInjected() || !(isDowned || hasRecentStorageFault(process))) {
             return false;
         }
-        restartSoon(process, isDowned ? "downed by the cluster" : "terminated after a journal failure");
+        restartSoon(process, isDowned ? "downed by the cluster" : "terminated after a storage failure");
         return true;
     }
 
     private void restartSoon(VirtualProcess process, String reason) {
         world.trace.add(process.name(), reason);
         expectRestart(process);
-        world.events.schedule(RESTART_DELAY.toNanos(), () -> restart(process));
+        long backoff = world.disks.nanosUntilUsable(process); // an earlier restart would fail again
+        world.events.schedule(Math.max(RESTART_DELAY.toNanos(), backoff), () -> restart(process));
     }
 
-    /** Notes that the process may soon terminate, because its guardian stops when the journal fails. */
-    void onJournalFault(VirtualProcess process) {
+    /** Notes that the process may soon terminate, because its guardian stops when the journal or a disk fails. */
+    void onStorageFault(VirtualProcess process) {
         restartDeadlines.put(process, world.deadlineAfter(REACTION_TIME.toNanos()));
     }
 
-    boolean hasRecentJournalFault(VirtualProcess process) {
+    boolean hasRecentStorageFault(VirtualProcess process) {
         return world.clock.nanos() < restartDeadlines.getOrDefault(process, 0L);
     }
 

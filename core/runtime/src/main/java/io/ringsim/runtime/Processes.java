@@ -157,6 +157,10 @@ final class Processes {
                 .system;
     }
 
+    boolean isRunning(VirtualProcess process) {
+        return all.stream().anyMatch(started -> started.process == process && started.isRunning());
+    }
+
     boolean isRestartable(VirtualProcess process) {
         return all.stream().anyMatch(started -> started.process == process && started.guardian != null);
     }
@@ -177,15 +181,21 @@ final class Processes {
                 .anyMatch(other -> other.isRunning()
                         && other.process != process
                         && other.process.host().equals(process.host()));
-        return end(process, !isShared);
+        return end(process, !isShared, true);
     }
 
     boolean kill(ActorSystem<?> system) {
-        return end(find(system).process, false);
+        return end(find(system).process, false, false);
     }
 
-    private boolean end(VirtualProcess process, boolean isPowerLoss) {
-        world.recordFault(process.name(), isPowerLoss ? "CRASHES" : "KILLED");
+    /** Local systems share a host's address, but each stands for a machine with its own disks. */
+    private boolean end(VirtualProcess process, boolean isPowerLoss, boolean losesUnsynced) {
+        var disks = world.disks.of(process);
+        world.recordFault(process.name(), isPowerLoss || (losesUnsynced && !disks.isEmpty()) ? "CRASHES" : "KILLED");
+        disks.forEach(disk -> disk.ownerDied(process, losesUnsynced));
+        if (losesUnsynced) {
+            FileHooks.warnOfRealWrite(process);
+        }
         process.crash();
         world.supervisor.cancelRestart(process);
         world.events.cancelAllOf(process, never -> {});

@@ -11,8 +11,8 @@ import java.time.Duration;
  * enclose its workload in {@link #start} and {@link #heal} instead.
  *
  * <p>Only systems from {@link Simulation#start} are crashed or paused, and cluster nodes only after they have joined.
- * A system is restarted after a random crash, after its cluster has downed it, and after a journal failure has stopped
- * its guardian. A cluster node restarts only after all members have removed it, and then joins the running cluster of
+ * A system is restarted after a random crash, after its cluster has downed it, and after a failure of the journal or
+ * a disk has terminated it. A cluster node restarts only after all members have removed it, and then joins the running cluster of
  * the same name. {@link Simulation#current} returns the new system.
  */
 public final class RandomFaults {

@@ -20,7 +20,8 @@ final class SimulatedThread {
     private static final int PRUNE_THRESHOLD = 64; // the number of tracked monitors at which exited ones are pruned
     private static final int MAX_UNWIND_ATTEMPTS = 10; // attempts to unwind the thread after the simulation closes
 
-    private static final List<String> SLEEPS = List.of("Thread.sleep", "Thread.yield", "LockSupport.parkNanos");
+    private static final List<String> SLEEPS =
+            List.of("Thread.sleep", "Thread.yield", "LockSupport.parkNanos", VirtualDisk.WAIT);
 
     private final World world;
     private final Thread thread;
@@ -344,7 +345,7 @@ final class SimulatedThread {
     static final class Unwind extends Error {
         private static final long serialVersionUID = 1L;
 
-        private Unwind() {
+        Unwind() {
             super("the simulation is closed, or the process has crashed", null, false, false);
         }
     }

@@ -18,6 +18,8 @@ final class VirtualProcess {
         CRASHED
     }
 
+    FileHooks.@Nullable RealWrite realWrite;
+
     private final String host;
     private final String name;
     private final int generation;

@@ -111,7 +111,8 @@
  * wait of the test, and each task of a thread pool, costs two thread switches. Without the agent, actors run on the
  * test's thread, and a run call does not return while an actor is blocked in {@code Await}.
  *
- * <p>File I/O is real, and takes no virtual time. Identity hash codes, including those of enums and classes, differ
+ * <p>File I/O outside a {@linkplain io.ringsim.runtime.Simulation#directory simulated directory} is real, and takes no
+ * virtual time. Identity hash codes, including those of enums and classes, differ
  * between JDKs and command lines. If the iteration order of a map with such keys matters, use an {@code EnumMap} or
  * {@code LinkedHashMap}, or start the JVM with {@code -XX:+UnlockExperimentalVMOptions -XX:hashCode=2}.
  * {@code Math.log} and similar methods may differ in the last digit between machines; {@code StrictMath} does not.

@@ -1,6 +1,7 @@
 package io.ringsim.storage.disk;
 
 import io.ringsim.runtime.RealWorld;
+import io.ringsim.runtime.disk.DiskPath;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;

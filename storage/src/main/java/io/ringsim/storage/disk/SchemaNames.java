@@ -1,5 +1,6 @@
 package io.ringsim.storage.disk;
 
+import io.ringsim.runtime.disk.DiskPath;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,6 +1,9 @@
 package io.ringsim.storage.disk;
 
 import io.ringsim.runtime.Randomness;
+import io.ringsim.runtime.disk.DiskPath;
+import io.ringsim.runtime.disk.FileContents;
+import io.ringsim.runtime.disk.FileNames;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
@@ -190,7 +193,7 @@ public final class SimulatedDisk implements Disk {
         if (names.find(path).isPresent() || names.isDirectory(path)) {
             throw new FileAlreadyExistsException(path, null, "file already exists");
         }
-        if (free() < Pages.PAGE) {
+        if (free() < FileContents.PAGE) {
             throw new NoSpaceLeft(path);
         }
         var file = names.create(path, content);

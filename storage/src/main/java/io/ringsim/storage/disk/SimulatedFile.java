@@ -1,5 +1,6 @@
 package io.ringsim.storage.disk;
 
+import io.ringsim.runtime.disk.FileContents;
 import java.io.EOFException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -86,7 +87,7 @@ final class SimulatedFile implements DiskFile {
         long free = disk.free();
         long end = position;
         while (end < position + length) {
-            long next = Math.min((end / Pages.PAGE + 1) * Pages.PAGE, position + length);
+            long next = Math.min((end / FileContents.PAGE + 1) * FileContents.PAGE, position + length);
             free -= contents.growth(end, (int) (next - end));
             if (free < 0) {
                 break;

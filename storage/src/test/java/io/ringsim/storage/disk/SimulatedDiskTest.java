@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ringsim.runtime.Randomness;
+import io.ringsim.runtime.disk.FileContents;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -192,7 +193,7 @@ class SimulatedDiskTest {
         replaced.write(ByteBuffer.allocate(5_000), 0);
         disk.rename("a", "b");
         replaced.write(ByteBuffer.allocate(5_000), 5_000);
-        assertThat(disk.usedBytes()).isEqualTo(Pages.PAGE);
+        assertThat(disk.usedBytes()).isEqualTo(FileContents.PAGE);
 
         disk.delete("b");
         assertThat(disk.usedBytes()).isZero();

@@ -1,8 +1,10 @@
-package io.ringsim.storage.disk;
+package io.ringsim.runtime.disk;
 
 import io.ringsim.runtime.Randomness;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -15,7 +17,7 @@ import java.util.TreeSet;
  * The directory entries of a simulated disk, in two versions: the current entries, and the fsynced entries that survive
  * a crash.
  */
-final class FileNames {
+public final class FileNames {
     /**
      * An unsynced creation ({@code to} only), deletion ({@code from} only) or rename (both).
      *
@@ -32,6 +34,7 @@ final class FileNames {
     private final FilePathIndex current;
     private final FilePathIndex durable;
     private final Set<String> directories;
+    private final Set<String> unsyncedDirectories = new LinkedHashSet<>();
     private final List<Change> unsynced = new ArrayList<>();
 
     /** By directory, the paths whose durable entry may be outdated, so that an fsync need not visit the others. */
@@ -46,7 +49,7 @@ final class FileNames {
      * @param losesAllUnsynced whether a crash loses all unsynced changes to names and contents, instead of a random
      *     subset
      */
-    FileNames(boolean losesAllUnsynced) {
+    public FileNames(boolean losesAllUnsynced) {
         this(new FilePathIndex(), new LinkedHashSet<>(), losesAllUnsynced);
     }
 
@@ -58,20 +61,30 @@ final class FileNames {
         this.allocated = files.allocated();
     }
 
-    Optional<FileContents> find(String path) {
+    public Optional<FileContents> find(String path) {
         return current.find(path);
     }
 
-    boolean isUnsynced(String path, long bytes) {
+    public boolean isUnsynced(String path, long bytes) {
         var file = current.find(path).orElse(null);
-        return file != null && (file.isUnsynced(bytes) || !durable.find(path).equals(Optional.of(file)));
+        return file != null && (file.isUnsynced(bytes) || isEntryUnsynced(path));
     }
 
-    boolean isDirectory(String path) {
+    /** Returns whether a file was created, renamed or deleted at this path since the last fsync of its directory. */
+    public boolean isEntryUnsynced(String path) {
+        return !durable.find(path).equals(current.find(path));
+    }
+
+    /** Returns the paths of all files, as a view. */
+    public Set<String> paths() {
+        return current.paths();
+    }
+
+    public boolean isDirectory(String path) {
         return path.equals(DiskPath.ROOT) || directories.contains(path);
     }
 
-    List<String> list(String directory) {
+    public List<String> list(String directory) {
         var names = new TreeSet<String>();
         for (var path : current.paths()) {
             if (DiskPath.isIn(path, directory)) {
@@ -86,37 +99,49 @@ final class FileNames {
         return List.copyOf(names);
     }
 
-    boolean isEmpty(String directory) {
+    public boolean isEmpty(String directory) {
         return list(directory).isEmpty();
     }
 
-    FileContents create(String path, Optional<FileContents> content) {
-        var above = DiskPath.parent(path);
-        while (!above.equals(DiskPath.ROOT) && directories.add(above)) {
-            above = DiskPath.parent(above);
-        }
+    /** Creates a file. Missing parent directories are created too, and are durable at once. */
+    public FileContents create(String path, Optional<FileContents> content) {
+        addParents(path, directories);
         var file = content.map(FileContents::linked).orElseGet(() -> new FileContents(!losesAllUnsynced));
         allocated += file.allocated();
         change(Optional.empty(), Optional.of(path), file);
         return file;
     }
 
-    void rename(String from, String to, FileContents file) {
+    private static void addParents(String path, Set<String> directories) {
+        var above = DiskPath.parent(path);
+        while (!above.equals(DiskPath.ROOT) && directories.add(above)) {
+            above = DiskPath.parent(above);
+        }
+    }
+
+    /** Creates a directory that a crash may lose, with all its content, until its parent is fsynced. */
+    public void createDirectory(String path) {
+        directories.add(path);
+        unsyncedDirectories.add(path);
+    }
+
+    public void rename(String from, String to, FileContents file) {
         find(to).filter(replaced -> replaced != file).ifPresent(replaced -> allocated -= replaced.allocated());
         change(Optional.of(from), Optional.of(to), file);
     }
 
-    void delete(String path, FileContents file) {
+    public void delete(String path, FileContents file) {
         allocated -= file.allocated();
         change(Optional.of(path), Optional.empty(), file);
     }
 
-    void deleteDirectory(String path) {
+    public void deleteDirectory(String path) {
         directories.remove(path);
+        unsyncedDirectories.remove(path);
     }
 
     /** Changes the content of a file. A file that was deleted while it is open occupies no space. */
-    void modify(FileContents file, Runnable modification) {
+    public void modify(FileContents file, Runnable modification) {
         long before = file.allocated();
         modification.run();
         if (current.path(file).isPresent()) {
@@ -140,7 +165,8 @@ final class FileNames {
         }
     }
 
-    void sync(String directory) {
+    public void sync(String directory) {
+        unsyncedDirectories.removeIf(path -> DiskPath.isIn(path, directory));
         if (unsynced.isEmpty()) {
             return;
         }
@@ -159,7 +185,7 @@ final class FileNames {
                 || durable.path(change.file()).equals(current.path(change.file())));
     }
 
-    long allocated() {
+    public long allocated() {
         return allocated;
     }
 
@@ -167,19 +193,47 @@ final class FileNames {
      * Returns the entries that remain after a power loss: the synced entries, plus a random subset of the unsynced
      * changes.
      */
-    FileNames afterCrash(Randomness random) {
+    public FileNames afterCrash(Randomness random) {
         var left = durable.copy();
-        for (var change : unsynced) {
-            if (!losesAllUnsynced && random.nextBoolean()) {
-                change.apply(left);
+        for (var change : survivingChanges(random)) {
+            change.apply(left);
+        }
+        var directoriesLeft = new LinkedHashSet<>(directories);
+        for (var path : left.paths()) {
+            addParents(path, directoriesLeft); // a file whose deletion is lost returns with its directory
+        }
+        for (var directory : unsyncedDirectories) {
+            if (losesAllUnsynced || random.nextBoolean()) {
+                directoriesLeft.removeIf(path -> (path + "/").startsWith(directory + "/"));
+                left.removeBelow(directory);
             }
         }
-        return new FileNames(
-                left.replacing(file -> file.afterCrash(random)), new LinkedHashSet<>(directories), losesAllUnsynced);
+        return new FileNames(left.replacing(file -> file.afterCrash(random)), directoriesLeft, losesAllUnsynced);
+    }
+
+    /**
+     * Returns a random subset of the unsynced changes, oldest first. A name is reused only after the change that freed
+     * it. Otherwise a crash during a log rotation would lose an fsynced file under both its names.
+     */
+    private List<Change> survivingChanges(Randomness random) {
+        var survives = new boolean[unsynced.size()];
+        for (int i = 0; i < survives.length; i++) {
+            survives[i] = !losesAllUnsynced && random.nextBoolean();
+        }
+        var surviving = new ArrayDeque<Change>();
+        var reused = new HashSet<String>();
+        for (int i = survives.length - 1; i >= 0; i--) {
+            var change = unsynced.get(i);
+            if (survives[i] || change.from().filter(reused::contains).isPresent()) {
+                surviving.addFirst(change);
+                change.to().ifPresent(reused::add);
+            }
+        }
+        return List.copyOf(surviving);
     }
 
     /** Returns an independent file system with the current names and contents, fsynced or not. */
-    FileNames snapshot() {
+    public FileNames snapshot() {
         return new FileNames(
                 current.replacing(FileContents::snapshot), new LinkedHashSet<>(directories), losesAllUnsynced);
     }

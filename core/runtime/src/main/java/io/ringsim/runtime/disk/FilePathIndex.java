@@ -1,4 +1,4 @@
-package io.ringsim.storage.disk;
+package io.ringsim.runtime.disk;
 
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
@@ -51,6 +51,11 @@ final class FilePathIndex {
         if (files.remove(path, file)) {
             paths.remove(file);
         }
+    }
+
+    void removeBelow(String directory) {
+        files.keySet().removeIf(path -> path.startsWith(directory + "/"));
+        paths.values().removeIf(path -> path.startsWith(directory + "/"));
     }
 
     Set<String> paths() {

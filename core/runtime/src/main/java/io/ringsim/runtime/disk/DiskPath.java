@@ -1,11 +1,11 @@
-package io.ringsim.storage.disk;
+package io.ringsim.runtime.disk;
 
 /**
- * Operations on {@link Disk} paths. A path consists of names separated by {@code /}, and cannot escape the root
+ * Operations on the paths of a disk. A path consists of names separated by {@code /}, and cannot escape the root
  * directory.
  */
-final class DiskPath {
-    static final String ROOT = "";
+public final class DiskPath {
+    public static final String ROOT = "";
 
     private DiskPath() {}
 
@@ -14,7 +14,7 @@ final class DiskPath {
      *
      * @throws IllegalArgumentException if a name in the path is empty, {@code .} or {@code ..}
      */
-    static String checked(String path) {
+    public static String checked(String path) {
         for (int begin = 0; begin <= path.length() && !path.equals(ROOT); ) {
             int end = path.indexOf('/', begin);
             int length = (end < 0 ? path.length() : end) - begin;
@@ -26,7 +26,7 @@ final class DiskPath {
         return path;
     }
 
-    static String parent(String path) {
+    public static String parent(String path) {
         return path.substring(0, Math.max(0, path.lastIndexOf('/')));
     }
 
@@ -36,7 +36,7 @@ final class DiskPath {
         return end < 0 ? directory.equals(ROOT) : end == directory.length() && path.startsWith(directory);
     }
 
-    static String name(String path) {
+    public static String name(String path) {
         return path.substring(path.lastIndexOf('/') + 1);
     }
 }

@@ -1,4 +1,4 @@
-package io.ringsim.storage.disk;
+package io.ringsim.runtime.disk;
 
 import io.ringsim.runtime.Randomness;
 import java.nio.ByteBuffer;
@@ -9,12 +9,15 @@ import java.util.List;
 /**
  * The content of a simulated file, in two versions: the current content, and the fsynced content that survives a crash.
  */
-final class FileContents {
+public final class FileContents {
+    /** The unit in bytes in which a file occupies space. */
+    public static final int PAGE = Pages.PAGE;
+
     /** The sector size in bytes. A sector is written atomically. */
     private static final int SECTOR = 512;
 
-    /** An unsynced write. */
-    private record Change(long position, ByteBuffer bytes, long sizeAfter) {}
+    /** An unsynced write, or a truncation, which has no bytes. */
+    private record Change(long position, ByteBuffer bytes, long sizeAfter, boolean isTruncation) {}
 
     /** Whether unsynced changes are recorded one by one, so that a crash can keep some of them. */
     private final boolean recordsChanges;
@@ -43,7 +46,7 @@ final class FileContents {
         this.durableSize = size;
     }
 
-    long size() {
+    public long size() {
         return size;
     }
 
@@ -63,7 +66,7 @@ final class FileContents {
     }
 
     /** Returns the additional disk space, in bytes, that a write of this region would allocate. */
-    long growth(long position, int length) {
+    public long growth(long position, int length) {
         long pages = 0;
         for (long page = position / Pages.PAGE; page * Pages.PAGE < position + length; page++) {
             pages += current.has((int) page) ? 0 : 1;
@@ -71,17 +74,27 @@ final class FileContents {
         return pages * Pages.PAGE;
     }
 
-    void read(long position, int length, ByteBuffer into) {
+    public void read(long position, int length, ByteBuffer into) {
         current.read(position, length, into);
     }
 
-    void write(long position, byte[] bytes) {
+    public void write(long position, byte[] bytes) {
         long end = position + bytes.length;
         size = Math.max(size, end);
         apply(position, bytes, current, durable);
-        recordChange(new Change(position, ByteBuffer.wrap(bytes), size));
+        recordChange(new Change(position, ByteBuffer.wrap(bytes), size, false));
         for (long page = position / Pages.PAGE; page * Pages.PAGE < end; page++) {
             changedPages.set((int) page);
+        }
+    }
+
+    /** Discards the bytes from an offset on. Does nothing if the file is not longer than that. */
+    public void truncate(long newSize) {
+        if (newSize < size) {
+            changedPages.set((int) (newSize / PAGE), (int) (size / PAGE) + 1);
+            size = newSize;
+            current.truncate(size);
+            recordChange(new Change(size, ByteBuffer.allocate(0), size, true));
         }
     }
 
@@ -103,11 +116,11 @@ final class FileContents {
     }
 
     /** Returns true if a recorded change to the first {@code bytes} bytes has not been fsynced. */
-    boolean isUnsynced(long bytes) {
+    public boolean isUnsynced(long bytes) {
         return unsynced.stream().anyMatch(change -> change.position() < bytes);
     }
 
-    void force() {
+    public void force() {
         for (int page = changedPages.nextSetBit(0); page >= 0; page = changedPages.nextSetBit(page + 1)) {
             durable.share(page, current);
         }
@@ -116,7 +129,28 @@ final class FileContents {
         durableSize = size;
     }
 
-    void flip(long offset, int bit) {
+    /**
+     * Marks the unsynced pages as clean without writing them, as Linux does when an fsync fails. Reads still return
+     * them, and a later fsync skips them unless they are written again.
+     */
+    public void failForce() {
+        changedPages.clear();
+    }
+
+    /** Returns whether both files currently have the same bytes. */
+    public boolean hasSameBytes(FileContents other) {
+        var own = ByteBuffer.allocate(PAGE);
+        var others = ByteBuffer.allocate(PAGE);
+        boolean isSame = size == other.size;
+        for (long at = 0; at < size && isSame; at += PAGE) {
+            read(at, PAGE, own.clear());
+            other.read(at, PAGE, others.clear());
+            isSame = own.flip().equals(others.flip());
+        }
+        return isSame;
+    }
+
+    public void flip(long offset, int bit) {
         if (offset < 0 || offset >= size) {
             throw new IllegalArgumentException("offset " + offset + " is outside a file of size " + size);
         }
@@ -128,7 +162,7 @@ final class FileContents {
     /**
      * Returns the content that remains after a power loss. For each unsynced change independently, all, some or none of
      * its sectors reach the disk. A sector that reaches the disk includes all earlier changes to that sector. The file
-     * size is the synced size or the size after one of the changes.
+     * size is the synced size or the size after one of the changes. If a truncation is lost, so are all later changes.
      */
     FileContents afterCrash(Randomness random) {
         var left = durable.copy();
@@ -140,9 +174,17 @@ final class FileContents {
         if (random.withProbability(0.3)) {
             sizeAfter = unsynced.size() - 1;
         }
-        for (var change : unsynced) {
-            apply(change.position(), change.bytes().array(), buffered, durable);
-            writeBack(change, buffered, left, random);
+        for (int i = 0; i < unsynced.size(); i++) {
+            var change = unsynced.get(i);
+            if (!change.isTruncation()) {
+                apply(change.position(), change.bytes().array(), buffered, durable);
+                writeBack(change, buffered, left, random);
+            } else if (i <= sizeAfter) {
+                buffered.truncate(change.sizeAfter());
+                left.truncate(change.sizeAfter());
+            } else {
+                break;
+            }
         }
         long sizeLeft = sizeAfter < 0 ? durableSize : unsynced.get(sizeAfter).sizeAfter();
         left.truncate(sizeLeft);

@@ -1,4 +1,4 @@
-package io.ringsim.storage.disk;
+package io.ringsim.runtime.disk;
 
 import java.nio.ByteBuffer;
 import java.util.Arrays;

@@ -1,0 +1,339 @@
+package io.ringsim.runtime;
+
+import io.ringsim.runtime.disk.DiskPath;
+import io.ringsim.runtime.disk.FileContents;
+import io.ringsim.runtime.disk.FileNames;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The disk behind one {@link Simulation#directory}. It adds an owner, latency and faults to the crash model of
+ * {@link FileNames}. The test's own operations take no time, never fail, and are durable at once.
+ */
+final class VirtualDisk {
+    /** The name of the wait in which an operation blocks. */
+    static final String WAIT = "disk I/O";
+
+    private static final Duration MIN_FSYNC = Duration.ofMillis(1);
+    private static final Duration MAX_FSYNC = Duration.ofMillis(5);
+    private static final Duration MIN_SLOW = Duration.ofMillis(10);
+    private static final Duration MAX_SLOW = Duration.ofSeconds(5);
+    private static final double FAILURE_PROBABILITY = 0.25;
+
+    /** The bytes that a full disk may still accept, so that a write can be cut short. */
+    private static final int MAX_LAST_BYTES = 64;
+
+    /** The error of an operation that an injected fault has failed. */
+    static final class InjectedError extends IOException {
+        private static final long serialVersionUID = 1L;
+
+        private InjectedError(String path, String problem) {
+            super("/" + path + ": " + problem);
+        }
+    }
+
+    private record Fault(RandomFault kind, long endNanos) {}
+
+    final String name;
+    final List<VirtualFileChannel> channels = new ArrayList<>(); // those that are open
+    private final World world;
+    private final Randomness random;
+    private final Path directory;
+    private final List<Fault> faults = new ArrayList<>();
+    private FileNames names = new FileNames(false);
+    private @Nullable VirtualProcess owner;
+    private long freeBytes; // while the disk is full
+
+    VirtualDisk(World world, String name) {
+        this.world = world;
+        this.name = name;
+        this.random = world.randomness.fork("disk " + name);
+        this.directory = new VirtualFileSystem(this).getPath("/" + name);
+        names.createDirectory(name);
+        names.sync(DiskPath.ROOT);
+    }
+
+    Path directory() {
+        return directory;
+    }
+
+    /** Returns the current directory entries. Lookups take no time and never fail, as if they were cached. */
+    FileNames names() {
+        caller();
+        return names;
+    }
+
+    // ---- operations
+
+    /** Shuffles a listing. The test's listings stay sorted, so that inspecting a disk does not change the run. */
+    void shuffle(List<Path> entries) {
+        if (caller() != null) {
+            random.shuffle(entries);
+        }
+    }
+
+    FileContents create(String path) throws IOException {
+        changeEntry(path, true, () -> names.create(path, Optional.empty()));
+        return names.find(path).orElseThrow();
+    }
+
+    void createDirectory(String path) throws IOException {
+        changeEntry(path, true, () -> names.createDirectory(path));
+    }
+
+    void rename(String from, String to, FileContents file) throws IOException {
+        changeEntry(to, false, () -> names.rename(from, to, file));
+    }
+
+    void delete(String path) throws IOException {
+        var file = names.find(path);
+        changeEntry(
+                path,
+                false,
+                () -> file.ifPresentOrElse(found -> names.delete(path, found), () -> names.deleteDirectory(path)));
+    }
+
+    /** Never blocks, so that the caller's checks of the entries still hold. */
+    private void changeEntry(String path, boolean needsSpace, Runnable change) throws IOException {
+        var process = caller();
+        if (process != null) {
+            failAtRandom(process, path);
+            if (needsSpace && has(RandomFault.DISK_FULL)) {
+                throw noSpace(process, path);
+            }
+        }
+        change.run();
+        if (process == null) {
+            names.sync(DiskPath.parent(path));
+        }
+    }
+
+    /** Waits as long as a read or write takes. Call this before each, and before looking at the file's size. */
+    void beginTransfer(String path) throws IOException {
+        var process = caller();
+        if (process != null) {
+            world.faults.onActivity("disk I/O", process);
+            block(slowNanos());
+            failAtRandom(process, path);
+        }
+    }
+
+    /** Writes the remaining bytes of the buffer, or only some if the disk is full. Returns their number. */
+    int write(String path, FileContents file, long position, ByteBuffer from) throws IOException {
+        var process = caller();
+        int length = from.remaining();
+        if (process != null && has(RandomFault.DISK_FULL) && length > 0) {
+            long overwritten = Math.max(0, file.size() - position);
+            length = (int) Math.min(length, overwritten + freeBytes);
+            freeBytes -= Math.max(0, length - overwritten);
+            if (length == 0) {
+                throw noSpace(process, path);
+            }
+            if (length < from.remaining()) {
+                record(process, "/" + path + ": SHORT WRITE of " + length + " of " + from.remaining() + " bytes");
+            }
+        }
+        if (length > 0) {
+            var bytes = new byte[length];
+            from.get(bytes);
+            modify(file, () -> file.write(position, bytes));
+        }
+        return length;
+    }
+
+    void truncate(FileContents file, long size) {
+        modify(file, () -> file.truncate(size));
+    }
+
+    private void modify(FileContents file, Runnable modification) {
+        boolean isTest = caller() == null;
+        names.modify(file, modification);
+        if (isTest) {
+            file.force();
+        }
+    }
+
+    /**
+     * Fsyncs a file, or the directory at the path if the file is null. It takes effect halfway, so a crash can come
+     * before it, and a concurrent write after it.
+     */
+    void force(String path, @Nullable FileContents file) throws IOException {
+        var process = caller();
+        long half = process == null ? 0 : (randomNanos(MIN_FSYNC, MAX_FSYNC) + slowNanos()) / 2;
+        if (process != null) {
+            world.events.schedule(half, () -> world.faults.onActivity("fsync", process));
+            block(half);
+        }
+        if (process != null && has(RandomFault.DISK_FAILURE)) {
+            if (file != null) {
+                file.failForce();
+            }
+            throw error(process, path, "Input/output error in fsync");
+        }
+        if (file == null) {
+            names.sync(path);
+        } else {
+            file.force();
+        }
+        block(half);
+    }
+
+    private void block(long nanos) {
+        if (nanos > 0) {
+            world.await(() -> false, nanos, WAIT);
+        }
+    }
+
+    private long randomNanos(Duration min, Duration max) {
+        return (long) FaultChoices.logUniform((double) min.toNanos(), (double) max.toNanos(), random);
+    }
+
+    // ---- the owner
+
+    /** Returns the process of the running code, which becomes the owner, or null for the test. */
+    private @Nullable VirtualProcess caller() {
+        if (world.isClosed()) {
+            return null;
+        }
+        if (!world.isRunningThread()) {
+            throw world.pendingErrors.externalCall("an operation on the simulated directory " + directory);
+        }
+        unwindIfCrashed();
+        if (world.isInDriverProcess()) {
+            return null;
+        }
+        var process = world.process();
+        if (owner != process) {
+            takeOver(process);
+        }
+        return process;
+    }
+
+    /** Stops the finally blocks of code that was blocked during a crash, which a real process would not run. */
+    void unwindIfCrashed() {
+        var turn = world.loop.turn();
+        var process = turn == null ? null : turn.origin().process();
+        if (process != null && process.hasCrashed()) {
+            throw new SimulatedThread.Unwind();
+        }
+    }
+
+    private void takeOver(VirtualProcess process) {
+        if (owner != null) {
+            if (world.processes.isRunning(owner)) {
+                throw world.violation(
+                        process.name() + " uses the directory " + directory + " of " + owner.name()
+                                + ": hosts do not share a disk. Call simulation.directory with a different name for each system");
+            }
+            closeChannels();
+        }
+        owner = process;
+    }
+
+    /** Returns whether the process, or an earlier incarnation of it, was the last to use this disk. */
+    boolean belongsTo(VirtualProcess process) {
+        return owner != null && owner.current() == process;
+    }
+
+    /** Closes the files of the owner, which has died. A power loss also discards a part of the unsynced changes. */
+    void ownerDied(VirtualProcess process, boolean isPowerLoss) {
+        closeChannels();
+        if (!isPowerLoss) {
+            return;
+        }
+        var before = names;
+        names = before.afterCrash(random);
+        if (world.recorder != null) {
+            var paths = new TreeSet<>(before.paths());
+            paths.addAll(names.paths());
+            paths.forEach(path -> loss(before, path).ifPresent(loss -> record(process, loss)));
+        }
+    }
+
+    private void closeChannels() {
+        List.copyOf(channels).forEach(VirtualFileChannel::abort);
+    }
+
+    /** Describes what the last power loss has done to a path, and why. */
+    private Optional<String> loss(FileNames before, String path) {
+        var written = before.find(path).orElse(null);
+        var left = names.find(path).orElse(null);
+        if (written == null || left == null) {
+            var effect = left == null ? "LOSES the file /" : "RESTORES the old file /";
+            return Optional.of(effect + path + ": a directory was not fsynced");
+        }
+        if (left.hasSameBytes(written)) {
+            return Optional.empty();
+        }
+        var causes = new ArrayList<String>();
+        if (written.isUnsynced(Long.MAX_VALUE)) {
+            causes.add("the file was not fsynced");
+        }
+        if (before.isEntryUnsynced(path)) {
+            causes.add("its directory was not fsynced");
+        }
+        var size =
+                left.size() == written.size() ? "" : ", which has " + left.size() + " of " + written.size() + " bytes";
+        return Optional.of("LOSES writes to /" + path + size + ": "
+                + (causes.isEmpty() ? "an earlier fsync had failed" : String.join(", and ", causes)));
+    }
+
+    // ---- faults
+
+    /** Injects a fault for the given time. Returns an action that ends it earlier. */
+    Runnable inject(RandomFault kind, long nanos) {
+        if (kind == RandomFault.DISK_FULL) {
+            freeBytes = random.nextBoolean() ? 0 : random.nextInt(MAX_LAST_BYTES);
+        }
+        var fault = new Fault(kind, world.deadlineAfter(nanos));
+        faults.add(fault);
+        return () -> faults.remove(fault);
+    }
+
+    /** Returns the nanoseconds until all faults of this kind have ended, or 0 if there is none. */
+    long nanosLeft(RandomFault kind) {
+        long left = 0;
+        for (var fault : faults) {
+            if (fault.kind == kind) {
+                left = Math.max(left, fault.endNanos - world.clock.nanos());
+            }
+        }
+        return left;
+    }
+
+    private boolean has(RandomFault kind) {
+        return nanosLeft(kind) > 0;
+    }
+
+    private long slowNanos() {
+        long left = nanosLeft(RandomFault.DISK_SLOW);
+        return left == 0 ? 0 : Math.min(left, randomNanos(MIN_SLOW, MAX_SLOW));
+    }
+
+    private void failAtRandom(VirtualProcess process, String path) throws IOException {
+        if (has(RandomFault.DISK_FAILURE) && random.withProbability(FAILURE_PROBABILITY)) {
+            throw error(process, path, "Input/output error");
+        }
+    }
+
+    private IOException noSpace(VirtualProcess process, String path) {
+        return error(process, path, "No space left on device");
+    }
+
+    private IOException error(VirtualProcess process, String path, String problem) {
+        record(process, "/" + path + ": " + problem);
+        world.supervisor.onStorageFault(process);
+        return new InjectedError(path, problem);
+    }
+
+    private void record(VirtualProcess process, String what) {
+        world.recordFault(process.name(), what);
+    }
+}

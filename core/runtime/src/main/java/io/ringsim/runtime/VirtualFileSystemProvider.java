@@ -1,0 +1,299 @@
+package io.ringsim.runtime;
+
+import static io.ringsim.runtime.VirtualFileSystem.unsupported;
+import static java.nio.file.StandardCopyOption.ATOMIC_MOVE;
+import static java.nio.file.StandardCopyOption.REPLACE_EXISTING;
+import static java.nio.file.StandardOpenOption.APPEND;
+import static java.nio.file.StandardOpenOption.CREATE;
+import static java.nio.file.StandardOpenOption.CREATE_NEW;
+import static java.nio.file.StandardOpenOption.DELETE_ON_CLOSE;
+import static java.nio.file.StandardOpenOption.READ;
+import static java.nio.file.StandardOpenOption.TRUNCATE_EXISTING;
+
+import io.ringsim.runtime.disk.DiskPath;
+import io.ringsim.runtime.disk.FileContents;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.channels.FileChannel;
+import java.nio.channels.SeekableByteChannel;
+import java.nio.file.AccessMode;
+import java.nio.file.CopyOption;
+import java.nio.file.DirectoryNotEmptyException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.FileStore;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystemException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.NotDirectoryException;
+import java.nio.file.OpenOption;
+import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributeView;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.nio.file.attribute.FileAttribute;
+import java.nio.file.attribute.FileAttributeView;
+import java.nio.file.attribute.FileTime;
+import java.nio.file.spi.FileSystemProvider;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Implements the operations of {@link Files} on one {@link VirtualDisk}, with the checks and exceptions of Linux. */
+final class VirtualFileSystemProvider extends FileSystemProvider {
+    private final VirtualDisk disk;
+
+    VirtualFileSystemProvider(VirtualDisk disk) {
+        this.disk = disk;
+    }
+
+    private static String onDisk(Path path) {
+        return ((VirtualPath) path).onDisk();
+    }
+
+    /** Returns the file at a path, or null for a directory. */
+    private @Nullable FileContents existing(Path path) throws IOException {
+        if (disk.names().isDirectory(onDisk(path))) {
+            return null;
+        }
+        return disk.names().find(onDisk(path)).orElseThrow(() -> new NoSuchFileException(path.toString()));
+    }
+
+    private boolean isPresent(Path path) {
+        return disk.names().isDirectory(onDisk(path))
+                || disk.names().find(onDisk(path)).isPresent();
+    }
+
+    /** Checks that an entry can be added at the path. */
+    private void checkFree(Path path) throws IOException {
+        if (isPresent(path)) {
+            throw new FileAlreadyExistsException(path.toString());
+        }
+        if (!disk.names().isDirectory(DiskPath.parent(onDisk(path)))) {
+            throw new NoSuchFileException(path.toString());
+        }
+    }
+
+    @Override
+    public FileChannel newFileChannel(Path path, Set<? extends OpenOption> options, FileAttribute<?>... attributes)
+            throws IOException {
+        rejectAttributes(attributes);
+        if (options.contains(APPEND) && (options.contains(READ) || options.contains(TRUNCATE_EXISTING))) {
+            throw new IllegalArgumentException("APPEND cannot be combined with READ or TRUNCATE_EXISTING");
+        }
+        boolean isWritable = VirtualFileChannel.isWritable(options);
+        boolean creates = options.contains(CREATE_NEW) || (options.contains(CREATE) && !isPresent(path));
+        if (isWritable && creates) {
+            checkFree(path);
+        }
+        var file = isWritable && creates ? disk.create(onDisk(path)) : existing(path);
+        if (isWritable && file == null) {
+            throw new FileSystemException(path.toString(), null, "Is a directory");
+        }
+        if (isWritable && file != null && options.contains(TRUNCATE_EXISTING)) {
+            disk.truncate(file, 0);
+        }
+        if (options.contains(DELETE_ON_CLOSE)) {
+            delete(path); // at once, as the JDK does on Linux
+        }
+        return new VirtualFileChannel(disk, onDisk(path), file, options);
+    }
+
+    @Override
+    public SeekableByteChannel newByteChannel(
+            Path path, Set<? extends OpenOption> options, FileAttribute<?>... attributes) throws IOException {
+        return newFileChannel(path, options, attributes);
+    }
+
+    /** Lists the entries in a random order, because the order of a real directory is unspecified. */
+    @Override
+    public DirectoryStream<Path> newDirectoryStream(Path directory, DirectoryStream.Filter<? super Path> filter)
+            throws IOException {
+        if (existing(directory) != null) {
+            throw new NotDirectoryException(directory.toString());
+        }
+        var entries = new ArrayList<Path>();
+        for (var name : disk.names().list(onDisk(directory))) {
+            if (filter.accept(directory.resolve(name))) {
+                entries.add(directory.resolve(name));
+            }
+        }
+        disk.shuffle(entries);
+        return new DirectoryStream<>() {
+            @Override
+            public Iterator<Path> iterator() {
+                return entries.iterator();
+            }
+
+            @Override
+            public void close() {}
+        };
+    }
+
+    @Override
+    public void createDirectory(Path directory, FileAttribute<?>... attributes) throws IOException {
+        rejectAttributes(attributes);
+        checkFree(directory);
+        disk.createDirectory(onDisk(directory));
+    }
+
+    @Override
+    public void delete(Path path) throws IOException {
+        if (existing(path) == null && !disk.names().isEmpty(onDisk(path))) {
+            throw new DirectoryNotEmptyException(path.toString());
+        }
+        disk.delete(onDisk(path));
+    }
+
+    @Override
+    public void copy(Path source, Path target, CopyOption... options) throws IOException {
+        boolean isDirectory = existing(source) == null;
+        if (isSameFile(source, target)) {
+            return;
+        }
+        if (List.of(options).contains(REPLACE_EXISTING)) {
+            Files.deleteIfExists(target);
+        }
+        if (isDirectory) {
+            createDirectory(target);
+        } else {
+            Files.write(target, Files.readAllBytes(source), CREATE_NEW);
+        }
+    }
+
+    /** Without {@code ATOMIC_MOVE}, the JDK first deletes the target, so a crash may leave no file at its path. */
+    @Override
+    public void move(Path source, Path target, CopyOption... options) throws IOException {
+        var file = existing(source);
+        if (file == null) {
+            throw unsupported("moving a directory", "move the files in it");
+        }
+        if (isSameFile(source, target)) {
+            return;
+        }
+        boolean isAtomic = List.of(options).contains(ATOMIC_MOVE);
+        if (!isAtomic && List.of(options).contains(REPLACE_EXISTING)) {
+            Files.deleteIfExists(target);
+        }
+        if (!isAtomic || disk.names().find(onDisk(target)).isEmpty()) {
+            checkFree(target);
+        }
+        disk.rename(onDisk(source), onDisk(target), file);
+    }
+
+    @Override
+    public boolean isSameFile(Path path, Path other) {
+        return path.getFileSystem().equals(other.getFileSystem())
+                && onDisk(path).equals(onDisk(other));
+    }
+
+    @Override
+    public boolean isHidden(Path path) {
+        return DiskPath.name(onDisk(path)).startsWith(".");
+    }
+
+    @Override
+    public void checkAccess(Path path, AccessMode... modes) throws IOException {
+        existing(path);
+    }
+
+    @Override
+    public <A extends BasicFileAttributes> A readAttributes(Path path, Class<A> type, LinkOption... options)
+            throws IOException {
+        if (type != BasicFileAttributes.class) {
+            throw unsupportedAttributes();
+        }
+        var file = existing(path);
+        return type.cast(new Attributes(file == null, file == null ? 0 : file.size(), onDisk(path)));
+    }
+
+    private record Attributes(boolean isDirectory, long size, Object fileKey) implements BasicFileAttributes {
+        @Override
+        public boolean isRegularFile() {
+            return !isDirectory;
+        }
+
+        @Override
+        public boolean isSymbolicLink() {
+            return false;
+        }
+
+        @Override
+        public boolean isOther() {
+            return false;
+        }
+
+        @Override
+        public FileTime lastModifiedTime() {
+            throw unsupportedAttributes();
+        }
+
+        @Override
+        public FileTime lastAccessTime() {
+            throw unsupportedAttributes();
+        }
+
+        @Override
+        public FileTime creationTime() {
+            throw unsupportedAttributes();
+        }
+    }
+
+    @Override
+    public <V extends FileAttributeView> @Nullable V getFileAttributeView(
+            Path path, Class<V> type, LinkOption... options) {
+        if (type == BasicFileAttributeView.class) {
+            throw unsupportedAttributes();
+        }
+        return null; // callers ask this to find out whether there are POSIX or DOS attributes
+    }
+
+    @Override
+    public Map<String, Object> readAttributes(Path path, String attributes, LinkOption... options) {
+        throw unsupportedAttributes();
+    }
+
+    @Override
+    public void setAttribute(Path path, String attribute, Object value, LinkOption... options) {
+        throw unsupportedAttributes();
+    }
+
+    private static void rejectAttributes(FileAttribute<?>[] attributes) {
+        if (attributes.length > 0) {
+            throw unsupportedAttributes();
+        }
+    }
+
+    private static UnsupportedOperationException unsupportedAttributes() {
+        return unsupported("times, permissions or named attributes", "keep such data in a file or in its name");
+    }
+
+    @Override
+    public FileStore getFileStore(Path path) {
+        throw unsupported("a FileStore", "handle the IOException of a full disk instead");
+    }
+
+    @Override
+    public String getScheme() {
+        return "ringsim";
+    }
+
+    @Override
+    public FileSystem newFileSystem(URI uri, Map<String, ?> environment) {
+        return getFileSystem(uri);
+    }
+
+    @Override
+    public Path getPath(URI uri) {
+        return getFileSystem(uri).getPath(uri.getPath());
+    }
+
+    @Override
+    public FileSystem getFileSystem(URI uri) {
+        throw unsupported("a URI", "call simulation.directory");
+    }
+}
