@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** The {@code always} and {@code sometimes} assertions of one simulation. */
+/** The {@code always} and {@code sometimes} assertions of one simulation, and its histories. */
 final class StepAssertions {
     /** The failure of an assertion. Failures with the same name are of the same kind. */
     static final class Violated extends AssertionError {
@@ -14,7 +14,7 @@ final class StepAssertions {
 
         final String assertion;
 
-        private Violated(String assertion, String problem, @Nullable Throwable cause) {
+        Violated(String assertion, String problem, @Nullable Throwable cause) {
             super(assertion + " " + problem, cause);
             this.assertion = assertion;
         }
@@ -28,6 +28,7 @@ final class StepAssertions {
     private final World world;
     private final List<Watched> invariants = new ArrayList<>();
     private final List<Watched> goals = new ArrayList<>();
+    private final List<CallHistory<?, ?>> histories = new ArrayList<>();
     private @Nullable Violated violation;
     private boolean isEvaluating;
     private boolean hasEnded;
@@ -60,6 +61,30 @@ final class StepAssertions {
 
     void sometimes(String name, boolean holds) {
         observe(text("sometimes", name), holds);
+    }
+
+    <C, R extends @Nullable Object> CallHistory<C, R> history(Model<?, C, R> model) {
+        var name = histories.isEmpty() ? "the history" : "history " + (histories.size() + 1);
+        var history = new CallHistory<>(world, name, model);
+        histories.add(history);
+        return history;
+    }
+
+    /** Notes a failure that the caller throws. Inside a turn, the first failure is also thrown after the step. */
+    Violated fail(Violated failure) {
+        violation = violation == null ? failure : violation;
+        if (world.loop.isInTurn()) {
+            world.loop.checkAfterEachStep(this);
+        } else {
+            hasEnded = true;
+        }
+        return failure;
+    }
+
+    private void checkHistories() {
+        for (int i = 0; i < histories.size() && violation == null && !hasEnded; i++) {
+            violation = histories.get(i).check().orElse(null);
+        }
     }
 
     private void observe(String assertion, boolean holds) {
@@ -97,12 +122,17 @@ final class StepAssertions {
 
     /** Evaluates the conditions for the last time, because they need not hold while the systems shut down. */
     void end() {
+        checkHistories();
         check();
         hasEnded = true;
     }
 
-    /** Returns the first violation, which the test may have caught, for example in {@code awaitAssert}. */
+    /**
+     * Returns the first violation, which the test may have caught, for example in {@code awaitAssert}. Checks the histories
+     * of a test that ended early, because its own exception may be only a finding.
+     */
     Optional<Violated> violation() {
+        checkHistories();
         return Optional.ofNullable(violation);
     }
 

@@ -1,0 +1,238 @@
+package io.ringsim.runtime;
+
+import io.ringsim.runtime.OrderSearch.Verdict;
+import io.ringsim.runtime.RecordedCall.Moment;
+import io.ringsim.runtime.RecordedCall.Outcome;
+import io.ringsim.runtime.StepAssertions.Violated;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The calls that clients made to a system, with a check that their results are linearizable: that each call appears to
+ * take effect at one instant between its start and its end, as a {@link Model} specifies. Create one with
+ * {@link Simulation#history}.
+ *
+ * <pre>{@code
+ * var history = simulation.history(Model.map());
+ * history.record("client-1", KeyValueCall.put("a", 1), store.put("a", 1));
+ * history.record("client-2", KeyValueCall.get("a"), store.get("a"));
+ * simulation.runFor(Duration.ofMinutes(1));
+ * history.assertLinearizable();
+ * }</pre>
+ *
+ * <p>A call whose outcome is unknown, such as one that timed out, may take effect once at any later time, or never.
+ * Events are ordered as they were recorded, also within one virtual instant.
+ *
+ * <p>The search is exponential in the number of concurrent calls, and for some models in the number of unknown outcomes.
+ * With 300 calls on one key, the default {@linkplain #stateLimit limit} was enough for:
+ *
+ * <ul>
+ *   <li>a register or map with unique values: 8 concurrent clients and 50 unknown updates;
+ *   <li>a counter: 5 clients and 50 unknown increments, or 20 if their amounts differ;
+ *   <li>a log or a queue: 3 clients and 20 unknown updates if the history is linearizable. With more than 6 (log) or 2
+ *       (queue), a violation may be reported as undecided.
+ * </ul>
+ *
+ * <p>Not thread-safe: only the test, and the actors and tasks of its simulation, may use a history. A call or result from
+ * another thread is a {@link WorldViolation}.
+ *
+ * @param <C> the type of the calls
+ * @param <R> the type of the results
+ */
+public final class CallHistory<C, R extends @Nullable Object> {
+    /**
+     * A call that has begun. Its outcome is unknown until {@link #returned} or {@link #failed} is called. After that,
+     * all methods throw {@code IllegalStateException}.
+     *
+     * @param <R> the type of the result
+     */
+    public static final class Call<R extends @Nullable Object> {
+        private final CallHistory<?, R> history;
+        private final int index;
+
+        private Call(CallHistory<?, R> history, int index) {
+            this.history = history;
+            this.index = index;
+        }
+
+        /** Records that the call has returned now, with the given result. */
+        public void returned(@Nullable R result) {
+            history.end(index, Outcome.RETURNED, result);
+        }
+
+        /** Records that the call certainly had no effect, and never will. That is not true of a timeout. */
+        public void failed() {
+            history.end(index, Outcome.FAILED, null);
+        }
+
+        /** Records that the client has stopped waiting. A late reply may still be passed to {@link #returned}. */
+        public void unknown() {
+            history.end(index, Outcome.UNKNOWN, null);
+        }
+    }
+
+    private final World world;
+    private final String name;
+    private final Model<?, C, R> model;
+    private final List<RecordedCall<C>> calls = new ArrayList<>();
+    private int stateLimit = 200_000;
+    private int events;
+    private boolean isChecked;
+    private @Nullable Violated failure;
+
+    CallHistory(World world, String name, Model<?, C, R> model) {
+        this.world = world;
+        this.name = name;
+        this.model = Objects.requireNonNull(model, "model");
+        observeCoverage();
+    }
+
+    /**
+     * Records a call that starts now, and ends when a stage completes. If the stage completes exceptionally or not at all,
+     * the outcome is unknown. Does not block. The call starts after the stage was created, so use {@link #begin} if
+     * creating the stage blocks.
+     *
+     * @param client the name of the caller in reports; a client may have several calls in progress
+     * @return a stage that completes like {@code result}, after the outcome has been recorded
+     */
+    @SuppressWarnings("FutureReturnValueIgnored") // the callback passes every outcome to the returned stage
+    public <T extends R> CompletionStage<T> record(String client, C call, CompletionStage<T> result) {
+        var begun = begin(client, call);
+        var recorded = new CompletableFuture<T>();
+        Stages.direct(result).whenComplete((value, thrown) -> {
+            if (thrown == null) {
+                begun.returned(value);
+                recorded.complete(value);
+            } else {
+                begun.unknown();
+                recorded.completeExceptionally(thrown);
+            }
+        });
+        return recorded;
+    }
+
+    /**
+     * Records a call that starts now. Call this before sending the request.
+     *
+     * @param client the name of the caller in reports; a client may have several calls in progress
+     * @return the handle that records the outcome
+     */
+    public Call<R> begin(String client, C call) {
+        Objects.requireNonNull(client, "client");
+        Objects.requireNonNull(call, "call");
+        calls.add(new RecordedCall<>(client, call, nextMoment(), Moment.NEVER, Outcome.UNKNOWN, null));
+        var recorder = world.recorder;
+        if (recorder != null) {
+            recorder.event(client, "calls " + recorder.text(call), Recorder.Mark.NOTE);
+        }
+        return new Call<>(this, calls.size() - 1);
+    }
+
+    private void end(int index, Outcome outcome, @Nullable R result) {
+        var now = nextMoment();
+        var call = calls.get(index);
+        if (call.outcome() != Outcome.UNKNOWN) {
+            throw new IllegalStateException(call + " already has an outcome; begin a new call for each request");
+        }
+        if (outcome != Outcome.UNKNOWN) {
+            calls.set(index, call.ended(now, outcome, result));
+        }
+        var recorder = world.recorder;
+        if (recorder != null) {
+            var ending = switch (outcome) {
+                case RETURNED -> " returns " + recorder.text(result);
+                case FAILED -> " fails without effect";
+                case UNKNOWN -> " has an unknown outcome";
+            };
+            recorder.event(call.client(), recorder.text(call.call()) + ending, Recorder.Mark.NOTE);
+        }
+    }
+
+    private Moment nextMoment() {
+        if (!world.isRunningThread()) {
+            throw world.pendingErrors.externalCall("a call or result for " + name);
+        }
+        isChecked = false;
+        return new Moment(events++, world.clock.now());
+    }
+
+    /**
+     * Sets the number of states that the search may store for each key. Time and memory grow in proportion.
+     *
+     * @param states the limit; 200,000 by default, which takes a few seconds to reach
+     * @return this history
+     * @throws IllegalArgumentException if the limit is less than 1
+     */
+    public CallHistory<C, R> stateLimit(int states) {
+        if (states < 1) {
+            throw new IllegalArgumentException("the state limit must be at least 1, not " + states);
+        }
+        stateLimit = states;
+        isChecked = false;
+        return this;
+    }
+
+    /**
+     * Checks the calls that have been recorded so far. Blocks during the search, and takes no virtual time. In a sweep, a
+     * failure fails the test even if the test catches the error, or if the failure needs a long pause.
+     *
+     * @throws AssertionError if the history is not linearizable, with the calls that cannot be ordered; if the search
+     *     reaches its {@linkplain #stateLimit limit}; or if the model throws an exception or rejects a call or result
+     */
+    public void assertLinearizable() {
+        var found = check();
+        if (found.isPresent()) {
+            throw world.conditions.fail(found.get());
+        }
+    }
+
+    /** Returns the failure of the calls so far. Searches only if the history has changed. */
+    Optional<Violated> check() {
+        if (!isChecked) {
+            try {
+                failure = search(model);
+            } catch (RuntimeException
+                    | AssertionError thrown) { // from the test's model, or for a result of the wrong type
+                failure = new Violated(name + " cannot be checked:", thrown.toString(), thrown);
+            }
+            isChecked = true;
+            observeCoverage();
+        }
+        return Optional.ofNullable(failure);
+    }
+
+    private void observeCoverage() {
+        world.conditions.coverage.add(
+                "no call of " + name + " returned a result that was checked",
+                calls.stream().anyMatch(call -> call.outcome() == Outcome.RETURNED));
+    }
+
+    private <S> @Nullable Violated search(Model<S, C, R> typed) {
+        var byKey = new LinkedHashMap<Optional<Object>, List<RecordedCall<C>>>();
+        for (var call : calls) {
+            var normalized = call.outcome() == Outcome.RETURNED
+                    ? call.ended(call.end(), Outcome.RETURNED, typed.normalize(call.call(), call.result()))
+                    : call;
+            byKey.computeIfAbsent(typed.keyOf(call.call()), any -> new ArrayList<>())
+                    .add(normalized);
+        }
+        Violated undecided = null;
+        for (var key : byKey.entrySet()) {
+            var partition = new HistoryPartition<>(typed, key.getValue(), stateLimit);
+            var report = new HistoryReport<>(partition, key.getKey());
+            if (partition.search.verdict == Verdict.VIOLATED) {
+                return new Violated(name + " is not linearizable:", report.violation(), null);
+            }
+            if (partition.search.verdict == Verdict.UNDECIDED && undecided == null) {
+                undecided = new Violated(name + " is undecided:", report.undecided(stateLimit), null);
+            }
+        }
+        return undecided;
+    }
+}

@@ -1,0 +1,46 @@
+package io.ringsim.runtime;
+
+import java.time.Duration;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One call of a {@link CallHistory}.
+ *
+ * @param end the moment of the outcome; {@link Moment#NEVER} if the outcome is unknown
+ */
+record RecordedCall<C>(
+        String client,
+        C call,
+        Moment start,
+        Moment end,
+        Outcome outcome,
+        @Nullable Object result) {
+    enum Outcome {
+        RETURNED,
+        FAILED,
+        UNKNOWN
+    }
+
+    /** A point in a history. The sequence number orders the events of one virtual instant. */
+    record Moment(int sequence, Duration time) {
+        static final Moment NEVER = new Moment(Integer.MAX_VALUE, Duration.ZERO);
+    }
+
+    RecordedCall<C> ended(Moment at, Outcome how, @Nullable Object with) {
+        return new RecordedCall<>(client, call, start, at, how, with);
+    }
+
+    boolean startsBeforeEndOf(RecordedCall<C> other) {
+        return start.sequence < other.end.sequence;
+    }
+
+    boolean isLike(RecordedCall<C> other) {
+        return call.equals(other.call) && Objects.equals(result, other.result);
+    }
+
+    @Override
+    public String toString() {
+        return MessageText.of(call) + " by " + client;
+    }
+}
