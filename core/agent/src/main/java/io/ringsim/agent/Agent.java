@@ -13,20 +13,30 @@ public final class Agent {
 
     private Agent() {}
 
+    /** Installs the agent for the classes that are loaded from now on. */
     public static void premain(String arguments, Instrumentation instrumentation) {
-        install(arguments, instrumentation);
+        install(arguments, instrumentation, false);
     }
 
+    /** Installs the agent in a running JVM, and also instruments the project's classes that are already loaded. */
     public static void agentmain(String arguments, Instrumentation instrumentation) {
-        install(arguments, instrumentation);
+        install(arguments, instrumentation, true);
     }
 
-    private static void install(String arguments, Instrumentation instrumentation) {
+    private static void install(String arguments, Instrumentation instrumentation, boolean isLate) {
         if (System.getProperty(PRESENT) == null) {
+            var scope = RewrittenClasses.parse(arguments);
+            var observing = new ObservingTransformer(scope);
+            var callSites = new CallSiteTransformer(scope);
+            // Listed first, so that no class is instrumented twice.
+            var loaded = isLate ? instrumentation.getAllLoadedClasses() : new Class<?>[0];
             // This transformer runs first, because it classifies calls by their original targets.
-            instrumentation.addTransformer(new ObservingTransformer(RewrittenClasses.parse(arguments)));
-            instrumentation.addTransformer(new CallSiteTransformer(RewrittenClasses.parse(arguments)));
+            instrumentation.addTransformer(observing);
+            instrumentation.addTransformer(callSites);
             instrumentation.addTransformer(new HookCheck());
+            if (isLate) {
+                new EarlyClasses(observing, callSites).instrument(loaded, scope, instrumentation);
+            }
             System.setProperty(PRESENT, "Akka");
         }
     }

@@ -65,12 +65,15 @@ final class ObservingTransformer implements ClassFileTransformer {
         if (startsWithAny(className, NEVER_APPLICATION)) {
             return false;
         }
+        return startsWithAny(className, packages) || isInDirectory(domain);
+    }
+
+    static boolean isInDirectory(@Nullable ProtectionDomain domain) {
         var source = domain == null ? null : domain.getCodeSource();
         var location = source == null ? null : source.getLocation();
-        return startsWithAny(className, packages)
-                || (location != null
-                        && location.getProtocol().equals("file")
-                        && location.getPath().endsWith("/"));
+        return location != null
+                && location.getProtocol().equals("file")
+                && location.getPath().endsWith("/");
     }
 
     private static boolean startsWithAny(String className, List<String> prefixes) {

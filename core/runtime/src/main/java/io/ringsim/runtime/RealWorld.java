@@ -11,7 +11,7 @@ import java.lang.annotation.Target;
  * instrument such code. RingSim's own build forbids these calls everywhere else.
  */
 @Documented
-@Retention(RetentionPolicy.CLASS)
+@Retention(RetentionPolicy.RUNTIME) // so that the agent also sees it in a class that is already loaded
 @Target({ElementType.TYPE, ElementType.METHOD, ElementType.CONSTRUCTOR})
 public @interface RealWorld {
     /** {@return the reason why the code must not be simulated} */

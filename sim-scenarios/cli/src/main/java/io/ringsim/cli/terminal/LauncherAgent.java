@@ -33,7 +33,7 @@ public final class LauncherAgent {
     public static void install() {
         var available = instrumentation;
         if (available != null) {
-            Agent.agentmain("", available);
+            Agent.premain("", available); // the classes that have read the scenario need no rewriting
         }
     }
 }
