@@ -10,8 +10,8 @@ import java.time.Duration;
  * <p>Every resulting order is possible in a real actor system: messages are never reordered on their way into a
  * mailbox. With the Java agent, a new task may also start, and a message be processed, before the next statement.
  *
- * <p>A short delay takes virtual time only as far as it lets another event go first. A long pause makes an actor late,
- * and with it the timers that the actor then starts. An assertion that fails only with a long pause is a finding, and does
+ * <p>A short delay takes virtual time only as far as it lets another event go first. A pause makes an actor late,
+ * and with it the timers that the actor then starts. An assertion that fails only with a pause is a finding, and does
  * not fail a {@link SimulationSweep} by default.
  *
  * <p>Together, delays take at most 40% of a {@link Simulation#runFor}, and less of a wait with a timeout: 45 ms of 3 s,

@@ -24,13 +24,12 @@ final class FailureReruns {
     private final SimulationSettings settings;
     private final Throwable thrown;
     private final String cause;
-    private final Throwable ofTest; // differs from thrown if an earlier failure caused it
     private final InjectionShrinker shrinker;
     private final List<Map<Long, Long>> pauses;
     private final Deque<Long> otherSeeds = new ArrayDeque<>();
     private @Nullable Passing passing;
     private long seeds;
-    private boolean isFinding;
+    private @Nullable Function<SeedRun, Verdict> onRealFailure; // null unless this is a finding
     private boolean hasEnded;
     private boolean isReported;
 
@@ -40,7 +39,6 @@ final class FailureReruns {
         this.thrown = first.failure().orElseThrow();
         this.cause =
                 test.kindOf(thrown) + first.simulation().world().pendingErrors.firstHandled();
-        this.ofTest = first.consequence().orElse(thrown);
         this.pauses = first.pauses();
         this.shrinker = new InjectionShrinker(first.injections(), rerunsMax);
         if (first.hasSimulated()) {
@@ -55,15 +53,18 @@ final class FailureReruns {
         return cause;
     }
 
-    /** Returns a run of the seed with all its delays and faults, except for long pauses. */
+    /** Returns a run of the seed with all its delays and faults, except for pauses. */
     SeedRun withoutPauses(@Nullable Recorder recorder, Function<SeedRun, Verdict> evaluator) {
         var others = settings.injections(injection -> injection.kind() != Injection.Kind.PAUSE);
-        return new SeedRun("seed " + seed() + " (rerun without long pauses)", others, recorder, evaluator);
+        return new SeedRun("seed " + seed() + " (rerun without pauses)", others, recorder, evaluator);
     }
 
-    /** Notes that the seed has passed {@link #withoutPauses}. */
-    void markAsFinding() {
-        isFinding = true;
+    /**
+     * Notes that the seed has passed {@link #withoutPauses}. If a later rerun fails in a way that no pause excuses, the
+     * given evaluator takes that run over, and the finding is not reported.
+     */
+    void markAsFinding(Function<SeedRun, Verdict> onRealFailure) {
+        this.onRealFailure = onRealFailure;
     }
 
     void countSeed() {
@@ -105,8 +106,7 @@ final class FailureReruns {
     private Optional<SeedRun> rerun(
             String name, long seed, Collection<String> ids, Function<SeedRun, Verdict> evaluator) {
         var restricted = settings.seed(seed).injections(injection -> ids.contains(injection.id()));
-        var run = new SeedRun(
-                name, restricted, new Recorder(hasEnded ? FollowedValues.in(ofTest) : List.of()), evaluator);
+        var run = new SeedRun(name, restricted, new Recorder(hasEnded), evaluator);
         run.repeat(pauses);
         return Optional.of(run);
     }
@@ -118,13 +118,18 @@ final class FailureReruns {
             }
             return new Verdict.Passed();
         }
+        if (onRealFailure != null && !run.mayBeFinding()) {
+            hasEnded = true;
+            isReported = true;
+            return onRealFailure.apply(run);
+        }
         if (run.isStuck() || run.rejection().isPresent()) {
             shrinker.stop();
             otherSeeds.clear();
         } else if (run.settings().seed() == seed() && failsTheSameWay(run)) {
             shrinker.failedWith(run.injections());
         }
-        return isFinding
+        return onRealFailure != null
                 ? new Verdict.Passed()
                 : new Verdict.Deferred("the rerun failed; see the last invocation for details");
     }
@@ -157,7 +162,8 @@ final class FailureReruns {
                         + " sets the limit.";
         var other = passing == null ? new Passing(0, Recorder.ofMessages()) : passing;
         var failure = run.failure().orElseThrow();
-        boolean isStillFinding = isFinding && run.mayBeFinding(); // before describeEnd runs further steps
+        boolean isStillFinding = onRealFailure != null && run.mayBeFinding(); // before describeEnd runs further steps
+        var pauseLengths = isStillFinding ? InjectionText.pauses(run.injections()) : "";
         var waiting = run.describeEnd();
         var head = run.consequence()
                         .map(later -> "Then the test failed: " + later + "\n\n")
@@ -165,6 +171,6 @@ final class FailureReruns {
         var text = new SeedFailureReport(test.name(), seed(), head, other.seed, other.recorder, waiting)
                         .text(run.recorder(), isMinimal, BuildTool.current().reports())
                 + hint;
-        return isStillFinding ? new Verdict.Finding(failure, text) : new Verdict.Failed(failure, text);
+        return isStillFinding ? new Verdict.Finding(failure, text, pauseLengths) : new Verdict.Failed(failure, text);
     }
 }

@@ -15,7 +15,7 @@ import java.time.Duration;
 public record Injection(Kind kind, String target, long number, Duration at, Duration duration) {
     /** The type of an injection. */
     public enum Kind {
-        /** A long pause: an actor or task was ready, but did not run for some time. */
+        /** An actor or task was ready, but did not run for some time. */
         PAUSE,
 
         /** All short delays of one target's turns and timers. The time is that of the first delay. */

@@ -37,6 +37,19 @@ final class InjectionText {
                 + (isShrunk ? "" : "\nThis list is not shrunk, so fewer may be enough.");
     }
 
+    /** Describes the lengths of the pauses among the injections, of which there is at least one. */
+    static String pauses(List<Injection> injections) {
+        var lengths = injections.stream()
+                .filter(one -> one.kind() == Kind.PAUSE)
+                .map(Injection::duration)
+                .sorted()
+                .map(InjectionText::length)
+                .toList();
+        return lengths.size() == 1
+                ? "a pause of " + lengths.get(0)
+                : lengths.size() + " pauses of " + lengths.get(0) + " to " + lengths.get(lengths.size() - 1);
+    }
+
     private static String count(Kind kind, int count) {
         return switch (kind) {
             case SHORT_DELAYS -> "short delays";

@@ -15,53 +15,42 @@ import java.util.StringJoiner;
 import java.util.stream.IntStream;
 
 /**
- * One line of a failure report: a message, or a run of identical consecutive messages.
+ * One line of a failure report: a message and the repeats that {@link RepeatedMessages} has folded into it, or a gap.
  *
  * @param times the number of messages
+ * @param until the virtual time at which the last of them was received
+ * @param varies whether the repeats differ from the message in their numbers
  * @param omitted for a gap, the description of the omitted messages; otherwise empty
  * @param isDivergence whether the failed run diverges from the passing run at this message
  */
-record MessageLine(Message message, int times, boolean isDivergence, String omitted) {
-    private static final int LAST = 25;
-    private static final int UNABRIDGED = 45; // a run with no more lines is shown in full
+record MessageLine(Message message, int times, Duration until, boolean varies, boolean isDivergence, String omitted) {
+    private static final int LAST = 60;
+    private static final int UNABRIDGED = 80; // a folded timeline with no more lines is shown in full
     private static final int NOTABLE = 8; // the first and the last this many lines of each notable category are shown
     private static final int AROUND = 6;
     private static final int LABEL_MAX = 40;
-    private static final int COLLAPSE_THRESHOLD = 4; // this many identical messages are collapsed into one line
     private static final Duration MIN_REPORTED_DELAY = Duration.ofMillis(1);
 
-    /** Returns the lines for the last messages, the notable ones, and those around the point of divergence. */
-    static List<MessageLine> of(List<Message> messages, int divergence) {
-        var lines = new ArrayList<MessageLine>();
-        int divergenceLine = -1;
-        for (int i = 0, end; i < messages.size(); i = end) {
-            end = i + 1;
-            while (end < messages.size()
-                    && i != divergence
-                    && end != divergence
-                    && isLike(messages.get(i), messages.get(end))) {
-                end++;
-            }
-            divergenceLine = i == divergence ? lines.size() : divergenceLine;
-            if (end - i >= COLLAPSE_THRESHOLD) {
-                lines.add(new MessageLine(messages.get(i), end - i, false, ""));
-            } else {
-                for (int one = i; one < end; one++) {
-                    lines.add(new MessageLine(messages.get(one), 1, one == divergence, ""));
-                }
-            }
-        }
-        return chosen(lines, divergenceLine);
+    static MessageLine of(Message message, boolean isDivergence) {
+        return new MessageLine(message, 1, message.received(), false, isDivergence, "");
     }
 
-    private static List<MessageLine> chosen(List<MessageLine> lines, int divergence) {
+    MessageLine withRepeat(Message repeat) {
+        return new MessageLine(
+                message, times + 1, repeat.received(), varies || !isLike(message, repeat), isDivergence, "");
+    }
+
+    /** Returns the last lines, the notable ones, and those around the point of divergence, with gaps for the others. */
+    static List<MessageLine> abridged(List<MessageLine> lines) {
         if (lines.size() <= UNABRIDGED) {
             return lines;
         }
         var shown = notable(lines);
         shown.set(lines.size() - LAST, lines.size());
-        if (divergence >= 0) {
-            shown.set(Math.max(0, divergence - AROUND), Math.min(lines.size(), divergence + AROUND + 1));
+        for (int i = 0; i < lines.size(); i++) {
+            if (lines.get(i).isDivergence) {
+                shown.set(Math.max(0, i - AROUND), Math.min(lines.size(), i + AROUND + 1));
+            }
         }
         var chosen = new ArrayList<MessageLine>();
         for (int i = 0, end; i < lines.size(); i = end) {
@@ -78,7 +67,7 @@ record MessageLine(Message message, int times, boolean isDivergence, String omit
             var all = IntStream.range(0, lines.size())
                     .filter(i -> mark.isNotable() && lines.get(i).message.mark() == mark)
                     .toArray();
-            int before = mark == Mark.SUPERVISED || mark == Mark.FAILURE ? 1 : 0;
+            int before = mark.isException() ? 1 : 0;
             for (int i = 0; i < all.length; i++) {
                 if (i < NOTABLE || i >= all.length - NOTABLE) {
                     shown.set(Math.max(0, all[i] - before), all[i] + 1);
@@ -96,7 +85,8 @@ record MessageLine(Message message, int times, boolean isDivergence, String omit
                 .forEach(line -> notable.merge(line.message.mark(), line.times, Integer::sum));
         var counts = new StringJoiner(", ", " (", ")").setEmptyValue("");
         notable.forEach((mark, count) -> counts.add(mark.name().replace('_', ' ') + ": " + count));
-        return new MessageLine(lines.get(0).message, total, false, "... " + total + " omitted" + counts);
+        var first = lines.get(0);
+        return new MessageLine(first.message, total, first.until, false, false, "... " + total + " omitted" + counts);
     }
 
     boolean isGap() {
@@ -106,13 +96,16 @@ record MessageLine(Message message, int times, boolean isDivergence, String omit
     private static boolean isLike(Message one, Message other) {
         return one.from().equals(other.from())
                 && one.to().equals(other.to())
-                && one.content().equals(other.content())
-                && one.mark() == other.mark();
+                && one.content().equals(other.content());
     }
 
     /** Returns the virtual time of receipt in seconds. */
     String time() {
-        return String.format(Locale.ROOT, "%.6f", message.received().toNanos() / 1e9);
+        return seconds(message.received());
+    }
+
+    private static String seconds(Duration time) {
+        return String.format(Locale.ROOT, "%.6f", time.toNanos() / 1e9);
     }
 
     String remark() {
@@ -129,7 +122,7 @@ record MessageLine(Message message, int times, boolean isDivergence, String omit
             case DEAD_LETTER -> "DEAD LETTER";
             case FAILURE -> "FAILED";
         };
-        var several = times > 1 ? times + " times" : "";
+        var several = times > 1 ? times + (varies ? " similar" : " times") + " until " + seconds(until) : "";
         return String.join(
                 ", ",
                 List.of(mark, message.remark(), waited, several).stream()

@@ -60,6 +60,10 @@ final class MessageObserver {
                     + "(stream\\.(impl|Materializer).*|event\\..*|remote\\..*|actor\\.testkit\\..*|io\\.SelectionHandler.*|.*(GuardianStartup"
                     + "|RecoveryPermitter|WriteMessagesSuccessful|ClusterShardingGuardian|ClusterEvent\\$ClusterShuttingDown"
                     + "|InternalClusterAction|LoadSnapshot$|ReplayMessages|StopChild|EventStream\\$Publish).*)");
+    /** The actors of Akka whose messages are left out even of the internal ones. */
+    private static final Pattern PLUMBING =
+            Pattern.compile("/system/(cluster/|clusterEventBusListener|remote-watcher|IO-|eventStreamUnsubscriber)");
+
     private static final ClassValue<Kind> KINDS = new ClassValue<>() {
         @Override
         protected Kind computeValue(Class<?> type) {
@@ -233,10 +237,10 @@ final class MessageObserver {
         var remark = delivered.get(queued) == null ? "" : "unstashed";
         delivered.put(queued, true);
         if (isForwarded(sent, to) || !isShown(sent.from, to, message)) {
-            if (!recorder.followed().isEmpty()
+            if (recorder.keepsInternal()
                     && kind(message) != Kind.HIDDEN
                     && !world.hides(to)
-                    && !to.contains("/system/cluster/")) {
+                    && !PLUMBING.matcher(to).find()) {
                 recorder.add(new Message(
                         sent.at, recorder.now(), sent.from, to, recorder.text(message), Mark.INTERNAL, remark));
             }
@@ -427,10 +431,12 @@ final class MessageObserver {
             if (world.pendingErrors.isStoppedBySupervisor(failed.child())) {
                 return; // already recorded as supervised
             }
+            boolean isHandled =
+                    VirtualDispatcher.supervises(receiver) || PendingErrors.isRestartRequest(failed.cause());
             recorder.event(
                     ActorNames.of(failed.child(), process),
                     thrown(PendingErrors.cause(failed.cause())),
-                    VirtualDispatcher.supervises(receiver) ? Mark.SUPERVISED : Mark.FAILURE);
+                    isHandled ? Mark.SUPERVISED : Mark.FAILURE);
         }
     }
 

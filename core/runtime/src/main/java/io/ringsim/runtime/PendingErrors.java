@@ -21,6 +21,10 @@ final class PendingErrors {
     private static final int MAX_STORED =
             1_000; // the limit on stored failures and external calls; the first ones matter most
 
+    /** A name, because Akka Cluster is optional. */
+    private static final String SINGLETON_IS_STUCK =
+            AkkaNames.PACKAGE + "cluster.singleton.ClusterSingletonManagerIsStuck";
+
     private final World world;
     private final List<Throwable> violations = new ArrayList<>();
     private final ConcurrentLinkedQueue<ExternalCall> externalCalls = new ConcurrentLinkedQueue<>();
@@ -73,7 +77,7 @@ final class PendingErrors {
     /** Records an unsupervised actor failure. A guardian's unexpected failure is also thrown to the driver thread. */
     void failed(ActorRef actor, Throwable thrown, boolean isGuardian) {
         var cause = cause(thrown);
-        if (cause instanceof SimulatedThread.Unwind) {
+        if (cause instanceof SimulatedThread.Unwind || isRestartRequest(cause)) {
             return;
         }
         var failed = new Simulation.Failure(world.clock.now(), actor.path().toString(), cause);
@@ -93,6 +97,11 @@ final class PendingErrors {
                     actor.path() + " failed: " + cause + (world.run != null ? remedy(cause) : ""), cause);
             hasErrors = true;
         }
+    }
+
+    /** Returns whether an actor of Akka throws this exception on purpose, to be restarted with a clean state. */
+    static boolean isRestartRequest(Throwable thrown) {
+        return thrown.getClass().getName().equals(SINGLETON_IS_STUCK);
     }
 
     void allow(Class<? extends Throwable> type) {
@@ -122,7 +131,7 @@ final class PendingErrors {
                         && CarriedExceptions.in(actor.currentMessage()).stream().anyMatch(Timeouts::isTimeout));
     }
 
-    /** Returns whether the {@link #unexpected} failure fails a test even if it needs a long pause. */
+    /** Returns whether the {@link #unexpected} failure fails a test even if it needs a pause. */
     boolean hasDefect() {
         return isDefect;
     }

@@ -1,6 +1,7 @@
 package io.ringsim.runtime;
 
 import akka.actor.ActorRef;
+import akka.remote.artery.ArteryTransport;
 import akka.remote.artery.InboundEnvelope;
 import io.ringsim.runtime.MessageObserver.Sent;
 import io.ringsim.runtime.Recorder.Mark;
@@ -25,6 +26,7 @@ final class RecordedRemoting {
     private final Recorder recorder;
     private final World world;
     private final Map<Route, List<InFlight>> inFlight = new LinkedHashMap<>();
+    private final Map<Long, String> processes = new LinkedHashMap<>(); // the names of the senders, by system UID
 
     RecordedRemoting(MessageObserver recording, Recorder recorder, World world) {
         this.recording = recording;
@@ -38,21 +40,23 @@ final class RecordedRemoting {
         if (recording.isShown(sent.from(), to, message) && recipient instanceof akka.remote.RemoteActorRef remote) {
             var shown = to.replaceFirst("/temp/.*", "/" + ActorNames.ASK);
             var entry = new Message(sent.at(), recorder.now(), sent.from(), shown, recorder.text(message), Mark.LOST);
-            var route = new Route(
-                    remote.provider().getDefaultAddress().hostPort(),
-                    to,
-                    recipient.path().uid(),
-                    message.getClass());
+            var from = remote.provider().getDefaultAddress().hostPort();
+            if (remote.provider().transport() instanceof ArteryTransport artery) {
+                processes.put(artery.localAddress().uid(), from);
+            }
+            var route = new Route(from, to, recipient.path().uid(), message.getClass());
             inFlight.computeIfAbsent(route, first -> new ArrayList<>()).add(new InFlight(sent, recorder.add(entry)));
         }
     }
 
     void inbound(Object inbound) {
         var envelope = (InboundEnvelope) inbound;
-        if (envelope.recipient() == null || envelope.association() == null) {
+        var from = envelope.association() == null // if the message was decoded before the handshake had completed
+                ? processes.get(envelope.originUid())
+                : envelope.association().remoteAddress().hostPort();
+        if (envelope.recipient() == null || from == null) {
             return;
         }
-        var from = envelope.association().remoteAddress().hostPort();
         var to = ActorNames.of(envelope.recipient(), world.process().name());
         var message = envelope.message();
         var sent = take(new Route(from, to, envelope.recipient().path().uid(), message.getClass()), message);

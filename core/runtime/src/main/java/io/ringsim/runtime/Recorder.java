@@ -47,14 +47,18 @@ public final class Recorder implements Consumer<Trace.Event> {
         FAULT,
         /** The start of a task in a thread pool, or a call that signals a stream. */
         TASK,
-        /** A message between Akka's own actors. Only a failure report has these, where it follows a value. */
+        /** A message between Akka's own actors. Listed only after {@link Simulation#includeInternalMessages}. */
         INTERNAL,
         /** A note of the test, or a custom trace event. */
         NOTE;
 
         /** Returns whether a report shows such entries even if they are not among the last. */
         boolean isNotable() {
-            return this != NONE && this != TIMER && this != END && this != TASK;
+            return this != NONE && this != TIMER && this != END && this != TASK && this != INTERNAL;
+        }
+
+        boolean isException() {
+            return this == SUPERVISED || this == FAILURE;
         }
     }
 
@@ -94,6 +98,11 @@ public final class Recorder implements Consumer<Trace.Event> {
         }
     }
 
+    private static final class Count {
+        private int kept;
+        private long discarded;
+    }
+
     private static final int MAX_RETAINED = 200; // notable entries of each category that survive discarding
     private static final int MAX_MESSAGES = 20_000;
     /** A word of a message that may be part of an actor's path. A plain number is more likely a value. */
@@ -102,27 +111,34 @@ public final class Recorder implements Consumer<Trace.Event> {
     private final List<Message> messages = new ArrayList<>();
     private final Map<String, Injection> injections = new LinkedHashMap<>();
     private final Map<Long, String> actors = new LinkedHashMap<>(); // their names by ActorId
-    private final List<String> followed;
-    private long discarded;
+    private final Count application = new Count();
+    private final Count internal = new Count(); // counted separately, so that they displace no other entries
+    private final boolean isForReport;
+    private long firstListedInternal = Long.MAX_VALUE; // counts the internal messages, including discarded ones
     private @Nullable World world;
     private Duration at = Duration.ZERO;
     private boolean isFormatting;
 
-    /** Creates a recorder that also keeps the messages between Akka's own actors, if there are values to follow. */
-    Recorder(List<String> followed) {
-        this.followed = followed;
+    /** Creates a recorder. One for a report also keeps Akka's own messages, for {@link #allMessages}. */
+    Recorder(boolean isForReport) {
+        this.isForReport = isForReport;
     }
 
     /**
      * {@return a new recorder that keeps messages with their content} It keeps at most 20,000 messages, and then
-     * discards the older half, except for the first faults, failures and undelivered messages.
+     * discards the older half, except for the first faults, failures and undelivered messages. The same limit applies
+     * separately to {@linkplain Mark#INTERNAL internal} messages.
      */
     public static Recorder ofMessages() {
-        return new Recorder(List.of());
+        return new Recorder(false);
     }
 
-    List<String> followed() {
-        return followed;
+    void listInternal() {
+        firstListedInternal = Math.min(firstListedInternal, internal.discarded + internal.kept);
+    }
+
+    boolean keepsInternal() {
+        return isForReport || firstListedInternal != Long.MAX_VALUE;
     }
 
     /**
@@ -130,7 +146,23 @@ public final class Recorder implements Consumer<Trace.Event> {
      * there is only one.
      */
     public List<Message> messages() {
-        return messages(names()::display, content -> content);
+        return renamed(listed(), names()::display, content -> content);
+    }
+
+    /** Returns the messages including the internal ones that are not listed. */
+    List<Message> allMessages() {
+        return renamed(messages, names(messages)::display, content -> content);
+    }
+
+    private List<Message> listed() {
+        var listed = new ArrayList<Message>();
+        long number = internal.discarded;
+        for (var message : messages) {
+            if (message.mark != Mark.INTERNAL || number++ >= firstListedInternal) {
+                listed.add(message);
+            }
+        }
+        return listed;
     }
 
     /** Returns the messages with the names that another run gives to the same actors, which a counter may have changed. */
@@ -142,7 +174,8 @@ public final class Recorder implements Consumer<Trace.Event> {
         var elements = new LinkedHashMap<String, String>(); // for the references inside messages
         renamed.forEach((name, own) -> elements.put(lastElement(name), lastElement(own)));
         var names = other.names();
-        return messages(
+        return renamed(
+                listed(),
                 name -> names.display(renamed.getOrDefault(name, name)),
                 content -> PATH_ELEMENT
                         .matcher(content)
@@ -154,13 +187,15 @@ public final class Recorder implements Consumer<Trace.Event> {
         return name.substring(name.lastIndexOf('/') + 1);
     }
 
-    private List<Message> messages(UnaryOperator<String> display, UnaryOperator<String> content) {
+    private static List<Message> renamed(
+            List<Message> messages, UnaryOperator<String> display, UnaryOperator<String> content) {
+        var names = new LinkedHashMap<String, String>();
         return messages.stream()
                 .map(message -> new Message(
                         message.sent,
                         message.received,
-                        display.apply(message.from),
-                        display.apply(message.to),
+                        names.computeIfAbsent(message.from, display),
+                        names.computeIfAbsent(message.to, display),
                         content.apply(message.content),
                         message.mark,
                         message.remark))
@@ -180,18 +215,24 @@ public final class Recorder implements Consumer<Trace.Event> {
     }
 
     ActorNames names() {
-        return ActorNames.of(messages.stream()
-                .filter(message -> message.mark != Mark.INTERNAL)
-                .flatMap(message -> Stream.of(message.from, message.to)));
+        return names(listed());
+    }
+
+    private static ActorNames names(List<Message> messages) {
+        return ActorNames.of(messages.stream().flatMap(message -> Stream.of(message.from, message.to)));
     }
 
     List<Injection> injections() {
         return List.copyOf(injections.values());
     }
 
-    /** Returns the number of entries that were discarded to limit memory. */
+    /** Returns the number of entries that were discarded from {@link #messages} to limit memory. */
     long discarded() {
-        return discarded;
+        return application.discarded + Math.max(0, internal.discarded - firstListedInternal);
+    }
+
+    long allDiscarded() {
+        return application.discarded + internal.discarded;
     }
 
     // ---- callbacks from the simulation
@@ -256,18 +297,33 @@ public final class Recorder implements Consumer<Trace.Event> {
 
     /** Appends an entry, and returns it. */
     Message add(Message message) {
-        if (messages.size() == MAX_MESSAGES) {
-            var retained = new EnumMap<Mark, Integer>(Mark.class);
-            var older = messages.subList(0, MAX_MESSAGES / 2);
-            var kept = older.stream()
-                    .filter(one -> one.mark.isNotable() && retained.merge(one.mark, 1, Integer::sum) <= MAX_RETAINED)
-                    .toList();
-            discarded += older.size() - kept.size();
-            older.clear();
-            older.addAll(kept);
+        var count = countOf(message);
+        if (count.kept == MAX_MESSAGES) {
+            discardOlderHalf(count);
         }
+        count.kept++;
         messages.add(message);
         return message;
+    }
+
+    private Count countOf(Message message) {
+        return message.mark == Mark.INTERNAL ? internal : application;
+    }
+
+    private void discardOlderHalf(Count count) {
+        var retained = new EnumMap<Mark, Integer>(Mark.class);
+        var all = List.copyOf(messages);
+        messages.clear();
+        int older = MAX_MESSAGES / 2;
+        for (var one : all) {
+            boolean isOlder = countOf(one) == count && older-- > 0;
+            if (!isOlder || (one.mark.isNotable() && retained.merge(one.mark, 1, Integer::sum) <= MAX_RETAINED)) {
+                messages.add(one);
+            } else {
+                count.kept--;
+                count.discarded++;
+            }
+        }
     }
 
     boolean isLast(Message entry) {
@@ -283,9 +339,10 @@ public final class Recorder implements Consumer<Trace.Event> {
     void replace(Message entry, @Nullable Message replacement) {
         for (int i = messages.size() - 1; i >= 0; i--) {
             if (messages.get(i) == entry) {
-                messages.remove(i);
-                if (replacement != null) {
-                    messages.add(i, replacement);
+                if (replacement == null) {
+                    countOf(messages.remove(i)).kept--;
+                } else {
+                    messages.set(i, replacement);
                 }
                 return;
             }

@@ -4,6 +4,7 @@ import io.ringsim.runtime.Recorder.Mark;
 import io.ringsim.runtime.Recorder.Message;
 import io.ringsim.runtime.diagram.SequenceDiagram;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -12,7 +13,7 @@ import java.util.stream.Stream;
 
 /**
  * Builds the report of a failed run: the injected delays and faults, its messages, and where it diverges from a passing run. The report is added
- * to the test failure as text, and written to a file as a sequence diagram.
+ * to the test failure as text. A sequence diagram and the whole timeline are written to files.
  *
  * @param counts the sentence that says how many seeds failed, after the test's exception if another one caused it
  * @param passing the seed of the most similar passing run
@@ -22,14 +23,15 @@ import java.util.stream.Stream;
 record SeedFailureReport(String test, long seed, String counts, long passing, Recorder other, List<String> waiting) {
     private static final int MAX_LISTED = 8;
 
-    /** Returns the report of the recorded run, and writes its diagram to the directory. */
+    /** Returns the report of the recorded run, and writes its files to the directory. */
     String text(Recorder recorder, boolean isShrunk, Path directory) {
-        var messages = FollowedValues.withoutUnrelated(recorder.followed(), recorder.messages());
+        var messages = recorder.messages();
         var passed = other.messagesAsIn(recorder);
         var divergence = passed.isEmpty()
                 ? null
                 : MessageDivergence.between(messages, passed).orElse(null);
-        var lines = MessageLine.of(messages, divergence == null ? -1 : divergence.index());
+        var folded = RepeatedMessages.fold(messages, divergence == null ? -1 : divergence.index());
+        var lines = MessageLine.abridged(folded);
         var text = new StringBuilder(counts)
                 .append('\n')
                 .append(InjectionText.summary(recorder.injections(), isShrunk, recorder.names()))
@@ -41,21 +43,13 @@ record SeedFailureReport(String test, long seed, String counts, long passing, Re
                                 .map(message -> message.from() + " " + message.content())
                                 .distinct()
                                 .toList()))
-                .append(section(
-                        "Values in the assertion",
-                        recorder.followed().stream()
-                                .flatMap(value ->
-                                        FollowedValues.lastSeen(value, messages)
-                                                .map(last -> lastSeen(value, last))
-                                                .stream())
-                                .toList()))
                 .append(section("Still waiting", waiting));
         if (lines.isEmpty()) {
             text.append("No application actor received a message.");
         } else {
-            var discarded =
-                    recorder.discarded() == 0 ? "" : "; " + recorder.discarded() + " early messages were discarded";
-            text.append("Timeline (virtual time in seconds" + discarded + "):\n\n")
+            var remarks = counted(messages.size() - folded.size(), "repeats are folded into earlier lines")
+                    + counted(recorder.discarded(), "early messages were discarded");
+            text.append("Timeline (virtual time in seconds" + remarks + "):\n\n")
                     .append(table(lines));
             if (divergence != null) {
                 text.append("\n> ")
@@ -63,9 +57,23 @@ record SeedFailureReport(String test, long seed, String counts, long passing, Re
                                 passing == seed ? "a passing run of the same seed" : "passing seed " + passing))
                         .append('\n');
             }
-            text.append("\nDiagram: ").append(save(diagram(lines).toSvg(), directory));
+            text.append("\nDiagram: ").append(save(diagram(lines).toSvg(), directory, ".svg"));
         }
-        return text.toString();
+        return text + "\nWhole timeline: " + save(wholeTimeline(recorder), directory, ".txt");
+    }
+
+    private String wholeTimeline(Recorder recorder) {
+        var lines = recorder.allMessages().stream()
+                .map(message -> MessageLine.of(message, false))
+                .toList();
+        return test + ", seed " + seed + " (virtual time in seconds"
+                + counted(recorder.allDiscarded(), "early messages were discarded") + ").\n"
+                + "Akka's own messages are included, except those of cluster membership, remoting, logging and start-up.\n\n"
+                + table(lines);
+    }
+
+    private static String counted(long count, String remark) {
+        return count == 0 ? "" : "; " + count + " " + remark;
     }
 
     private static String section(String title, List<String> lines) {
@@ -73,13 +81,6 @@ record SeedFailureReport(String test, long seed, String counts, long passing, Re
         return lines.isEmpty()
                 ? ""
                 : lines.stream().limit(MAX_LISTED).collect(Collectors.joining("\n  ", title + ":\n  ", more + "\n\n"));
-    }
-
-    private static String lastSeen(String value, Message last) {
-        var line = new MessageLine(last, 1, false, "");
-        return value + " was last seen at " + line.time() + ": " + last.from()
-                + (last.isEvent() ? "" : " -> " + last.to()) + "  " + last.content()
-                + (line.remark().isEmpty() ? "" : "  (" + line.remark() + ")");
     }
 
     private static String table(List<MessageLine> lines) {
@@ -131,12 +132,12 @@ record SeedFailureReport(String test, long seed, String counts, long passing, Re
         return texts.stream().mapToInt(String::length).max().orElse(0);
     }
 
-    @RealWorld("writes the diagram to a real file")
-    private String save(String diagram, Path directory) {
-        var file = directory.resolve(test.replaceAll("[^A-Za-z0-9.$-]", "-") + "-" + seed + ".svg");
+    @RealWorld("writes to a real file")
+    private String save(String content, Path directory, String extension) {
+        var file = directory.resolve(test.replaceAll("[^A-Za-z0-9.$-]", "-") + "-" + seed + extension);
         try {
             Files.createDirectories(file.getParent());
-            Files.writeString(file, diagram);
+            Files.write(file, content.getBytes(StandardCharsets.UTF_8)); // an abbreviation may split a surrogate pair
             return file.toString();
         } catch (IOException failed) {
             return "none, because " + file + " could not be written: " + failed.getMessage();

@@ -29,13 +29,17 @@ public final class SeedRun implements AutoCloseable {
         /** The test fails with this run's seed. */
         record Failed(Throwable thrown, String report) implements Verdict {}
 
-        /** The run failed an assertion, but only with a long pause. The report is printed, and the test passes. */
-        record Finding(Throwable thrown, String report) implements Verdict {
+        /**
+         * The run failed an assertion, but only with a pause. The report is printed, and the test passes.
+         *
+         * @param pauses the lengths of the pauses, as in "a pause of 60ms"
+         */
+        record Finding(Throwable thrown, String report, String pauses) implements Verdict {
             /** Prints the finding to standard error. */
             public void print(String test, String replay) {
-                System.err.println(
-                        "RingSim: finding in " + test + ": " + thrown + "\n\n" + report + "\nReplay: " + replay
-                                + "\nThe test passes, because only a long pause causes this. If the program must tolerate such a pause, set failOnFindings.\n");
+                System.err.println("RingSim: finding in " + test + ": " + thrown + "\n\n" + report + "\nReplay: "
+                        + replay + "\nThe test passes, because this seed fails only with " + pauses
+                        + ". If the program must tolerate that, set failOnFindings.\n");
             }
         }
 
@@ -193,7 +197,7 @@ public final class SeedRun implements AutoCloseable {
     }
 
     /**
-     * Returns whether the run has failed in a way that is only a finding if it needs the run's long pauses: with an
+     * Returns whether the run has failed in a way that is only a finding if it needs the run's pauses: with an
      * exception that reached the test, or with an actor's timeout.
      */
     boolean mayBeFinding() {
@@ -209,7 +213,7 @@ public final class SeedRun implements AutoCloseable {
                 && (!isStuck() || simulation().world().hasWaitedEndlessly);
     }
 
-    /** Returns whether the seed has injected a long pause. */
+    /** Returns whether the seed has injected a pause. */
     public boolean hasPauses() {
         return injections().stream().anyMatch(injection -> injection.kind() == Injection.Kind.PAUSE);
     }

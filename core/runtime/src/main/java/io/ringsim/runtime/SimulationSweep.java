@@ -91,7 +91,7 @@ public final class SimulationSweep {
 
     /**
      * {@return a copy that does or does not fail for a finding} A finding is an assertion that fails, or a timeout that
-     * occurs, only if the seed pauses an actor for a long time.
+     * occurs, only if the seed pauses an actor.
      *
      * @param fail true to fail the test; by default, the report is printed to standard error and the test passes.
      *     {@code -Dringsim.failOnFindings=true} turns this on for all tests.

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * The sequence of runs of one test: a run per seed, then the {@link FailureReruns} of each kind of failure. Each run
  * depends on the results so far, so the test framework must finish a run before it requests the next.
  *
- * <p>A seed that {@linkplain SeedRun#mayBeFinding may be a finding} is rerun at once without its long pauses. It is a
+ * <p>A seed that {@linkplain SeedRun#mayBeFinding may be a finding} is rerun at once without its pauses. It is a
  * failure only if that run fails too.
  */
 @API(status = API.Status.INTERNAL)
@@ -143,7 +143,7 @@ public final class Sweep {
         if (run.failure().isPresent()) {
             return onFailure(run);
         }
-        seed.markAsFinding();
+        seed.markAsFinding(this::onFailure);
         count(seed, findings);
         return new Verdict.Passed();
     }
@@ -184,7 +184,7 @@ public final class Sweep {
 
     private String title(FailureReruns failure) {
         boolean isFinding = findings.containsValue(failure);
-        var failed = isFinding ? " failed under long pauses" : " failed";
+        var failed = isFinding ? " failed under pauses" : " failed";
         if (range.count() == 1) {
             return "Seed " + failure.seed() + failed;
         }

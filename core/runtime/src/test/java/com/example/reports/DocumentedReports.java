@@ -35,6 +35,14 @@ public final class DocumentedReports {
         return String.valueOf(failures.get(0).getException().getMessage());
     }
 
+    /** Returns the content of the file that the report names as its whole timeline. */
+    public static String wholeTimeline(String report) throws IOException {
+        var label = "Whole timeline: ";
+        var line =
+                report.lines().filter(one -> one.startsWith(label)).findFirst().orElseThrow();
+        return Files.readString(Path.of(line.substring(label.length())));
+    }
+
     /** Compares the page's first text block after the anchor with the report. */
     public static void check(String page, String anchor, String report) throws IOException {
         if (!isDocumentedVersion()) {

@@ -8,6 +8,8 @@ import akka.actor.AbstractActorWithStash;
 import akka.actor.ActorSystem;
 import akka.actor.OneForOneStrategy;
 import akka.actor.Props;
+import akka.actor.typed.ActorRef;
+import akka.actor.typed.ActorRefResolver;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.ChildFailed;
 import akka.actor.typed.MailboxSelector;
@@ -25,15 +27,20 @@ import akka.stream.javadsl.Sink;
 import akka.stream.javadsl.Source;
 import com.typesafe.config.ConfigFactory;
 import io.ringsim.runtime.Delays;
+import io.ringsim.runtime.Randomness;
 import io.ringsim.runtime.Recorder;
 import io.ringsim.runtime.Simulation;
 import io.ringsim.runtime.SimulationSettings;
 import io.ringsim.runtime.SimulationSweep;
 import io.ringsim.runtime.junit.SimulationTest;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import java.util.function.IntFunction;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -112,8 +119,7 @@ class TimelineTest {
                         "picky: throws java.lang.IllegalStateException: no bread at TimelineTest.java:",
                         "(SUPERVISED, resume)",
                         "Unprintable (toString throws IllegalStateException)",
-                        "early messages were discarded")
-                .containsPattern("\\.\\.\\. \\d+ omitted");
+                        "early messages were discarded");
     }
 
     @Test
@@ -156,14 +162,103 @@ class TimelineTest {
     }
 
     @Test
-    void aMissingValueIsFollowedIntoAkkasOwnActors() {
-        assertThat(report(simulation -> {
-                    cluster(simulation);
-                    assertThat(List.of("sugar")).containsExactly("tea", "sugar");
-                }))
-                .contains("tea was last seen at")
+    void akkasOwnMessagesAreInTheFileButNotInTheReport() throws IOException {
+        var report = report(TimelineTest::cluster);
+
+        assertThat(report).doesNotContain("HostShard");
+        assertThat(DocumentedReports.wholeTimeline(report))
+                .containsPattern("coordinator +-> shop@10.0.0.\\d/sharding/cart +HostShard")
                 .containsPattern("-> shop@10.0.0.\\d/sharding/cart/\\d+ .*tea")
-                .doesNotContain("sugar was", "Heartbeat");
+                .doesNotContain("Heartbeat", "IO-TCP", " until ");
+    }
+
+    @Tag("full")
+    @SimulationTest(seeds = 1, delays = Delays.NONE)
+    void aRecorderListsAkkasOwnMessagesOnRequest(Simulation simulation, Recorder recorder) {
+        var shops = shops(simulation);
+        assertThat(recorder.messages()).noneMatch(message -> message.mark() == Recorder.Mark.INTERNAL);
+
+        simulation.includeInternalMessages();
+        simulation.stop(shops.get(1));
+        shops.get(0).tell("milk");
+        simulation.runFor(Duration.ofSeconds(5));
+
+        assertThat(recorder.messages())
+                .extracting(Recorder.Message::kind)
+                .containsSubsequence("BeginHandOff", "HandOff", "HostShard");
+    }
+
+    @Tag("full")
+    @Test
+    void aReportListsAkkasOwnMessagesOnRequest() {
+        assertThat(report(simulation -> {
+                    simulation.includeInternalMessages();
+                    shops(simulation);
+                }))
+                .contains("HostShard");
+    }
+
+    @Test
+    void cyclesOfThreeHostsAreFoldedSoThatTheCauseRemains() throws IOException {
+        var report = report(TimelineTest::heartbeats);
+
+        assertThat(report)
+                .containsSubsequence(
+                        "repeats are folded",
+                        "the test -> log@10.0.0.1 put tea",
+                        "log@10.0.0.1 -> log@10.0.0.2 append tea, attempt 1",
+                        "log@10.0.0.3: CRASHES",
+                        "the test -> log@10.0.0.1 put milk",
+                        "log@10.0.0.1 -> log@10.0.0.3 append milk, attempt 1 (NEVER ARRIVED, ")
+                .containsPattern("log@10.0.0.1 -> log@10.0.0.2 heartbeat 1 \\(.*\\d{3} similar until 59\\.")
+                .doesNotContain("omitted", "heartbeat 1 (NEVER ARRIVED", "remote-");
+        assertThat(report.lines()).hasSizeLessThan(70);
+        assertThat(DocumentedReports.wholeTimeline(report)).contains("heartbeat 100", "append milk, attempt 50");
+    }
+
+    @Test
+    void aCycleShowsWhereItStopsAndResumes() {
+        assertThat(report(simulation -> {
+                    var clock = simulation.start("clock", Behaviors.<String>ignore());
+                    for (int second = 0; second < 200; second++) {
+                        if (second < 100 || second >= 150) {
+                            clock.tell("tick");
+                        }
+                        simulation.runFor(Duration.ofSeconds(1));
+                    }
+                }))
+                .containsSubsequence(
+                        " 0.000000 the test -> clock tick (99 times until 98.000000)",
+                        " 99.000000 the test -> clock tick\n",
+                        " 150.000000 the test -> clock tick (49 times until 198.000000)",
+                        " 199.000000 the test -> clock tick\n");
+    }
+
+    @Test
+    void anActorForEachRequestIsFoldedToo() {
+        assertThat(report(simulation -> {
+                    var desk = simulation.start("desk", Behaviors.<Integer>receive((context, number) -> {
+                        context.spawnAnonymous(Behaviors.ignore()).tell("request " + number);
+                        return Behaviors.same();
+                    }));
+                    for (int number = 0; number < 100; number++) {
+                        desk.tell(number);
+                        simulation.runFor(Duration.ofSeconds(1));
+                    }
+                }))
+                .contains("desk -> $a request 0 (99 similar until 98.000000)", "request 99");
+    }
+
+    @Test
+    void aTimelineThatDoesNotRepeatCountsWhatItOmits() {
+        assertThat(report(simulation -> {
+                    var reader = simulation.start("reader", Behaviors.<String>ignore());
+                    for (int length = 1; length <= 90; length++) {
+                        reader.tell("a".repeat(length));
+                    }
+                    simulation.run();
+                }))
+                .contains("... 30 omitted");
     }
 
     @Test
@@ -185,9 +280,12 @@ class TimelineTest {
                 TimelineTest::cluster);
         var settings = SimulationSettings.defaults().seed(3).delays(Delays.MILD);
 
-        assertThat(programs)
-                .allSatisfy(program -> assertThat(hash(program, settings.recorder(Recorder.ofMessages())))
-                        .isEqualTo(hash(program, settings)));
+        assertThat(programs).allSatisfy(program -> {
+            Consumer<Simulation> withInternal = Simulation::includeInternalMessages;
+            assertThat(hash(program, settings))
+                    .isEqualTo(hash(program, settings.recorder(Recorder.ofMessages())))
+                    .isEqualTo(hash(withInternal.andThen(program), settings.recorder(Recorder.ofMessages())));
+        });
     }
 
     private static long hash(Consumer<Simulation> program, SimulationSettings settings) {
@@ -245,7 +343,66 @@ class TimelineTest {
         simulation.runFor(Duration.ofSeconds(1));
     }
 
+    /** Runs three hosts that exchange heartbeats at random intervals. The first retries each put until it is stored. */
+    private static void heartbeats(Simulation simulation) {
+        var config = ConfigFactory.parseString("akka.loglevel = OFF, akka.actor.provider = remote")
+                .withFallback(ConfigFactory.load());
+        var hosts = new ArrayList<akka.actor.typed.ActorSystem<String>>();
+        for (int i = 0; i < 3; i++) {
+            hosts.add(simulation.start(
+                    "log", replica(i, hosts, simulation.randomness().fork("host " + i)), config));
+        }
+        simulation.runFor(Duration.ofSeconds(10));
+        hosts.get(0).tell("put tea");
+        simulation.runFor(Duration.ofSeconds(10));
+        simulation.crash(hosts.get(2));
+        simulation.runFor(Duration.ofSeconds(10));
+        hosts.get(0).tell("put milk");
+        simulation.runFor(Duration.ofSeconds(30));
+    }
+
+    private static Behavior<String> replica(
+            int self, List<akka.actor.typed.ActorSystem<String>> hosts, Randomness random) {
+        var rounds = new AtomicInteger();
+        var attempts = new AtomicInteger();
+        var unstored = new TreeMap<Integer, String>();
+        return Behaviors.setup(context -> {
+            IntFunction<ActorRef<String>> peer = number -> ActorRefResolver.get(context.getSystem())
+                    .resolveActorRef(hosts.get(number).address() + "/user");
+            context.scheduleOnce(Duration.ofSeconds(1), context.getSelf(), "tick");
+            return Behaviors.receiveMessage(message -> {
+                var words = message.split(" ", -1);
+                switch (words[0]) {
+                    case "tick" -> {
+                        var heartbeat = "heartbeat " + rounds.incrementAndGet();
+                        List.of(1, 2)
+                                .forEach(next -> peer.apply((self + next) % 3).tell(heartbeat));
+                        int attempt = attempts.incrementAndGet();
+                        unstored.forEach((to, item) -> peer.apply(to).tell("append " + item + ", attempt " + attempt));
+                        context.scheduleOnce(Duration.ofMillis(200 + random.nextInt(200)), context.getSelf(), "tick");
+                    }
+                    case "put" -> {
+                        attempts.set(0);
+                        List.of(1, 2).forEach(to -> unstored.put(to, words[1]));
+                    }
+                    case "append" -> peer.apply(0).tell("stored " + self);
+                    case "stored" -> unstored.remove(Integer.valueOf(words[1]));
+                    default -> {}
+                }
+                return Behaviors.same();
+            });
+        });
+    }
+
     private static void cluster(Simulation simulation) {
+        var shops = shops(simulation);
+        simulation.crash(shops.get(1));
+        shops.get(0).tell("milk");
+        simulation.runFor(Duration.ofSeconds(1));
+    }
+
+    /** Starts two shops, each of which hosts one cart. */
+    private static List<akka.actor.typed.ActorSystem<String>> shops(Simulation simulation) {
         var config = ConfigFactory.parseString("""
                 akka.loglevel = OFF
                 akka.actor.provider = cluster
@@ -264,10 +421,8 @@ class TimelineTest {
         var other = simulation.start("shop", shop, config);
         simulation.runFor(Duration.ofSeconds(15));
         one.tell("tea");
-        simulation.runFor(Duration.ofSeconds(3));
-        simulation.crash(other);
-        one.tell("milk");
-        simulation.runFor(Duration.ofSeconds(1));
+        simulation.runFor(Duration.ofMillis(100));
+        return List.of(one, other);
     }
 
     static final class Parent extends AbstractActor {

@@ -3,11 +3,16 @@ package io.ringsim.faults;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import akka.actor.AbstractActor;
+import akka.actor.ActorSystem;
+import akka.actor.Props;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.PostStop;
 import akka.actor.typed.SupervisorStrategy;
 import akka.actor.typed.javadsl.AskPattern;
 import akka.actor.typed.javadsl.Behaviors;
+import akka.cluster.singleton.ClusterSingletonManagerIsStuck;
+import io.ringsim.runtime.Recorder;
 import io.ringsim.runtime.Simulation;
 import io.ringsim.runtime.SimulationSweep;
 import io.ringsim.runtime.junit.SimulationTest;
@@ -35,6 +40,31 @@ class ExpectedFailuresTest {
         runChild(simulation, throwing());
 
         assertThat(simulation.failures()).hasSize(2);
+    }
+
+    @SimulationTest(seeds = 1)
+    void theExceptionByWhichASingletonManagerRestartsIsNoFailure(Simulation simulation, Recorder recorder) {
+        var system = ActorSystem.create("cluster");
+        system.actorOf(Props.create(StuckManager.class, StuckManager::new), "manager")
+                .tell("hand over", system.deadLetters());
+        simulation.run();
+
+        assertThat(simulation.failures()).isEmpty();
+        assertThat(recorder.messages())
+                .filteredOn(message -> message.content().contains("ClusterSingletonManagerIsStuck"))
+                .extracting(Recorder.Message::mark)
+                .containsExactly(Recorder.Mark.SUPERVISED);
+    }
+
+    static final class StuckManager extends AbstractActor {
+        @Override
+        public AbstractActor.Receive createReceive() {
+            return receiveBuilder()
+                    .matchAny(any -> {
+                        throw new ClusterSingletonManagerIsStuck("planned");
+                    })
+                    .build();
+        }
     }
 
     @Test

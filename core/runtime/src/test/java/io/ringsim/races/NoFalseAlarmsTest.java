@@ -26,7 +26,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 
-/** Correct programs, awaited in each of the ways in which tests wait. Long pauses may cause findings, but no failure. */
+/** Correct programs, awaited in each of the ways in which tests wait. Pauses may cause findings, but no failure. */
 @Tag("agent")
 class NoFalseAlarmsTest {
     private static final int SEEDS = 12;

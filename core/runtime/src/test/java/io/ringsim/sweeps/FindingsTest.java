@@ -22,6 +22,7 @@ import akka.testkit.TestActors;
 import io.ringsim.runtime.Delays;
 import io.ringsim.runtime.Recorder;
 import io.ringsim.runtime.SchedulingPolicy;
+import io.ringsim.runtime.SeedRun;
 import io.ringsim.runtime.Simulation;
 import io.ringsim.runtime.SimulationSettings;
 import io.ringsim.runtime.SimulationSweep;
@@ -108,7 +109,7 @@ class FindingsTest {
     }
 
     @Test
-    void anAssertionThatNeedsALongPauseIsPrintedAndPasses() {
+    void anAssertionThatNeedsAPauseIsPrintedAndPasses() {
         var outcome = run(SWEEP, simulation -> orderIsConfirmed(simulation, "stock"));
 
         assertThat(outcome.failure).isEmpty();
@@ -116,11 +117,12 @@ class FindingsTest {
                 .containsSubsequence(
                         "finding in",
                         "It fails with one pause: stock",
-                        "confirmed was last seen at",
-                        "(DEAD LETTER)",
                         "Timeline",
+                        "(DEAD LETTER)",
                         "Replay: ",
-                        "failOnFindings");
+                        "fails only with a pause of 3",
+                        "failOnFindings")
+                .doesNotContain("long");
     }
 
     @Test
@@ -233,6 +235,38 @@ class FindingsTest {
         assertThat(outcome.failure)
                 .containsSubsequence(
                         "order failed after", "IndexOutOfBoundsException", "Then the test failed", "one pause");
+    }
+
+    @Test
+    void aFindingDoesNotHideALaterSeedThatFailsTheSameAssertionWithoutPauses() {
+        var failed = new ArrayList<Boolean>(); // whether each failed run was out of stock
+        var outcome = run(SimulationSweep.seeds(60), simulation -> {
+            boolean isOutOfStock = SeedRun.current().orElseThrow().settings().seed() == 60;
+            var results = new ArrayList<String>();
+            simulation.start("shop", order("stock", answer -> results.add(isOutOfStock ? "rejected" : answer)));
+            simulation.runFor(ofMinutes(1));
+            if (results.contains("rejected")) {
+                failed.add(isOutOfStock);
+            }
+            assertEquals(List.of("confirmed"), results);
+        });
+
+        assertThat(failed).startsWith(false);
+        assertThat(outcome.failure).contains("1 of 60 seeds failed, first with seed 60", "no delay or fault");
+    }
+
+    @Test
+    void aViolationInARerunOfAFindingFailsTheTest() {
+        var outcome = run(SWEEP, simulation -> {
+            orderIsConfirmed(simulation, "stock");
+            // Stands for a bug in an order of events that only a rerun with fewer delays reaches.
+            var name = SeedRun.current().orElseThrow().name();
+            simulation.always("the books balance", !name.contains("shrinking") && !name.contains("failed"));
+            simulation.runFor(ofSeconds(1));
+        });
+
+        assertThat(outcome.failure).contains("the books balance", "no delay or fault");
+        assertThat(outcome.printed).doesNotContain("The test passes");
     }
 
     @Test

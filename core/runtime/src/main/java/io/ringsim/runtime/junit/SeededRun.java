@@ -211,7 +211,7 @@ final class SeededRun
                     command(context));
         }
         if (thrown != null && hasOtherExtensions(context)) {
-            throw abort("the test did not run to its end under a long pause: " + thrown);
+            throw abort("the test did not run to its end under a pause: " + thrown);
         }
     }
 
@@ -228,7 +228,7 @@ final class SeededRun
                                         .isEmpty());
     }
 
-    /** After a long pause, a correct program may skip a call. The seeds without pauses still check Mockito's stubs. */
+    /** After a pause, a correct program may skip a call. The seeds without pauses still check Mockito's stubs. */
     private static void allowUnusedStubs(ExtensionContext context) {
         var session = context.getStore(ExtensionContext.Namespace.create("org.mockito"))
                 .get("session");

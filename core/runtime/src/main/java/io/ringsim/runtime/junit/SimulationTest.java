@@ -22,13 +22,13 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
  * after the test. The test also fails if an actor had an unsupervised failure, if an actor system does not terminate,
  * if nothing was simulated, or if the test uses an actor system that is shared between seeds.
  *
- * <p>An assertion that fails, or a timeout that occurs, only if the seed pauses an actor for a long time is a
+ * <p>An assertion that fails, or a timeout that occurs, only if the seed pauses an actor is a
  * <em>finding</em>. Its report is printed to standard error, and the test passes, unless {@link #failOnFindings} is set.
  *
  * <p>Each failing seed is reported as aborted. After the last seed, the first failing seed is rerun with fewer and
  * fewer of its delays and faults, at most 100 times ({@code -Dringsim.reruns}). The smallest failing run is reported as
  * the failure. The report lists the messages that led to the failure, and ends with the command that reruns the test
- * with that seed. A sequence diagram of the messages is written to {@code target/ringsim}, or with Gradle to
+ * with that seed. A sequence diagram and the whole timeline are written to {@code target/ringsim}, or with Gradle to
  * {@code build/ringsim}.
  *
  * <p>{@code -Dringsim.seed=17} runs a single seed, {@code -Dringsim.seeds=1000} runs seeds 1 to 1000, and

@@ -290,7 +290,8 @@ class SimulationTestTest {
                 .containsPattern(
                         "> Diverges from passing seed \\d+ here: ear receives I am second from second; in the passing"
                                 + " run it receives I am first from first");
-        var diagram = message.substring(message.lastIndexOf("Diagram: ") + 9).strip();
+        var diagram =
+                message.substring(message.lastIndexOf("Diagram: ") + 9, message.lastIndexOf("\nWhole timeline: "));
         assertThat(Files.readString(Path.of(diagram)))
                 .contains("I am second</text>")
                 .endsWith("</svg>\n");
@@ -328,7 +329,7 @@ class SimulationTestTest {
     void everyInvocationOfAFindingPassesUnlessThePropertyIsSet() {
         var outcomes = run("expectsAPunctualTimer");
 
-        assertThat(outcomes.names).last().asString().contains("seeds failed under long pauses");
+        assertThat(outcomes.names).last().asString().contains("seeds failed under pauses");
         assertThat(outcomes.statuses().values()).containsOnly(Status.SUCCESSFUL);
         assertThat(run("expectsAPunctualTimer", "ringsim.failOnFindings", "true")
                         .report())
