@@ -16,7 +16,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        part: [tests, akka, examples, chaos, hosts, recipes]
+        part: [tests, akka, examples, chaos, hosts, recipes, store]
         java: [17, 25]
     steps:
       - uses: actions/checkout@v5

@@ -227,7 +227,9 @@ public final class CallHistory<C, R extends @Nullable Object> {
             var partition = new HistoryPartition<>(typed, key.getValue(), stateLimit);
             var report = new HistoryReport<>(partition, key.getKey());
             if (partition.search.verdict == Verdict.VIOLATED) {
-                return new Violated(name + " is not linearizable:", report.violation(), null);
+                var violated = new Violated(name + " is not linearizable:", report.violation(), null);
+                violated.occurredAt = partition.stuckCall().end().time();
+                return violated;
             }
             if (partition.search.verdict == Verdict.UNDECIDED && undecided == null) {
                 undecided = new Violated(name + " is undecided:", report.undecided(stateLimit), null);

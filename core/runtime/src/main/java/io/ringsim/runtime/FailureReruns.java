@@ -165,11 +165,16 @@ final class FailureReruns {
         boolean isStillFinding = onRealFailure != null && run.mayBeFinding(); // before describeEnd runs further steps
         var pauseLengths = isStillFinding ? InjectionText.pauses(run.injections()) : "";
         var waiting = run.describeEnd();
+        var until = failure instanceof StepAssertions.Violated violated ? violated.occurredAt : null;
         var head = run.consequence()
                         .map(later -> "Then the test failed: " + later + "\n\n")
                         .orElse("") + title + "." + limit;
         var text = new SeedFailureReport(test.name(), seed(), head, other.seed, other.recorder, waiting)
-                        .text(run.recorder(), isMinimal, BuildTool.current().reports())
+                        .text(
+                                run.recorder(),
+                                until,
+                                isMinimal,
+                                BuildTool.current().reports())
                 + hint;
         return isStillFinding ? new Verdict.Finding(failure, text, pauseLengths) : new Verdict.Failed(failure, text);
     }

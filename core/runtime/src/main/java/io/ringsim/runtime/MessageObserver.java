@@ -54,6 +54,7 @@ final class MessageObserver {
     private static final int SWEEP = 1_024; // finished entries are removed whenever a collection grows by this many
     private static final int CALL_DEPTH = 12;
     private static final Pattern LIBRARY = Pattern.compile("java\\.|scala\\.|" + Pattern.quote(AkkaNames.PACKAGE));
+    private static final Pattern NOT_THE_CALLER = Pattern.compile("java\\.|sun\\.|io\\.ringsim\\.runtime\\.Virtual");
     private static final Pattern HIDDEN =
             Pattern.compile("io\\.ringsim\\.runtime\\.(ChannelInterest|(Virtual|World|Simulated)\\w*\\$.*)|"
                     + Pattern.quote(AkkaNames.PACKAGE)
@@ -428,8 +429,9 @@ final class MessageObserver {
             if (receiver.actor() instanceof ActorAdapter<?>) {
                 parentsOfFailed.put(failed.child(), receiver);
             }
-            if (world.pendingErrors.isStoppedBySupervisor(failed.child())) {
-                return; // already recorded as supervised
+            if (world.pendingErrors.isStoppedBySupervisor(failed.child())
+                    || PendingErrors.cause(failed.cause()) instanceof SimulatedThread.Unwind) {
+                return; // already recorded as supervised, or as a crash
             }
             boolean isHandled =
                     VirtualDispatcher.supervises(receiver) || PendingErrors.isRestartRequest(failed.cause());
@@ -456,7 +458,8 @@ final class MessageObserver {
     private String thrown(Throwable cause) {
         return "throws " + recorder.text(cause)
                 + Stream.of(cause.getStackTrace())
-                        .filter(frame -> !frame.getClassName().startsWith("java."))
+                        .filter(frame ->
+                                !NOT_THE_CALLER.matcher(frame.getClassName()).lookingAt())
                         .findFirst()
                         .map(frame -> " at " + frame.getFileName() + ":" + frame.getLineNumber())
                         .orElse("");

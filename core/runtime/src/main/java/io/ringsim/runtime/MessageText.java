@@ -1,5 +1,6 @@
 package io.ringsim.runtime;
 
+import akka.actor.ActorSelectionMessage;
 import akka.actor.WrappedMessage;
 import akka.actor.typed.internal.AdaptMessage;
 import akka.actor.typed.internal.AdaptWithRegisteredMessageAdapter;
@@ -78,6 +79,9 @@ final class MessageText {
         }
         if (message instanceof AdaptWithRegisteredMessageAdapter<?> adapted) {
             return of(adapted.msg());
+        }
+        if (message instanceof ActorSelectionMessage selected) {
+            return of(selected.msg());
         }
         if (message instanceof TimerSchedulerImpl.TimerMsg timer) {
             return timer(timer.owner(), timer.key(), timer.generation());

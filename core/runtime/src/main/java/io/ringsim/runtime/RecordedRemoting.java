@@ -1,6 +1,7 @@
 package io.ringsim.runtime;
 
 import akka.actor.ActorRef;
+import akka.actor.ActorSelectionMessage;
 import akka.remote.artery.ArteryTransport;
 import akka.remote.artery.InboundEnvelope;
 import io.ringsim.runtime.MessageObserver.Sent;
@@ -38,7 +39,9 @@ final class RecordedRemoting {
         var sent = recording.originOf(message);
         var to = ActorNames.of(recipient, "");
         if (recording.isShown(sent.from(), to, message) && recipient instanceof akka.remote.RemoteActorRef remote) {
-            var shown = to.replaceFirst("/temp/.*", "/" + ActorNames.ASK);
+            var shown = message instanceof ActorSelectionMessage selected
+                    ? to + selected.elements().mkString("/")
+                    : to.replaceFirst("/temp/.*", "/" + ActorNames.ASK);
             var entry = new Message(sent.at(), recorder.now(), sent.from(), shown, recorder.text(message), Mark.LOST);
             var from = remote.provider().getDefaultAddress().hostPort();
             if (remote.provider().transport() instanceof ArteryTransport artery) {

@@ -7,9 +7,11 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Builds the report of a failed run: the injected delays and faults, its messages, and where it diverges from a passing run. The report is added
@@ -23,9 +25,16 @@ import java.util.stream.Stream;
 record SeedFailureReport(String test, long seed, String counts, long passing, Recorder other, List<String> waiting) {
     private static final int MAX_LISTED = 8;
 
-    /** Returns the report of the recorded run, and writes its files to the directory. */
-    String text(Recorder recorder, boolean isShrunk, Path directory) {
-        var messages = recorder.messages();
+    /**
+     * Returns the report of the recorded run, and writes its files to the directory.
+     *
+     * @param until the virtual time at which the printed timeline ends, or null for the end of the run
+     */
+    String text(Recorder recorder, @Nullable Duration until, boolean isShrunk, Path directory) {
+        var recorded = recorder.messages();
+        var messages = recorded.stream()
+                .takeWhile(message -> until == null || message.received().compareTo(until) <= 0)
+                .toList();
         var passed = other.messagesAsIn(recorder);
         var divergence = passed.isEmpty()
                 ? null
@@ -48,7 +57,8 @@ record SeedFailureReport(String test, long seed, String counts, long passing, Re
             text.append("No application actor received a message.");
         } else {
             var remarks = counted(messages.size() - folded.size(), "repeats are folded into earlier lines")
-                    + counted(recorder.discarded(), "early messages were discarded");
+                    + counted(recorder.discarded(), "early messages were discarded")
+                    + counted(recorded.size() - messages.size(), "lines after the violation are omitted");
             text.append("Timeline (virtual time in seconds" + remarks + "):\n\n")
                     .append(table(lines));
             if (divergence != null) {

@@ -246,7 +246,7 @@ final class SimulatedThread {
                 ? null
                 : world.events.schedule(
                         deadline - world.clock.nanos(), 0, () -> wake(awaited), null, awaited.process, false);
-        if (timer != null) {
+        if (timer != null && !awaited.operation.equals(VirtualDisk.WAIT)) { // pauses are not aimed at each fsync
             world.track(timer, deadline - world.clock.nanos(), isTimeout);
         }
         if (world.delays != null) {

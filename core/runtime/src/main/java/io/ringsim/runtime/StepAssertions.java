@@ -1,5 +1,6 @@
 package io.ringsim.runtime;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -13,6 +14,10 @@ final class StepAssertions {
         private static final long serialVersionUID = 1;
 
         final String assertion;
+
+        /** The virtual time of the violation, if it was detected only later. */
+        @Nullable
+        Duration occurredAt;
 
         Violated(String assertion, String problem, @Nullable Throwable cause) {
             super(assertion + " " + problem, cause);

@@ -1,0 +1,64 @@
+package com.example;
+
+import static io.ringsim.runtime.RandomFault.CRASH;
+import static io.ringsim.runtime.RandomFault.DISK_FAILURE;
+import static io.ringsim.runtime.RandomFault.DISK_FULL;
+import static io.ringsim.runtime.RandomFault.DISK_SLOW;
+import static io.ringsim.runtime.RandomFault.PARTITION;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import akka.actor.typed.javadsl.Behaviors;
+import io.ringsim.runtime.KeyValueCall;
+import io.ringsim.runtime.Model;
+import io.ringsim.runtime.Simulation;
+import io.ringsim.runtime.junit.SimulationTest;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.Stream;
+
+class StoreTest {
+    private static final List<String> KEYS = List.of("x", "y", "z");
+
+    /** The simulation gives its systems the addresses 10.0.0.1, 10.0.0.2 and so on. */
+    private static final List<String> REPLICAS =
+            Stream.of(1, 2, 3).map(n -> "akka://n" + n + "@10.0.0." + n + ":25520/user").toList();
+
+    @SimulationTest(seeds = 20, faults = {CRASH, PARTITION, DISK_FULL, DISK_SLOW, DISK_FAILURE})
+    void theStoreIsLinearizableAndRecovers(Simulation simulation) {
+        exercise(simulation, Replica.Bug.NONE);
+    }
+
+    static void exercise(Simulation simulation, Replica.Bug bug) {
+        for (int i = 0; i < REPLICAS.size(); i++) {
+            var name = "n" + (i + 1);
+            simulation.start(name, Replica.create(i, REPLICAS, simulation.directory(name), bug));
+        }
+        var clients = simulation.start("clients", Behaviors.empty());
+        simulation.faults().exclude(clients);
+        var writer = new Client(clients, REPLICAS);
+        var reader = new Client(clients, REPLICAS);
+        var history = simulation.history(Model.map());
+        var random = simulation.randomness().fork("workload");
+
+        simulation.faults().start();
+        for (int value = 1; value <= 60; value++) {
+            var key = random.pick(KEYS);
+            history.record("writer", KeyValueCall.put(key, value), writer.put(key, value));
+            simulation.runFor(Duration.ofMillis(random.nextInt(1_000)));
+            history.record("reader", KeyValueCall.get(key), reader.get(key));
+            simulation.runFor(Duration.ofMillis(random.nextInt(1_000)));
+        }
+        simulation.faults().heal();
+
+        for (var key : KEYS) { // a store that never answers would be linearizable too
+            var deadline = simulation.now().plusMinutes(5);
+            boolean isAnswered = false;
+            while (!isAnswered && simulation.now().compareTo(deadline) < 0) {
+                var read = history.record("reader", KeyValueCall.get(key), reader.get(key));
+                isAnswered = simulation.await(read.handle((value, failure) -> failure == null), Duration.ofMinutes(1));
+            }
+            assertThat(isAnswered).as("the store answers after the faults").isTrue();
+        }
+        history.assertLinearizable();
+    }
+}
