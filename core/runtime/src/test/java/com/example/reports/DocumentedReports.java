@@ -8,6 +8,7 @@ import io.ringsim.runtime.Simulation;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
 import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
 import org.junit.platform.launcher.core.LauncherFactory;
 import org.junit.platform.launcher.listeners.SummaryGeneratingListener;
@@ -25,9 +26,15 @@ public final class DocumentedReports {
 
     /** Returns the message of the test's only failure. */
     public static String of(Class<?> tests, String method) {
+        return of(tests, method, Map.of());
+    }
+
+    /** Returns the message of the test's only failure, under properties such as {@code ringsim.seed}. */
+    public static String of(Class<?> tests, String method, Map<String, String> properties) {
         var summary = new SummaryGeneratingListener();
         var request = LauncherDiscoveryRequestBuilder.request()
                 .selectors(selectMethod(tests, method, Simulation.class))
+                .configurationParameters(properties)
                 .enableImplicitConfigurationParameters(false);
         LauncherFactory.create().execute(request.build(), summary);
         var failures = summary.getSummary().getFailures();
