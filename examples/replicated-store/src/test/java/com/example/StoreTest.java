@@ -14,6 +14,7 @@ import io.ringsim.runtime.Simulation;
 import io.ringsim.runtime.junit.SimulationTest;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 class StoreTest {
@@ -41,11 +42,11 @@ class StoreTest {
         var random = simulation.randomness().fork("workload");
 
         simulation.faults().start();
-        for (int value = 1; value <= 60; value++) {
+        for (int value : IntStream.rangeClosed(1, 60).toArray()) {
             var key = random.pick(KEYS);
-            history.record("writer", KeyValueCall.put(key, value), writer.put(key, value));
+            history.record("writer", KeyValueCall.put(key, value), () -> writer.put(key, value));
             simulation.runFor(Duration.ofMillis(random.nextInt(1_000)));
-            history.record("reader", KeyValueCall.get(key), reader.get(key));
+            history.record("reader", KeyValueCall.get(key), () -> reader.get(key));
             simulation.runFor(Duration.ofMillis(random.nextInt(1_000)));
         }
         simulation.faults().heal();
@@ -54,7 +55,7 @@ class StoreTest {
             var deadline = simulation.now().plusMinutes(5);
             boolean isAnswered = false;
             while (!isAnswered && simulation.now().compareTo(deadline) < 0) {
-                var read = history.record("reader", KeyValueCall.get(key), reader.get(key));
+                var read = history.record("reader", KeyValueCall.get(key), () -> reader.get(key));
                 isAnswered = simulation.await(read.handle((value, failure) -> failure == null), Duration.ofMinutes(1));
             }
             assertThat(isAnswered).as("the store answers after the faults").isTrue();

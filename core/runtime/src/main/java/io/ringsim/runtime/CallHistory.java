@@ -11,6 +11,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,18 +20,14 @@ import org.jspecify.annotations.Nullable;
  * {@link Simulation#history}.
  *
  * <pre>{@code
- * var history = simulation.history(Model.map());
- * history.record("client-1", KeyValueCall.put("a", 1), store.put("a", 1));
- * history.record("client-2", KeyValueCall.get("a"), store.get("a"));
- * simulation.runFor(Duration.ofMinutes(1));
- * history.assertLinearizable();
+ * history.record("reader", KeyValueCall.get(key), () -> reader.get(key));
  * }</pre>
  *
  * <p>A call whose outcome is unknown, such as one that timed out, may take effect once at any later time, or never.
  * Events are ordered as they were recorded, also within one virtual instant.
  *
  * <p>The search is exponential in the number of concurrent calls, and for some models in the number of unknown outcomes.
- * With 300 calls on one key, the default {@linkplain #stateLimit limit} was enough for:
+ * With 300 calls on one key, the default {@linkplain #stateLimit(int) limit} was enough for:
  *
  * <ul>
  *   <li>a register or map with unique values: 8 concurrent clients and 50 unknown updates;
@@ -85,6 +82,7 @@ public final class CallHistory<C, R extends @Nullable Object> {
     private int events;
     private boolean isChecked;
     private @Nullable Violated failure;
+    private @Nullable Violated defect; // an error that would pass unnoticed as an unknown outcome
 
     CallHistory(World world, String name, Model<?, C, R> model) {
         this.world = world;
@@ -94,23 +92,28 @@ public final class CallHistory<C, R extends @Nullable Object> {
     }
 
     /**
-     * Records a call that starts now, and ends when a stage completes. If the stage completes exceptionally or not at all,
-     * the outcome is unknown. Does not block. The call starts after the stage was created, so use {@link #begin} if
-     * creating the stage blocks.
+     * Records a call that starts now, and ends when its stage completes. If the stage completes exceptionally or not at
+     * all, the outcome is unknown. A programming error, such as a {@code ClassCastException}, also fails the check. Does
+     * not block.
      *
      * @param client the name of the caller in reports; a client may have several calls in progress
-     * @return a stage that completes like {@code result}, after the outcome has been recorded
+     * @param request sends the request; it is called once, after the start has been recorded
+     * @return a stage that completes like the request's, after the outcome has been recorded
      */
     @SuppressWarnings("FutureReturnValueIgnored") // the callback passes every outcome to the returned stage
-    public <T extends R> CompletionStage<T> record(String client, C call, CompletionStage<T> result) {
+    public <T extends R> CompletionStage<T> record(String client, C call, Supplier<CompletionStage<T>> request) {
         var begun = begin(client, call);
         var recorded = new CompletableFuture<T>();
-        Stages.direct(result).whenComplete((value, thrown) -> {
+        Stages.direct(request.get()).whenComplete((value, thrown) -> {
             if (thrown == null) {
                 begun.returned(value);
                 recorded.complete(value);
             } else {
                 begun.unknown();
+                var cause = TestIdentity.rootCause(thrown);
+                if (defect == null && TestIdentity.isProgrammingError(cause)) {
+                    defect = new Violated("a call of " + name, "failed: " + call + " threw " + cause, cause);
+                }
                 recorded.completeExceptionally(thrown);
             }
         });
@@ -129,7 +132,7 @@ public final class CallHistory<C, R extends @Nullable Object> {
         calls.add(new RecordedCall<>(client, call, nextMoment(), Moment.NEVER, Outcome.UNKNOWN, null));
         var recorder = world.recorder;
         if (recorder != null) {
-            recorder.event(client, "calls " + recorder.text(call), Recorder.Mark.NOTE);
+            recorder.event(client, "calls " + recorder.text(call), Recorder.Mark.CALL);
         }
         return new Call<>(this, calls.size() - 1);
     }
@@ -150,7 +153,7 @@ public final class CallHistory<C, R extends @Nullable Object> {
                 case FAILED -> " fails without effect";
                 case UNKNOWN -> " has an unknown outcome";
             };
-            recorder.event(call.client(), recorder.text(call.call()) + ending, Recorder.Mark.NOTE);
+            recorder.event(call.client(), recorder.text(call.call()) + ending, Recorder.Mark.CALL);
         }
     }
 
@@ -180,10 +183,10 @@ public final class CallHistory<C, R extends @Nullable Object> {
 
     /**
      * Checks the calls that have been recorded so far. Blocks during the search, and takes no virtual time. In a sweep, a
-     * failure fails the test even if the test catches the error, or if the failure needs a long pause.
+     * failure fails the test even if the test catches the error, or if the failure needs a pause.
      *
      * @throws AssertionError if the history is not linearizable, with the calls that cannot be ordered; if the search
-     *     reaches its {@linkplain #stateLimit limit}; or if the model throws an exception or rejects a call or result
+     *     reaches its {@linkplain #stateLimit(int) limit}; or if the model throws an exception or rejects a call or result
      */
     public void assertLinearizable() {
         var found = check();
@@ -196,7 +199,7 @@ public final class CallHistory<C, R extends @Nullable Object> {
     Optional<Violated> check() {
         if (!isChecked) {
             try {
-                failure = search(model);
+                failure = defect != null ? defect : search(model);
             } catch (RuntimeException
                     | AssertionError thrown) { // from the test's model, or for a result of the wrong type
                 failure = new Violated(name + " cannot be checked:", thrown.toString(), thrown);
@@ -233,6 +236,7 @@ public final class CallHistory<C, R extends @Nullable Object> {
             }
             if (partition.search.verdict == Verdict.UNDECIDED && undecided == null) {
                 undecided = new Violated(name + " is undecided:", report.undecided(stateLimit), null);
+                undecided.isUndecided = true;
             }
         }
         return undecided;

@@ -40,8 +40,9 @@ final class FailureReruns {
         this.cause =
                 test.kindOf(thrown) + first.simulation().world().pendingErrors.firstHandled();
         this.pauses = first.pauses();
-        this.shrinker = new InjectionShrinker(first.injections(), rerunsMax);
-        if (first.hasSimulated()) {
+        boolean isUndecided = thrown instanceof StepAssertions.Violated violated && violated.isUndecided;
+        this.shrinker = new InjectionShrinker(first.injections(), isUndecided ? 0 : rerunsMax);
+        if (first.hasSimulated() && !isUndecided) {
             LongStream.rangeClosed(1, Math.min(rerunsMax, COMPARISON_SEEDS))
                     .filter(other -> other != settings.seed())
                     .forEach(otherSeeds::add);

@@ -11,7 +11,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -79,7 +78,6 @@ final class FaultSchedule {
     private final List<VirtualProcess> excluded = new ArrayList<>();
     private final List<VirtualProcess> paused = new ArrayList<>();
     private final List<Runnable> repairs = new ArrayList<>();
-    private final Set<ActorPath> excused = new LinkedHashSet<>(); // actors that an injected fault has stopped
     private Mode mode = Mode.WITHIN_CALLS;
     private boolean isTicking;
     private boolean hasInjected;
@@ -224,7 +222,7 @@ final class FaultSchedule {
     boolean excuses(ActorRef actor, Throwable thrown) {
         boolean isExcused = excuses(thrown) || isExcusedDeathPact(PendingErrors.cause(thrown));
         if (isExcused) {
-            excused.add(actor.path());
+            world.process().excusedActors.add(actor.path());
         }
         return isExcused;
     }
@@ -238,6 +236,7 @@ final class FaultSchedule {
         } else {
             return false;
         }
+        var excused = world.process().excusedActors;
         while (!excused.contains(dead) && !dead.equals(dead.root())) { // an actor stops with its parent
             dead = dead.parent();
         }
@@ -423,7 +422,7 @@ final class FaultSchedule {
 
     private void diskFault(RandomFault kind, VirtualProcess process, Duration duration, Randomness choices) {
         var disk = choices.pick(world.disks.of(process));
-        if (admit(VirtualDisks.kindOf(kind), disk.name, choices, duration)) {
+        if (admit(Injection.Kind.valueOf(kind.name()), disk.name, choices, duration)) {
             repairAfter(duration, disk.inject(kind, duration.toNanos()));
         }
     }

@@ -33,7 +33,7 @@ record HistoryReport<S, C>(HistoryPartition<S, C> partition, Optional<Object> ke
                 + partition.stuckCall() + ", which returned "
                 + text(partition.stuckCall().result()) + " at "
                 + seconds(partition.stuckCall().end())
-                + " s and may be wrong.\nUse more keys or fewer concurrent clients,"
+                + " s. That need not be a bug.\nUse more keys or fewer concurrent clients, wait longer after a timeout,"
                 + " call failed() for calls that certainly had no effect, or raise history.stateLimit(states).";
     }
 

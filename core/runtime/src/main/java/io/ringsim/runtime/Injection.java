@@ -45,7 +45,11 @@ public record Injection(Kind kind, String target, long number, Duration at, Dura
         DISK_SLOW,
 
         /** The operations of a simulated disk failed. */
-        DISK_FAILURE
+        DISK_FAILURE;
+
+        boolean isFault() {
+            return this != PAUSE && this != SHORT_DELAYS && this != IMMEDIATE_START && this != IMMEDIATE_DELIVERY;
+        }
     }
 
     /**

@@ -114,7 +114,7 @@ record MessageLine(Message message, int times, Duration until, boolean varies, b
                 ? (message.mark() == Mark.TASK ? "submitted " : "sent ") + InjectionText.length(late) + " earlier"
                 : "";
         var mark = switch (message.mark()) {
-            case NONE, END, FAULT, TASK, NOTE, INTERNAL -> "";
+            case NONE, END, FAULT, TASK, CALL, NOTE, INTERNAL -> "";
             case SUPERVISED, DROPPED, UNHANDLED -> message.mark().name();
             case LOST -> "NEVER ARRIVED";
             case TIMER -> "timer";
@@ -137,7 +137,7 @@ record MessageLine(Message message, int times, Duration until, boolean varies, b
         var style = message.isEvent()
                 ? Style.EVENT
                 : switch (message.mark()) {
-                    case NONE, FAULT, TASK, NOTE, INTERNAL -> Style.NORMAL;
+                    case NONE, FAULT, TASK, CALL, NOTE, INTERNAL -> Style.NORMAL;
                     case TIMER, END -> Style.TIMER;
                     case TIMEOUT, UNHANDLED, SUPERVISED, FAILURE -> Style.FAILED;
                     case DEAD_LETTER, DROPPED, LOST -> Style.LOST;

@@ -30,8 +30,9 @@ public enum RandomFault {
     DISK_SLOW,
 
     /**
-     * A failing disk, for at most a minute. Every fsync throws an {@code IOException}, as do a quarter of the reads,
-     * writes, creations, renames and deletions. As on Linux, repeating a failed fsync does not make the data durable.
+     * A failing disk, for at most a minute. Every fsync throws an {@code IOException}. In half of these faults, so do
+     * a quarter of the reads, writes, creations, renames and deletions. As on Linux, a later fsync that succeeds does not
+     * make the data of a failed one durable.
      */
     DISK_FAILURE
 }

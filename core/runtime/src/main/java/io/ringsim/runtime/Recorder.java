@@ -49,12 +49,14 @@ public final class Recorder implements Consumer<Trace.Event> {
         TASK,
         /** A message between Akka's own actors. Listed only after {@link Simulation#includeInternalMessages}. */
         INTERNAL,
+        /** The start or the outcome of a call in a {@link CallHistory}. */
+        CALL,
         /** A note of the test, or a custom trace event. */
         NOTE;
 
         /** Returns whether a report shows such entries even if they are not among the last. */
         boolean isNotable() {
-            return this != NONE && this != TIMER && this != END && this != TASK && this != INTERNAL;
+            return this != NONE && this != TIMER && this != END && this != TASK && this != CALL && this != INTERNAL;
         }
 
         boolean isException() {
@@ -84,7 +86,7 @@ public final class Recorder implements Consumer<Trace.Event> {
         /** Returns whether the entry is an event of one party, as opposed to a message. */
         boolean isEvent() {
             return switch (mark) {
-                case END, FAILURE, SUPERVISED, FAULT, TASK, NOTE -> from.equals(to);
+                case END, FAILURE, SUPERVISED, FAULT, TASK, CALL, NOTE -> from.equals(to);
                 default -> false;
             };
         }

@@ -36,7 +36,10 @@ record SeedFailureReport(String test, long seed, String counts, long passing, Re
                 .takeWhile(message -> until == null || message.received().compareTo(until) <= 0)
                 .toList();
         var passed = other.messagesAsIn(recorder);
-        var divergence = passed.isEmpty()
+        long faults = recorder.injections().stream()
+                .filter(injection -> injection.kind().isFault())
+                .count();
+        var divergence = passed.isEmpty() || faults > 1 // it would only mark the first fault
                 ? null
                 : MessageDivergence.between(messages, passed).orElse(null);
         var folded = RepeatedMessages.fold(messages, divergence == null ? -1 : divergence.index());

@@ -14,6 +14,7 @@ final class StepAssertions {
         private static final long serialVersionUID = 1;
 
         final String assertion;
+        boolean isUndecided; // such a run shows no bug, so it is not shrunk
 
         /** The virtual time of the violation, if it was detected only later. */
         @Nullable

@@ -50,6 +50,7 @@ final class VirtualDisk {
     private FileNames names = new FileNames(false);
     private @Nullable VirtualProcess owner;
     private long freeBytes; // while the disk is full
+    private boolean failsOnlyFsync; // while the disk is failing
 
     VirtualDisk(World world, String name) {
         this.world = world;
@@ -102,7 +103,7 @@ final class VirtualDisk {
 
     /** Never blocks, so that the caller's checks of the entries still hold. */
     private void changeEntry(String path, boolean needsSpace, Runnable change) throws IOException {
-        var process = caller();
+        var process = writer();
         if (process != null) {
             failAtRandom(process, path);
             if (needsSpace && has(RandomFault.DISK_FULL)) {
@@ -116,18 +117,18 @@ final class VirtualDisk {
     }
 
     /** Waits as long as a read or write takes. Call this before each, and before looking at the file's size. */
-    void beginTransfer(String path) throws IOException {
-        var process = caller();
+    void beginTransfer(String path, boolean isWrite) throws IOException {
+        var process = isWrite ? writer() : caller();
         if (process != null) {
             world.faults.onActivity("disk I/O", process);
-            block(slowNanos());
+            block(process, slowNanos());
             failAtRandom(process, path);
         }
     }
 
     /** Writes the remaining bytes of the buffer, or only some if the disk is full. Returns their number. */
     int write(String path, FileContents file, long position, ByteBuffer from) throws IOException {
-        var process = caller();
+        var process = writer();
         int length = from.remaining();
         if (process != null && has(RandomFault.DISK_FULL) && length > 0) {
             long overwritten = Math.max(0, file.size() - position);
@@ -153,7 +154,7 @@ final class VirtualDisk {
     }
 
     private void modify(FileContents file, Runnable modification) {
-        boolean isTest = caller() == null;
+        boolean isTest = writer() == null;
         names.modify(file, modification);
         if (isTest) {
             file.force();
@@ -165,11 +166,11 @@ final class VirtualDisk {
      * before it, and a concurrent write after it.
      */
     void force(String path, @Nullable FileContents file) throws IOException {
-        var process = caller();
+        var process = writer();
         long half = process == null ? 0 : (randomNanos(MIN_FSYNC, MAX_FSYNC) + slowNanos()) / 2;
         if (process != null) {
             world.events.schedule(half, () -> world.faults.onActivity("fsync", process));
-            block(half);
+            block(process, half);
         }
         if (process != null && has(RandomFault.DISK_FAILURE)) {
             if (file != null) {
@@ -182,12 +183,15 @@ final class VirtualDisk {
         } else {
             file.force();
         }
-        block(half);
+        block(process, half);
     }
 
-    private void block(long nanos) {
-        if (nanos > 0) {
+    private void block(@Nullable VirtualProcess process, long nanos) {
+        if (process != null && nanos > 0) {
             world.await(() -> false, nanos, WAIT);
+            if (process.hasCrashed()) {
+                throw new SimulatedThread.Unwind();
+            }
         }
     }
 
@@ -214,6 +218,26 @@ final class VirtualDisk {
             takeOver(process);
         }
         return process;
+    }
+
+    /**
+     * Like {@link #caller}, for a change. The callback of a future, or a thread that the test has started, belongs to no
+     * process. Its changes must not count as the test's, which are durable, so it acts for the owner.
+     */
+    private @Nullable VirtualProcess writer() {
+        var process = caller();
+        if (process != null || world.isClosed() || !world.loop.isInTurn()) {
+            return process;
+        }
+        if (owner == null) {
+            throw world.violation("a callback or thread changes the directory " + directory + ", which no actor has"
+                    + " used yet, so no crash would affect it. First use the directory in an actor, for example with"
+                    + " Files.exists in Behaviors.setup");
+        }
+        if (owner.current().hasCrashed()) {
+            throw new SimulatedThread.Unwind();
+        }
+        return owner.current();
     }
 
     /** Stops the finally blocks of code that was blocked during a crash, which a real process would not run. */
@@ -277,10 +301,11 @@ final class VirtualDisk {
             causes.add("the file was not fsynced");
         }
         if (before.isEntryUnsynced(path)) {
-            causes.add("its directory was not fsynced");
+            causes.add("its directory was not fsynced after a rename or creation");
         }
-        var size =
-                left.size() == written.size() ? "" : ", which has " + left.size() + " of " + written.size() + " bytes";
+        var size = left.size() == written.size()
+                ? ""
+                : ", which has " + left.size() + " bytes instead of " + written.size();
         return Optional.of("LOSES writes to /" + path + size + ": "
                 + (causes.isEmpty() ? "an earlier fsync had failed" : String.join(", and ", causes)));
     }
@@ -291,6 +316,9 @@ final class VirtualDisk {
     Runnable inject(RandomFault kind, long nanos) {
         if (kind == RandomFault.DISK_FULL) {
             freeBytes = random.nextBoolean() ? 0 : random.nextInt(MAX_LAST_BYTES);
+        }
+        if (kind == RandomFault.DISK_FAILURE) {
+            failsOnlyFsync = random.nextBoolean(); // other errors would hide code that ignores a failed fsync
         }
         var fault = new Fault(kind, world.deadlineAfter(nanos));
         faults.add(fault);
@@ -318,7 +346,7 @@ final class VirtualDisk {
     }
 
     private void failAtRandom(VirtualProcess process, String path) throws IOException {
-        if (has(RandomFault.DISK_FAILURE) && random.withProbability(FAILURE_PROBABILITY)) {
+        if (has(RandomFault.DISK_FAILURE) && !failsOnlyFsync && random.withProbability(FAILURE_PROBABILITY)) {
             throw error(process, path, "Input/output error");
         }
     }

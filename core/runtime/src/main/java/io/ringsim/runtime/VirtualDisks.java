@@ -41,20 +41,13 @@ final class VirtualDisks {
         for (var disk : disks.values()) {
             if (disk.directory().getFileSystem().equals(path.getFileSystem())) {
                 var now = world.clock.now();
-                var injection = new Injection(kindOf(kind), disk.name, 0, now, Duration.ofNanos(nanos));
+                var injection =
+                        new Injection(Injection.Kind.valueOf(kind.name()), disk.name, 0, now, Duration.ofNanos(nanos));
                 world.recordFault(disk.name, InjectionText.event(injection));
                 return disk.inject(kind, nanos);
             }
         }
         throw new IllegalArgumentException(path + " is not on a disk of this simulation; use simulation.directory");
-    }
-
-    static Injection.Kind kindOf(RandomFault fault) {
-        return switch (fault) {
-            case DISK_FULL -> Injection.Kind.DISK_FULL;
-            case DISK_SLOW -> Injection.Kind.DISK_SLOW;
-            default -> Injection.Kind.DISK_FAILURE;
-        };
     }
 
     List<VirtualDisk> of(VirtualProcess process) {

@@ -116,7 +116,7 @@ final class VirtualFileChannel extends FileChannel {
         if (!isReadable) {
             throw new NonReadableChannelException();
         }
-        disk.beginTransfer(path);
+        disk.beginTransfer(path, false);
         long from = offset == CURRENT ? position : offset;
         if (from >= contents.size()) {
             return into.hasRemaining() ? -1 : 0;
@@ -151,7 +151,7 @@ final class VirtualFileChannel extends FileChannel {
 
     private int writeAt(long offset, ByteBuffer from) throws IOException {
         var contents = writableFile();
-        disk.beginTransfer(path);
+        disk.beginTransfer(path, true);
         long to = appends || offset == CURRENT ? position() : offset; // Linux appends whatever the offset is
         int written = disk.write(path, contents, to, from);
         position += offset == CURRENT ? written : 0;

@@ -14,6 +14,7 @@ import io.ringsim.runtime.disk.DiskPath;
 import io.ringsim.runtime.disk.FileContents;
 import java.io.IOException;
 import java.net.URI;
+import java.nio.channels.AsynchronousFileChannel;
 import java.nio.channels.FileChannel;
 import java.nio.channels.SeekableByteChannel;
 import java.nio.file.AccessMode;
@@ -41,6 +42,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ExecutorService;
 import org.jspecify.annotations.Nullable;
 
 /** Implements the operations of {@link Files} on one {@link VirtualDisk}, with the checks and exceptions of Linux. */
@@ -107,6 +109,12 @@ final class VirtualFileSystemProvider extends FileSystemProvider {
     public SeekableByteChannel newByteChannel(
             Path path, Set<? extends OpenOption> options, FileAttribute<?>... attributes) throws IOException {
         return newFileChannel(path, options, attributes);
+    }
+
+    @Override
+    public AsynchronousFileChannel newAsynchronousFileChannel(
+            Path path, Set<? extends OpenOption> options, ExecutorService executor, FileAttribute<?>... attributes) {
+        throw unsupported("asynchronous channels", "use a FileChannel on a blocking dispatcher");
     }
 
     /** Lists the entries in a random order, because the order of a real directory is unspecified. */
@@ -269,7 +277,9 @@ final class VirtualFileSystemProvider extends FileSystemProvider {
     }
 
     private static UnsupportedOperationException unsupportedAttributes() {
-        return unsupported("times, permissions or named attributes", "keep such data in a file or in its name");
+        return unsupported(
+                "times, permissions or named attributes",
+                "keep such data in a file, and use Files.copy instead of a move from another disk");
     }
 
     @Override

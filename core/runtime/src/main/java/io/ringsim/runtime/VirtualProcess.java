@@ -1,5 +1,6 @@
 package io.ringsim.runtime;
 
+import akka.actor.ActorPath;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -18,6 +19,7 @@ final class VirtualProcess {
         CRASHED
     }
 
+    final Set<ActorPath> excusedActors = new LinkedHashSet<>(); // those that an injected fault has stopped
     FileHooks.@Nullable RealWrite realWrite;
 
     private final String host;

@@ -17,6 +17,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.Behavior;
+import akka.actor.typed.DeathPactException;
 import akka.actor.typed.javadsl.Behaviors;
 import io.ringsim.runtime.Injection;
 import io.ringsim.runtime.Simulation;
@@ -28,6 +29,7 @@ import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.io.RandomAccessFile;
+import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -38,6 +40,8 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -205,6 +209,61 @@ class SimulatedDirectoryTest {
 
         assertThat(afterCrashes(rotate, "old", "old.1"))
                 .containsExactlyInAnyOrder("old " + ABSENT, ABSENT + " old", " old");
+    }
+
+    @Test
+    void aFileThatMovesIntoANewDirectorySurvives() throws IOException {
+        FileWork archive = disk -> Files.move(
+                disk.resolve("old"), Files.createDirectory(disk.resolve("sub")).resolve("old"), ATOMIC_MOVE);
+
+        assertThat(afterCrashes(archive, "old", "sub/old")).containsExactlyInAnyOrder("old " + ABSENT, ABSENT + " old");
+    }
+
+    @Test
+    void aDirectoryThatWasDeletedDurablyStaysDeleted() throws IOException {
+        FileWork delete = disk -> {
+            var file =
+                    Files.createFile(Files.createDirectory(disk.resolve("sub")).resolve("file"));
+            fsync(disk.resolve("sub"));
+            fsync(disk);
+            Files.delete(file);
+            Files.delete(disk.resolve("sub"));
+            fsync(disk);
+        };
+
+        assertThat(afterCrashes(delete, "sub/file")).containsExactly(ABSENT);
+    }
+
+    @Test
+    void aWriteInACallbackIsLostLikeTheActorsOwn() throws IOException {
+        FileWork work = disk -> {
+            fsync(disk);
+            inACallback(() -> Files.writeString(disk.resolve("old"), "new", WRITE));
+        };
+
+        assertThat(afterCrashes(work, "old")).containsExactlyInAnyOrder("old", "new");
+    }
+
+    @Test
+    void aCallbackMustNotWriteToADiskThatNoActorHasUsed() {
+        var simulation = Simulation.seeded(1);
+        var file = simulation.directory("disk").resolve("log");
+        var host = simulation.start("host", worker());
+
+        assertThatThrownBy(() -> runOn(host, simulation, () -> inACallback(() -> Files.createFile(file))))
+                .isInstanceOf(WorldViolation.class)
+                .hasMessageContaining("no crash would affect it");
+        simulation.leave();
+    }
+
+    private static CompletionStage<Void> inACallback(Work work) {
+        return CompletableFuture.completedStage(null).thenRunAsync(() -> {
+            try {
+                work.run();
+            } catch (IOException failed) {
+                throw new UncheckedIOException(failed);
+            }
+        });
     }
 
     @Test
@@ -377,6 +436,28 @@ class SimulatedDirectoryTest {
         });
 
         assertThat(kinds).contains(Injection.Kind.DISK_FULL, Injection.Kind.DISK_SLOW, Injection.Kind.DISK_FAILURE);
+    }
+
+    @Test
+    void aDiskErrorDoesNotExcuseTheWatchersOfTheNextIncarnation() {
+        var simulation = Simulation.seeded(1);
+        var disk = simulation.directory("disk");
+        var host = simulation.start("host", Behaviors.<String>receive((context, command) -> {
+            if (command.equals("fsync")) {
+                fsync(disk);
+            } else {
+                context.watch(context.spawnAnonymous(Behaviors.setup(child -> Behaviors.stopped())));
+            }
+            return Behaviors.same();
+        }));
+        simulation.injectDiskFault(disk, DISK_FAILURE, MINUTE);
+        host.tell("fsync");
+        simulation.runFor(MINUTE);
+
+        simulation.restart(host).tell("watch");
+
+        assertThatThrownBy(() -> simulation.runFor(MINUTE)).hasCauseInstanceOf(DeathPactException.class);
+        simulation.leave();
     }
 
     /** A guardian that fails with a DeathPactException when the writer stops. */

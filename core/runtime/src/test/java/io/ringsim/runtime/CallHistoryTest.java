@@ -181,14 +181,23 @@ class CallHistoryTest {
     }
 
     @Test
+    void aProgrammingErrorIsNoUnknownOutcome() {
+        var history = simulation.history(Model.register(0));
+
+        history.record("ann", read(), () -> CompletableFuture.failedStage(new ClassCastException("a reply")));
+
+        assertThatThrownBy(history::assertLinearizable).hasMessageContaining("read() threw java.lang.ClassCast");
+    }
+
+    @Test
     void aStageThatFailsOrNeverCompletesMayTakeEffectLater() {
         var history = simulation.history(Model.register(0));
         var timeout = new TimeoutException();
 
-        var failed = history.record("ann", write(1), CompletableFuture.failedStage(timeout));
-        history.record("ann", write(2), new CompletableFuture<Done>());
+        var failed = history.record("ann", write(1), () -> CompletableFuture.failedStage(timeout));
+        history.record("ann", write(2), () -> new CompletableFuture<Done>());
         for (int value : List.of(0, 2, 1)) {
-            history.record("bob", read(), CompletableFuture.completedStage(Optional.of(value)));
+            history.record("bob", read(), () -> CompletableFuture.completedStage(Optional.of(value)));
         }
 
         history.assertLinearizable();
@@ -203,7 +212,7 @@ class CallHistoryTest {
         var history = simulation.history(Model.register(0));
         var reply = new CompletableFuture<Done>();
 
-        history.record("ann", write(1), reply)
+        history.record("ann", write(1), () -> reply)
                 .thenRun(() -> history.begin("ann", read()).returned(Optional.of(0)));
         reply.complete(Done.getInstance());
 
@@ -321,7 +330,7 @@ class CallHistoryTest {
     @Test
     void aResultFromAnotherThreadIsAViolation() throws InterruptedException {
         var reply = new CompletableFuture<Integer>();
-        simulation.history(COUNTER).record("ann", new Add(1), reply);
+        simulation.history(COUNTER).record("ann", new Add(1), () -> reply);
 
         var thread = new Thread(() -> reply.complete(1));
         thread.start();

@@ -38,9 +38,11 @@ class HistorySweepTest {
     private static void add(
             CallHistory<Integer, Integer> history, ActorSystem<Add> counter, String client, int amount) {
         if (amount > 0) {
-            var reply = AskPattern.<Add, Integer>ask(
-                    counter, replyTo -> new Add(amount, replyTo), ofSeconds(3), counter.scheduler());
-            history.record(client, amount, reply)
+            history.record(
+                            client,
+                            amount,
+                            () -> AskPattern.<Add, Integer>ask(
+                                    counter, replyTo -> new Add(amount, replyTo), ofSeconds(3), counter.scheduler()))
                     .whenComplete((sum, thrown) -> add(history, counter, client, amount - 1));
         }
     }

@@ -1,10 +1,10 @@
 package io.ringsim.runtime.disk;
 
-import io.ringsim.runtime.Randomness;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
+import java.util.random.RandomGenerator;
 
 /**
  * The content of a simulated file, in two versions: the current content, and the fsynced content that survives a crash.
@@ -164,14 +164,14 @@ public final class FileContents {
      * its sectors reach the disk. A sector that reaches the disk includes all earlier changes to that sector. The file
      * size is the synced size or the size after one of the changes. If a truncation is lost, so are all later changes.
      */
-    FileContents afterCrash(Randomness random) {
+    FileContents afterCrash(RandomGenerator random) {
         var left = durable.copy();
         if (unsynced.isEmpty()) {
             return new FileContents(left, durableSize, recordsChanges);
         }
         var buffered = durable.copy();
         int sizeAfter = random.nextInt(-1, unsynced.size());
-        if (random.withProbability(0.3)) {
+        if (random.nextDouble() < 0.3) {
             sizeAfter = unsynced.size() - 1;
         }
         for (int i = 0; i < unsynced.size(); i++) {
@@ -191,12 +191,12 @@ public final class FileContents {
         return new FileContents(left, sizeLeft, recordsChanges);
     }
 
-    private void writeBack(Change change, Pages buffered, Pages left, Randomness random) {
-        double survivalProbability = random.pick(List.of(0.0, 0.5, 1.0));
+    private void writeBack(Change change, Pages buffered, Pages left, RandomGenerator random) {
+        double survivalProbability = random.nextInt(3) / 2.0;
         var sector = ByteBuffer.allocate(SECTOR);
         long end = change.position() + change.bytes().capacity();
         for (long at = change.position() / SECTOR * SECTOR; at < end; at += SECTOR) {
-            if (random.withProbability(survivalProbability)) {
+            if (random.nextDouble() < survivalProbability) {
                 buffered.read(at, SECTOR, sector.clear());
                 apply(at, sector.array(), left, durable);
             }

@@ -1,6 +1,5 @@
 package io.ringsim.runtime.disk;
 
-import io.ringsim.runtime.Randomness;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -12,6 +11,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.random.RandomGenerator;
 
 /**
  * The directory entries of a simulated disk, in two versions: the current entries, and the fsynced entries that survive
@@ -35,6 +35,7 @@ public final class FileNames {
     private final FilePathIndex durable;
     private final Set<String> directories;
     private final Set<String> unsyncedDirectories = new LinkedHashSet<>();
+    private final Set<String> deletedDirectories = new LinkedHashSet<>(); // since the last fsync of their parents
     private final List<Change> unsynced = new ArrayList<>();
 
     /** By directory, the paths whose durable entry may be outdated, so that an fsync need not visit the others. */
@@ -125,7 +126,9 @@ public final class FileNames {
         unsyncedDirectories.add(path);
     }
 
+    /** A file that moves into a new directory makes that directory durable, so that a crash cannot lose the file. */
     public void rename(String from, String to, FileContents file) {
+        unsyncedDirectories.removeIf(path -> to.startsWith(path + "/") && !from.startsWith(path + "/"));
         find(to).filter(replaced -> replaced != file).ifPresent(replaced -> allocated -= replaced.allocated());
         change(Optional.of(from), Optional.of(to), file);
     }
@@ -138,6 +141,7 @@ public final class FileNames {
     public void deleteDirectory(String path) {
         directories.remove(path);
         unsyncedDirectories.remove(path);
+        deletedDirectories.add(path);
     }
 
     /** Changes the content of a file. A file that was deleted while it is open occupies no space. */
@@ -167,6 +171,11 @@ public final class FileNames {
 
     public void sync(String directory) {
         unsyncedDirectories.removeIf(path -> DiskPath.isIn(path, directory));
+        for (var deleted : List.copyOf(deletedDirectories)) {
+            if (DiskPath.isIn(deleted, directory) && deletedDirectories.remove(deleted) && !isDirectory(deleted)) {
+                sync(deleted); // so that none of its files returns
+            }
+        }
         if (unsynced.isEmpty()) {
             return;
         }
@@ -193,7 +202,7 @@ public final class FileNames {
      * Returns the entries that remain after a power loss: the synced entries, plus a random subset of the unsynced
      * changes.
      */
-    public FileNames afterCrash(Randomness random) {
+    public FileNames afterCrash(RandomGenerator random) {
         var left = durable.copy();
         for (var change : survivingChanges(random)) {
             change.apply(left);
@@ -215,7 +224,7 @@ public final class FileNames {
      * Returns a random subset of the unsynced changes, oldest first. A name is reused only after the change that freed
      * it. Otherwise a crash during a log rotation would lose an fsynced file under both its names.
      */
-    private List<Change> survivingChanges(Randomness random) {
+    private List<Change> survivingChanges(RandomGenerator random) {
         var survives = new boolean[unsynced.size()];
         for (int i = 0; i < survives.length; i++) {
             survives[i] = !losesAllUnsynced && random.nextBoolean();
