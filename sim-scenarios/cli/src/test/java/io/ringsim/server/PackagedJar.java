@@ -31,6 +31,7 @@ final class PackagedJar {
             var creating = new ProcessBuilder(launcher().orElseThrow().toString(), "version")
                     .redirectErrorStream(true)
                     .redirectOutput(ProcessBuilder.Redirect.DISCARD);
+            creating.environment().put("RINGSIM_CDS", "on");
             ChildProcess.start("the launcher", creating).awaitExit();
         }
         // The JVM ignores an archive that is missing or stale, such as one that a concurrent test is still creating.

@@ -61,6 +61,7 @@ public final class ShellScript {
                 .redirectError(err.toFile());
         shell.environment().merge("PATH", folder + ":", (path, first) -> first + path);
         shell.environment().put("RINGSIM_JAVA_OPTS", options);
+        shell.environment().put("RINGSIM_CDS", "on"); // no background job may outlive the test
         int exitCode = !HAS_OWN_LOOPBACK && script.contains("ringsim node") ? runLocked(shell) : run(shell);
         assertThat(exitCode).as("the exit code of %s", folder.resolve("script")).isZero();
         return new Output(Files.readString(out), Files.readString(err));

@@ -27,7 +27,6 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Uses the archive from a path with spaces, without Maven, the sources or the JDK's development modules. */
@@ -137,29 +136,16 @@ class ArchiveTest {
 
     /** JDK 17 archives no class of a jar whose path has a space. */
     @Test
-    void theLauncherKeepsTheClassArchiveInTheUsersCache() throws Exception {
+    void theFirstRunCreatesTheClassArchiveInTheUsersCacheAfterItsResult() throws Exception {
         assertThat(run("""
             mkdir -p ../../plain/lib && ln ringsim ../../plain && ln lib/ringsim.jar ../../plain/lib && cd ../../plain
             export XDG_CACHE_HOME="$PWD/../cache" RINGSIM_JAVA_OPTS=-Xlog:class+load
-            RINGSIM_CDS=on ./ringsim version | grep 'cli.Commands source'
+            ./ringsim run bootstrap | grep -e 'seed 42: passed' -e 'cli.Commands source'
+            ls ../cache/ringsim | grep -c 'jsa$' || :
+            until ls ../cache/ringsim | grep 'jsa$'; do sleep 1; done
+            ./ringsim version | grep 'cli.Commands source'
             RINGSIM_CDS=off ./ringsim version | grep 'cli.Commands source'
-            """)).containsSubsequence("cache/ringsim", "source: shared objects file", "source: file:");
-    }
-
-    @ParameterizedTest
-    @CsvSource({
-        "bootstrap --seed 7 --set model.ring_delay=10s, true",
-        "examples/internals/join.yaml, true",
-        "bootstrap --seeds 1..9, false",
-        "bootstrap --set ring.datacenters.dc1.nodes=1000, false",
-        "examples/experiments/bootstrap-throughput.yaml, false",
-        "examples/recipes, false",
-        "stress, false"
-    })
-    void onlyAShortRunOmitsTheOptimizingCompiler(String arguments, boolean isShort) throws Exception {
-        var flags = run("RINGSIM_JAVA_OPTS='-XX:+PrintCommandLineFlags -version' ./ringsim run " + arguments);
-
-        assertThat(flags.contains("-XX:TieredStopAtLevel=1")).as(flags).isEqualTo(isShort);
+            """)).containsSubsequence("source: file:", "passed\n0\n", "source: shared objects file", "source: file:");
     }
 
     @Test

@@ -21,10 +21,10 @@ class PagesTest {
 
     @Test
     void theReadmeQuotesTheBenchmarks() {
-        var quoted = results("README.md", "Measured results");
+        var quoted = results("README.md", "Evidence");
 
         assertThat(quoted).hasSizeGreaterThan(4).isEqualTo(results("docs/benchmarks.md", "Summary"));
-        assertThat(numbers(results("docs/zh/README.md", "实测结果"))).isEqualTo(numbers(quoted));
+        assertThat(numbers(results("docs/zh/README.md", "证据"))).isEqualTo(numbers(quoted));
     }
 
     /** Returns the rows of the table in a section. */

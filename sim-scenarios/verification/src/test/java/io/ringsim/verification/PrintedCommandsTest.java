@@ -82,7 +82,7 @@ class PrintedCommandsTest {
         mkdir -p docs examples
         cp -R '%1$s/docs/images' docs
         cp '%1$s/pom.xml' .
-        for input in cluster deployment experiments internals recipes tutorial join.yaml; do cp -R '%1$s/examples/'$input examples; done
+        for input in cluster deployment experiments internals recipes tutorial join.yaml scale-in.yaml; do cp -R '%1$s/examples/'$input examples; done
         """;
 
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
