@@ -111,7 +111,7 @@ public final class CallHistory<C, R extends @Nullable Object> {
             } else {
                 begun.unknown();
                 var cause = TestIdentity.rootCause(thrown);
-                if (defect == null && TestIdentity.isProgrammingError(cause)) {
+                if (defect == null && (cause instanceof AssertionError || TestIdentity.isProgrammingError(cause))) {
                     defect = new Violated("a call of " + name, "failed: " + call + " threw " + cause, cause);
                 }
                 recorded.completeExceptionally(thrown);

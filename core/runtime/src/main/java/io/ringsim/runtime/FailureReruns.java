@@ -24,6 +24,7 @@ final class FailureReruns {
     private final SimulationSettings settings;
     private final Throwable thrown;
     private final String cause;
+    private final boolean isUndecided;
     private final InjectionShrinker shrinker;
     private final List<Map<Long, Long>> pauses;
     private final Deque<Long> otherSeeds = new ArrayDeque<>();
@@ -40,7 +41,7 @@ final class FailureReruns {
         this.cause =
                 test.kindOf(thrown) + first.simulation().world().pendingErrors.firstHandled();
         this.pauses = first.pauses();
-        boolean isUndecided = thrown instanceof StepAssertions.Violated violated && violated.isUndecided;
+        this.isUndecided = thrown instanceof StepAssertions.Violated violated && violated.isUndecided;
         this.shrinker = new InjectionShrinker(first.injections(), isUndecided ? 0 : rerunsMax);
         if (first.hasSimulated() && !isUndecided) {
             LongStream.rangeClosed(1, Math.min(rerunsMax, COMPARISON_SEEDS))
@@ -156,7 +157,7 @@ final class FailureReruns {
                                     .orElse(""));
         }
         boolean isMinimal = shrinker.isMinimal();
-        var limit = isMinimal
+        var limit = isMinimal || isUndecided
                 ? ""
                 : " Shrinking stopped after " + shrinker.reruns()
                         + " reruns, so fewer delays and faults may be enough; -D" + SweepProperties.RERUNS

@@ -32,7 +32,7 @@ public enum RandomFault {
     /**
      * A failing disk, for at most a minute. Every fsync throws an {@code IOException}. In half of these faults, so do
      * a quarter of the reads, writes, creations, renames and deletions. As on Linux, a later fsync that succeeds does not
-     * make the data of a failed one durable.
+     * make the data of a failed one durable, unless its page of 4 KiB was written again.
      */
     DISK_FAILURE
 }

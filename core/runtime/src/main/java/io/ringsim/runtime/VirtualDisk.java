@@ -230,6 +230,13 @@ final class VirtualDisk {
             return process;
         }
         if (owner == null) {
+            var systems = world.processes.running();
+            if (systems.isEmpty()) {
+                return null; // the test prepares the files
+            }
+            owner = systems.size() == 1 ? world.processes.process(systems.get(0)) : null;
+        }
+        if (owner == null) {
             throw world.violation("a callback or thread changes the directory " + directory + ", which no actor has"
                     + " used yet, so no crash would affect it. First use the directory in an actor, for example with"
                     + " Files.exists in Behaviors.setup");

@@ -236,10 +236,7 @@ class SimulatedDirectoryTest {
 
     @Test
     void aWriteInACallbackIsLostLikeTheActorsOwn() throws IOException {
-        FileWork work = disk -> {
-            fsync(disk);
-            inACallback(() -> Files.writeString(disk.resolve("old"), "new", WRITE));
-        };
+        FileWork work = disk -> inACallback(() -> Files.writeString(disk.resolve("old"), "new", WRITE));
 
         assertThat(afterCrashes(work, "old")).containsExactlyInAnyOrder("old", "new");
     }
@@ -249,6 +246,7 @@ class SimulatedDirectoryTest {
         var simulation = Simulation.seeded(1);
         var file = simulation.directory("disk").resolve("log");
         var host = simulation.start("host", worker());
+        simulation.start("other", worker());
 
         assertThatThrownBy(() -> runOn(host, simulation, () -> inACallback(() -> Files.createFile(file))))
                 .isInstanceOf(WorldViolation.class)
