@@ -20,6 +20,9 @@ import java.util.concurrent.CopyOnWriteArrayList;
 /**
  * The ranges that a store does not serve because of a {@link Maintenance.Discard}. Only the store's actor calls
  * {@link #intercept}; the other methods are thread-safe.
+ *
+ * <p>A store without data in the ranges writes nothing, so its discard also succeeds on a full disk. A discard fails if
+ * a table is quarantined, because restoring the table's files would restore the old copy.
  */
 public final class DiscardedRanges {
     private static final String REASON = "the node is discarding its old copy of the range";

@@ -30,6 +30,9 @@ import org.slf4j.LoggerFactory;
 /**
  * The message handlers of an open store for snapshots. Every change of a snapshot is one task of the flush queue, so no
  * task sees an unfinished one.
+ *
+ * <p>A snapshot's manifest is written last and deleted first, so it marks a complete snapshot. Expired and incomplete
+ * snapshots are deleted once a minute.
  */
 final class SnapshotHandlers {
     private static final Logger LOG = LoggerFactory.getLogger(SnapshotHandlers.class);

@@ -40,6 +40,10 @@ import org.jspecify.annotations.Nullable;
  * <p>The actor opens the engine asynchronously and stashes messages until then. Reads and writes run concurrently on
  * the blocking dispatcher and reply from there. In a simulation, that dispatcher is the single simulation thread, and
  * disk operations take virtual time.
+ *
+ * <p>A stopping store starts no more tasks, and waits for the running ones. It then aborts compactions, deletes
+ * incoming files, closes the engine and releases the lock. The next store that opens the directory, even in the same
+ * process, is therefore the only writer.
  */
 public final class Storage {
     /** The stash capacity while the store opens. An overflow means that a sender does not wait for replies. */

@@ -28,6 +28,9 @@ import java.util.TreeSet;
  * Coordinates one multi-partition batch. A logged batch is first stored in the batchlog of other nodes, which replay
  * the batch if the coordinator fails. Either all of its mutations are eventually applied, or none.
  * [service/StorageProxy.mutateAtomically]
+ *
+ * <p>The batchlog nodes are two random live peers in the local datacenter, in other racks where possible. The
+ * coordinator waits for both, or for one in profile 2.1. A node that rejects the entry counts as down.
  */
 final class BatchCoordinator {
     /**

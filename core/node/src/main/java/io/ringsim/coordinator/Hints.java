@@ -51,6 +51,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>An event that concerns stored hints marks their segments as stale. Stale segments are reviewed in the background, and
  * always before a delivery.
+ *
+ * <p>A batch doubles from one hint to 256 hints or 128 KiB while the replica keeps up. After a timeout the deliveries
+ * pause for 10 s, and start again with one hint.
  */
 final class Hints extends AbstractBehavior<Hints.Command> {
     /** The longest pause after a rejected hint, so that large undeliverable hints do not hold up the others. */

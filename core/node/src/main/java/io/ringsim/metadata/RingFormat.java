@@ -14,6 +14,10 @@ import java.util.TreeMap;
  * <p>Until then, a node must not send or store a message type or an enum constant of the higher format. Its added fields
  * may be dropped by any peer that relays or stores them.
  *
+ * <p>A release that is too old is stopped at three points. Its host does not start on a {@code node-record} of a higher
+ * format, and does not join a host whose greeting has one. A node that learns an entry of a higher format, because it
+ * lost a race with the last upgrade, steps back as after a fork.
+ *
  * @param agreed the format that every member understands
  * @param upgraded the members that understand a higher format, sorted by name; empty except during an upgrade
  */

@@ -28,6 +28,17 @@ import java.util.function.Consumer;
  * <p>Such a peer is <em>foreign</em>. Its entries and vote requests are ignored, and it counts as down, so that it gets no
  * requests. While there are foreign peers, the node asks its voters to confirm its history, and sends the result to those
  * peers. Only a confirmed history makes a node step back, so a minority never stops a majority.
+ *
+ * <p>A node steps back for a confirmed history in these cases:
+ *
+ * <ul>
+ *   <li>Its own voters do not confirm its history.
+ *   <li>The other history has more voters. Voters that the rival history has removed do not count.
+ *   <li>Both have as many voters, and the other has the later incarnation. The hash breaks a tie.
+ * </ul>
+ *
+ * <p>If neither history is confirmed, both sides keep ignoring each other until one is. The decision is not saved: a
+ * restarted node compares again before it announces NORMAL.
  */
 final class ForkDetector {
     private static final Duration COMPARE_INTERVAL = Duration.ofSeconds(1);

@@ -56,6 +56,10 @@ import org.jspecify.annotations.Nullable;
  * <p>An entry passes through three stages. It is <em>learned</em> when this node knows that it was chosen, <em>saved</em>
  * when it is fsynced, and <em>served</em> when the store has its tables. The node announces the epoch that it serves, and
  * fetches the newest entry from any peer that announces a later one. A vote is sent only after it is fsynced.
+ *
+ * <p>In a ring of more than 100 members, a NORMAL node that is no voter announces only the epochs that change the
+ * schema, because each announcement goes to all nodes. A voter that cannot fsync its vote abstains with the disk's
+ * error, which the proposer reports if the change fails.
  */
 final class MetadataLog {
     private static final Duration FETCH_INTERVAL = Duration.ofSeconds(1);

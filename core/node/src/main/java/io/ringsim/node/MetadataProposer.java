@@ -49,6 +49,9 @@ import org.jspecify.annotations.Nullable;
  * <p>A change has the phases of a conditional write: prepare, propose and commit. If a voter has accepted an earlier
  * proposal, that proposal may already have been chosen, so it is completed first. The change is then computed again from
  * the newest entry, so of two concurrent changes the second sees the first.
+ *
+ * <p>A request fails after 8 s, or after 1 s if the failure detector already sees no majority. Ballots begin at the
+ * clock, but a rejected proposer continues above the ballot that rejected it, so a wrong clock locks no node out.
  */
 final class MetadataProposer {
     /** The timeout of a request. It is below the 10 s after which cqlsh and most drivers give up. */

@@ -28,6 +28,10 @@ import java.util.function.Function;
  * The steps of a load: find the snapshots, add their schema, verify their files, and send each snapshot to each replica.
  * One session runs at a time, because each holds the Bloom filters of a whole snapshot in memory. Loading the same rows again
  * changes nothing, so a failed load is simply repeated.
+ *
+ * <p>The files are verified first, because a receiver cannot tell a damaged backup from a damaged transfer. Only the
+ * ranges that the snapshot's node replicated are sent, because it may have held outdated copies of others. The load
+ * fails if the topology has changed by its end, because a joining node may have streamed before the rows arrived.
  */
 final class LoadSnapshotSteps {
     private static final String REPEAT = "; load the snapshot again";

@@ -15,6 +15,9 @@ import org.slf4j.LoggerFactory;
  * One execution of a test in a {@link Sweep}. The test framework calls {@link #begin}, runs the test, and calls
  * {@link #endTest} and {@link #verify}. It passes the result to {@link #conclude}, and always calls {@link #close}.
  * Simulations that the test creates itself also belong to the run.
+ *
+ * <p>An actor's exception may be a finding if it is a timeout, or if its turn handles a message that carries a timeout
+ * exception or comes from a one-shot timer. {@link Cause} tracks such a timer.
  */
 @API(status = API.Status.INTERNAL)
 public final class SeedRun implements AutoCloseable {

@@ -6,6 +6,8 @@ import java.io.IOException;
  * The four-byte header of a Cassandra 0.6 packet, as {@code MessagingService.packIt} writes it: the serializer in bits
  * 0 and 1, compression in bit 2, streaming in bit 3, and the version in bits 8 to 15.
  *
+ * <p>Written descriptions of 0.6 give each field whole bytes. Its source uses bits, and so does this record.
+ *
  * @param serializer the serializer type, 0 to 3; messages use 0 (binary)
  * @param streaming whether the content is part of a streamed file
  */

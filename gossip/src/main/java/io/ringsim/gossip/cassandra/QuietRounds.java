@@ -21,6 +21,9 @@ import org.jspecify.annotations.Nullable;
  * heartbeats of the same age as before, and is as far from its next round. A fault is therefore detected, and a change
  * spreads, after the same times as without skipping. The skipped rounds are added to the heartbeat versions, the
  * failure detectors and the traffic statistics.
+ *
+ * <p>No round is skipped with a custom failure detector, or if a link loses more than 2 % of its messages or has a p99
+ * latency above half a round.
  */
 final class QuietRounds {
     /** The state of a gossiper. */

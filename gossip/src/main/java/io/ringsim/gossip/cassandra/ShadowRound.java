@@ -7,6 +7,9 @@ import java.util.TreeSet;
 
 /**
  * The state of a shadow round, in which a starting node fetches the ring's state from the seeds before it joins gossip.
+ *
+ * <p>If the round shows a member with the node's own name, the node stays out of gossip until it announces a status,
+ * because its new generation alone would erase that record. Profile 0.6 has no shadow round, and no such protection.
  */
 final class ShadowRound {
     private final GossipSettings.Timeouts timeouts;

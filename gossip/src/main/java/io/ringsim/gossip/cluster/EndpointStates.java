@@ -14,6 +14,9 @@ import org.jspecify.annotations.Nullable;
  * A delta CRDT that holds the newest {@link Entry} of each node in one Distributed Data key. A delta has the same type
  * and contains only the changed entries; it may be lost, duplicated or reordered. Entries are never deleted, so there
  * are no vector clocks and nothing to prune.
+ *
+ * <p>Distributed Data sends whole keys, so a key must fit in an Artery frame. A node with 256 tokens takes 2.5 KiB, and
+ * rings of such nodes need more {@linkplain ClusterLayerSettings#keys() keys}.
  */
 final class EndpointStates extends AbstractDeltaReplicatedData<EndpointStates, EndpointStates>
         implements ReplicatedDelta {

@@ -12,6 +12,10 @@ import java.util.function.Supplier;
  *
  * <p>A peer is steady if it is reachable and every reply is certain to arrive in time, or if it is unreachable and no
  * reply can arrive. Heartbeats to steady peers are skipped, and added later to the detectors and the traffic statistics.
+ *
+ * <p>A reply is certain if its route has no loss, rule or filter, and no bandwidth limit that delays a small message by
+ * over 10 ms. The latency must stay below a quarter of the acceptable pause, and vary by less than the detector's
+ * minimum deviation. A custom failure detector gets every heartbeat.
  */
 final class Heartbeats {
     private static final ClusterMessage BEAT = new ClusterMessage.Heartbeat();

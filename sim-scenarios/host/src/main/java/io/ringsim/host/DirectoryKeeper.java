@@ -24,6 +24,10 @@ import org.slf4j.LoggerFactory;
 /**
  * Keeps the directories of a running host in order: checks and advances their {@link DirectoryIdentities}, and refills the
  * {@link Reserve} of each node. Thread-safe; all methods block on the disk.
+ *
+ * <p>A directory that cannot be written keeps its old stamp, so a host starts on a full disk. A file that has vanished
+ * is never recreated. After a failed check, the nodes stop until a check passes. The process does not exit, because its
+ * next start would take a bare mount point for a new host.
  */
 final class DirectoryKeeper {
     /** A copy of a directory is recognized as old if the host has run for this long since. */

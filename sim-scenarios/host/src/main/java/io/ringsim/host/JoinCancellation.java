@@ -26,6 +26,9 @@ import java.util.function.Consumer;
  *   <li>Withdraw the node's pending ranges, and wait for the peers to stop sending writes.
  *   <li>Delete the node's data. It misses deletions from now on, so its rows could come back with a later join.
  * </ol>
+ *
+ * <p>A node of a host never resumes a join across a restart. Its peers may have dropped its pending ranges in the
+ * meantime, so the ranges that it had fetched could lack acknowledged writes.
  */
 final class JoinCancellation {
     /** The longest wait for the peers. The withdrawal is replicated at once, unlike a change in Cassandra's gossip. */

@@ -36,6 +36,11 @@ import java.util.function.Predicate;
  * Decides what one member does next under {@code follow-cluster}. A pure function of the metadata log, as the member's node
  * knows it, and of the cluster's state. {@code docs/design/follow-cluster.md} has the rules, and why they are safe.
  *
+ * <p>An ending member with a volume does not wait for its turn, and counts the earlier ending nodes as down instead.
+ * After half of the time to its deadline, a member no longer puts off its hand-over for the changes of other nodes, nor
+ * for an earlier node that has handed over and still runs. The first live node aborts the changes of dead nodes, so a
+ * failed decommission blocks no join.
+ *
  * @param down the members and joining nodes of the ring that are down
  * @param hasMemberWithoutNode whether a member of the cluster may store data, and has no node in the ring yet
  */

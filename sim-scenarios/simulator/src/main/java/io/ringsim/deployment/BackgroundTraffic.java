@@ -47,6 +47,17 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Updates come once per virtual second, and less often the longer the ring is in a {@link SteadyState}. The load then
  * stays as it is, until a rate changes by 1 %, a stream session starts or ends, or the steady state ends.
+ *
+ * <p>These details are simplified:
+ *
+ * <ul>
+ *   <li>The traffic avoids a stopped node within a second. With the dynamic snitch, reads avoid a node whose disk
+ *       exceeds the median time for a read by more than the badness threshold.
+ *   <li>CPUs draw a part of their arrivals from one common sequence, because a request reaches its replicas together.
+ *       Arrivals at disks and network interfaces are independent between nodes.
+ *   <li>Writes share the fsyncs of {@code batch} sync, but do not shorten the window of {@code group}.
+ *   <li>Each additional SSTable of a read costs another disk read, and a quarter of the CPU time of a request.
+ * </ul>
  */
 public final class BackgroundTraffic implements NetworkObserver {
     private static final long SECOND = 1_000_000_000;

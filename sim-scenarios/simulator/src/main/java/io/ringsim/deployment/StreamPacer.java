@@ -29,6 +29,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A stream keeps its ordinary chunks where a rate cannot describe it: if a fault can affect its messages, or if it
  * waits for round trips or retransmissions.
+ *
+ * <p>With the default settings, a stream between datacenters waits for round trips above about 44 MiB/s, and a stream
+ * with a loss of 0.1 % waits for retransmissions above about 50 MiB/s.
  */
 final class StreamPacer implements Pacer {
     /** The number of steps of a large stream, which is the resolution of its progress. */

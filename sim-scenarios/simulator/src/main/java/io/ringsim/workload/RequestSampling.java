@@ -14,6 +14,9 @@ import java.util.function.Supplier;
  * <p>The clients send bursts at their full rate, so that the requests of a burst overlap as all requests would. The
  * requests of a burst stand for those of the pause that follows it. A pause must therefore not depend on their outcomes,
  * or failures would count too little: a failure ends the sampling only after that pause, and until the ring changes. Not thread-safe.
+ *
+ * <p>The latencies that speculative retry and the dynamic snitch have learned do not age during a pause, so both decide
+ * as they would with all requests.
  */
 final class RequestSampling {
     /** All requests are sent for this long after a change of the ring or of the pending hints. */

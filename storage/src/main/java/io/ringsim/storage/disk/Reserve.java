@@ -10,6 +10,11 @@ import java.nio.ByteBuffer;
  * too. They are deleted one at a time, because another writer may take the rest of a file's space at once.
  *
  * <p>The state is on the disk only. Thread-safe.
+ *
+ * <p>With less than {@link #FREE_MIN} bytes free, a store with a reserve rejects writes before they reach the commit
+ * log. It deletes spare segments, closes a clean segment, and flushes its smallest memtable if that fits, with up to
+ * half of the reserve. Such a store also opens if it cannot flush what it has replayed, and keeps the old segments
+ * until a flush succeeds.
  */
 public final class Reserve {
     /** The free space, in bytes, below which a store with a reserve rejects writes. It exceeds a write of the commit log. */

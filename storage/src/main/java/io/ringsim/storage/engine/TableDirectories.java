@@ -9,7 +9,13 @@ import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The directories of the tables. Each incarnation has its own, which is deleted after a drop or truncation. */
+/**
+ * The directories of the tables. Each incarnation has its own, which is deleted after a drop or truncation.
+ *
+ * <p>A dropped or truncated incarnation rejects all requests at once. When its running writes have finished, it gets a
+ * manifest without SSTables whose flushed position is the end of the log, so replay skips its mutations. Its files are
+ * deleted when streams and compactions release them, and its directory last, or at the next startup.
+ */
 public final class TableDirectories {
     private static final Logger LOG = LoggerFactory.getLogger(TableDirectories.class);
 

@@ -10,6 +10,9 @@ import java.util.Set;
 /**
  * Chooses the compactions that streamed SSTables cause in a size-only table. STCS merges buckets of similar size
  * ({@code SizeTieredCompactionStrategy#getBuckets}). The other strategies rewrite each streamed SSTable once.
+ *
+ * <p>The initial SSTables of a table join a bucket only if there are at most three. More of them stand for several
+ * tiers, which need no compaction. A compacted SSTable is streamed as one file for each of its inputs.
  */
 final class CompactionPlan {
     private static final SizeTiered TIERS = SizeTiered.defaults();

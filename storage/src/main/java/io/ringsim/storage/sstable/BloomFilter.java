@@ -15,6 +15,19 @@ import java.nio.ByteOrder;
  * <p>The hash is derived from the key's Murmur3 token, or from its bytes under other partitioners. The upper 32 bits of
  * the hash select the block. Each probe takes nine bits of the remixed hash, which is remixed again after every seven
  * probes.
+ *
+ * <p>The body of {@link Component#FILTER} is {@code int k, int n}, and n blocks of eight little-endian 64-bit words.
+ * The number of probes k is 1 to 14. Bit b of a block is bit b mod 64 of word b / 64. Arithmetic is modulo 2^64, shifts
+ * are unsigned, and G is 0x9E3779B97F4A7C15:
+ *
+ * <pre>
+ * mix(v)      v ^= v &gt;&gt; 33; v *= 0xff51afd7ed558ccd; v ^= v &gt;&gt; 33; v *= 0xc4ceb9fe1a85ec53; v ^= v &gt;&gt; 33
+ * hash(key)   under Murmur3Partitioner: mix(token)
+ *             otherwise: h = length * G; for each 8 whole bytes as a long: h = mix(h ^ long);
+ *             mix(h ^ the remaining bytes as a big-endian number)
+ * block       ((hash &gt;&gt; 32) * n) &gt;&gt; 32
+ * bits        d = hash; for i = 0 to k - 1: if i mod 7 = 0 then d = mix(d + G), else d = d &gt;&gt; 9; bit d mod 512
+ * </pre>
  */
 final class BloomFilter {
     private static final VarHandle LONGS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);

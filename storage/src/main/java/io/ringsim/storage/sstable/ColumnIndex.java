@@ -23,6 +23,9 @@ import java.util.List;
  * end         byte side + 2, bytes clustering
  * </pre>
  *
+ * <p>A partition has this index if its items fill more than one block of {@code column_index_size} bytes. A block ends
+ * with the item that brings it to that size. Blocks are contiguous.
+ *
  * @param headerLength the number of bytes from the start of the partition to its first block
  * @param deletion the partition-level deletion
  * @param blocks the blocks in clustering order; at least one

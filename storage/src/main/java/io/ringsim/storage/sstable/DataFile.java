@@ -10,7 +10,30 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** An open {@link Component#DATA} file, read in chunks. Thread-safe. */
+/**
+ * An open {@link Component#DATA} file, read in chunks. Thread-safe.
+ *
+ * <pre>
+ * file        header, byte compression (0 none, 1 LZ4, 2 Zstandard), byte power, byte 0, byte 0, int CRC32C of these 12 bytes,
+ *             chunks to the end of the file
+ * chunk       stored bytes, int CRC32C of the stored bytes
+ * </pre>
+ *
+ * <p>The concatenated partitions are the uncompressed data, and a position is an offset in that data. It is split into
+ * chunks of 2^power bytes, with a power from 10 to 26. A chunk is stored as an LZ4 block or a Zstandard frame, or
+ * uncompressed if compression would not make it smaller. It is therefore compressed exactly when its stored length is
+ * less than its uncompressed length.
+ *
+ * <pre>
+ * partition   bytes key, byte flags, [deletion], [item static row], items in order, byte 0
+ *   flags     1 has a partition deletion, 2 has a static row
+ * item        varint length (at least 1), a row or a marker of that length
+ * </pre>
+ *
+ * <p>{@link io.ringsim.storage.codec.RowCodec} specifies rows and markers. A static row has an empty clustering. Items
+ * are ordered by the table's comparator, then by side, and each marker closes the deletion that the previous one
+ * opened. Empty rows and partitions are not written. The length of an item lets a reader skip it without decoding it.
+ */
 final class DataFile implements Closeable {
     private static final AtomicLong OPENED = new AtomicLong();
 

@@ -7,6 +7,8 @@ import java.nio.charset.StandardCharsets;
 /**
  * The first eight bytes of every binary SSTable component: {@code RSST}, the component's letter, the format version,
  * and a zero byte.
+ *
+ * <p>The letters are D for data, I for index, S for summary, F for filter, M for statistics and C for compression info.
  */
 final class Header {
     /** The two-letter format version. An incompatible format change requires a new version. */

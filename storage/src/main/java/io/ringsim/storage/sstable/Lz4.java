@@ -10,6 +10,9 @@ import net.jpountz.lz4.LZ4SafeDecompressor;
 /**
  * LZ4 compression in the block format, without frames. The native library compresses three times as fast as the Java
  * implementation, and produces different bytes for about one chunk in thirty. Each can decompress the other's output.
+ *
+ * <p>Simulations therefore write with the Java implementation, whose output is the same on every machine, and real
+ * hosts with the native one. Reads always use the fastest.
  */
 final class Lz4 implements Compressor {
     private final LZ4Compressor compressor;

@@ -22,6 +22,27 @@ import java.util.Optional;
 /**
  * The content of {@link Component#STATISTICS}.
  *
+ * <pre>
+ * body        text partitioner, text keyspace, text table, text comparator, text subcomparator (empty for a Standard table),
+ *             bytes first key, bytes last key,
+ *             varint partitions, varint rows, varint cells, varint tombstones,
+ *             long min timestamp, long max timestamp, long min local deletion time, long max local deletion time,
+ *             end lowest, end highest, varint flags,
+ *             varint length of the uncompressed data, varint length of Data.db,
+ *             varint segment and varint offset of the first commit log position, the same for the last position,
+ *             varint level, varint repaired at (milliseconds since the epoch; 0 if unrepaired),
+ *             varint deletion times, for each: long time, varint count,
+ *             varint components, for each: byte component, varint size, varint check
+ *   flags     1 has partition deletions, 2 the counts are estimates and the minima and maxima are only bounds
+ * </pre>
+ *
+ * <ul>
+ *   <li>{@code rows} excludes static rows. {@code tombstones} counts both bounds of a range tombstone.
+ *   <li>Data that neither expires nor is deleted has the local deletion time 2^63 - 1.
+ *   <li>{@code lowest} and {@code highest} bound all rows and markers. If there is none, their sides are 2 and -2.
+ *   <li>The component list ties the files together, so an intact component of another SSTable is rejected.
+ * </ul>
+ *
  * @param partitioner the partitioner that orders the keys
  * @param table the table metadata that is needed to read the rows
  * @param components the size and checksum of every component except the statistics, the digest and the TOC

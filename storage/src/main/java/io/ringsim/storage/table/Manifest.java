@@ -19,6 +19,17 @@ import java.util.Optional;
  * The list of a table's live SSTables, and the commit log position up to which they contain all writes. The manifest
  * file is replaced atomically, so several SSTables are added or replaced in one step.
  *
+ * <pre>
+ * ringsim-manifest 1
+ * flushed SEGMENT OFFSET
+ * next GENERATION
+ * GENERATION              one line for each live SSTable
+ * crc CHECKSUM            the CRC32C of all preceding lines, in hexadecimal
+ * </pre>
+ *
+ * <p>A later release can add fields: a reader skips further words on a line and, after {@code next}, lines that start
+ * with a letter. It does not preserve them.
+ *
  * @param flushed the commit log position up to which all writes to the table are in these SSTables
  * @param nextGeneration a generation higher than that of every current or former SSTable of the table
  */

@@ -22,6 +22,10 @@ import org.slf4j.LoggerFactory;
  *
  * <p>A new SSTable is indexed before it becomes live. Live SSTables that lack an index, because the index is new or a
  * file was lost, are indexed one by one on the compaction queue.
+ *
+ * <p>Until then, a query scans the range. A starting node only opens the index SSTables, so a corrupt chunk is found by
+ * the first query that reads it. A replica returns candidates, and the CQL layer filters them after they are
+ * reconciled, so a stale replica cannot bring back an overwritten value.
  */
 final class SecondaryIndexes {
     private static final Logger LOG = LoggerFactory.getLogger(SecondaryIndexes.class);

@@ -14,6 +14,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Tracks the live memtables and SSTables of a table as an immutable {@link View}. Each change is atomic, and is written
  * to the manifest before it is published in memory.
+ *
+ * <p>If the rename of a manifest or the fsync of its directory fails, a restart may find the old or the new manifest.
+ * The change fails, but the SSTables of both stay on disk until the next manifest is durable.
  */
 final class Tracker {
     private final TableMetadata table;

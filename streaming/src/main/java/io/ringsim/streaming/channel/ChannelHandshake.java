@@ -19,6 +19,8 @@ import javax.net.ssl.SSLSocket;
  * sender      int 0x52534443, byte version 1, 3 bytes 0, 16 bytes key
  * receiver    byte 1 accepted, 2 unknown version, 3 unknown key; closes the connection after 2 or 3
  * </pre>
+ *
+ * <p>The key is random and valid once. The receiver has sent it over the messaging network, with its host and port.
  */
 @BlockingCode("reads from and writes to a socket")
 final class ChannelHandshake {

@@ -39,6 +39,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A session and a call to the {@link FetchTarget} end independently of each other, so every state also handles the
  * target's answer. All states ignore the messages of earlier sessions.
+ *
+ * <p>Staged files outlive a session, so {@code Received} only means that a file is written. The files become durable in
+ * the commit. The sender rejects a new session if the digest of the listing has changed.
  */
 final class FileFetch {
     /** The interval at which timeouts are checked and an interrupted session is replaced. */

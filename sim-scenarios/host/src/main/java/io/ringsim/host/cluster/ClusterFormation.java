@@ -56,6 +56,9 @@ import java.util.function.Function;
  *
  * <p>This actor exchanges the greetings. {@link ClusterEntry} takes the steps above, and {@link FormationConflicts} decides
  * when the host must exit.
+ *
+ * <p>A guest founds or joins a ring only when its member is up. It founds none while a member with the role is
+ * unreachable, half of them run no host, or any other member has used a ring.
  */
 public final class ClusterFormation {
     /** The messages that the actor accepts. Other hosts keep greeting a host that has stopped. */

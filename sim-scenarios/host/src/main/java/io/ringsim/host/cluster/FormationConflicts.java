@@ -19,6 +19,10 @@ import java.util.TreeSet;
 /**
  * Ends a host that belongs to another ring than its peers or runs on an old copy of its directory, and restarts one that is cut off from the cluster of its ring. Runs in
  * the {@link ClusterFormation}.
+ *
+ * <p>A quarantined host restarts after it has received quarantine notices for 8 s, or for 30 s if it reaches a
+ * majority. A downed host whose quarantine was forgotten restarts after 30 s, because the replies to its greetings do
+ * not list it.
  */
 final class FormationConflicts {
     /** The first and the last time at which a second cluster was observed without a longer silence. */
