@@ -1,6 +1,7 @@
 package io.ringsim.verification;
 
 import static java.util.stream.Collectors.joining;
+import static java.util.stream.Collectors.toMap;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringsim.cli.Commands;
@@ -8,49 +9,59 @@ import io.ringsim.cli.terminal.HelpText;
 import io.ringsim.cli.terminal.Shell;
 import io.ringsim.cli.terminal.Terminal;
 import io.ringsim.run.RingRunner;
+import java.io.IOException;
+import java.io.StringReader;
 import java.lang.reflect.Field;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
+import java.util.Properties;
+import java.util.regex.Pattern;
 import picocli.CommandLine;
 import picocli.CommandLine.Help.Ansi;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Model.UsageMessageSpec;
 
-/** Generates the command reference from the help. Options that several commands share are listed once. */
+/**
+ * Generates the command reference from the help, and from {@code command-uses.properties}, which says when to use each
+ * command. Options that several commands share are listed once.
+ */
 final class CommandReference {
     private static final int WIDTH = 110;
+    private static final String USES = "sim-scenarios/verification/src/test/resources/command-uses.properties";
 
     /** Options that one class declares for several commands. */
-    private record Group(String title, String declaredBy) {
+    private record Group(String title, String declaredBy, String label) {
         String link() {
-            return "[" + title.toLowerCase(Locale.ROOT) + "](#"
-                    + title.toLowerCase(Locale.ROOT).replace(' ', '-') + ")";
+            return "[" + label + "](#" + title.toLowerCase(Locale.ROOT).replace(' ', '-') + ")";
         }
     }
 
-    private static final Group GLOBAL = new Group("Global options", "");
+    private static final Group GLOBAL = new Group("Global options", "", "");
     private static final List<Group> GROUPS = List.of(
             GLOBAL,
-            new Group("Output format", "OutputOptions"),
-            new Group("Progress display", "ProgressOption"),
-            new Group("Ring input", "RingOptions"),
-            new Group("Plan options", "PlanOptions"),
-            new Group("Ring to change", "ForRing"),
-            new Group("Target node", "PlanFormCommand"),
-            new Group("Names of new nodes", "Names"),
-            new Group("Placement of new nodes", "NewNodeOptions"),
-            new Group("Partition keys", "KeyOptions"),
-            new Group("Host or stored run", "LiveCommand"),
-            new Group("Admin TLS", "TrustOption"));
+            new Group("Output format", "OutputOptions", "`--format`"),
+            new Group("Progress display", "ProgressOption", "`--progress`"),
+            new Group("Ring input", "RingOptions", "ring input"),
+            new Group("Plan options", "PlanOptions", "plan options"),
+            new Group("Ring to change", "ForRing", "`--ring`"),
+            new Group("Target node", "PlanFormCommand", "`--node`"),
+            new Group("Names of new nodes", "Names", "names"),
+            new Group("Placement of new nodes", "NewNodeOptions", "placement"),
+            new Group("Partition keys", "KeyOptions", "keys"),
+            new Group("Host or stored run", "LiveCommand", "host or run"),
+            new Group("Admin TLS", "TrustOption", "`--trust`"));
 
-    private final List<CommandLine> commands = withSubcommands(Commands.commandLine(new Shell(
-                    System.out, System.err, System.in, new Terminal(false, false, WIDTH, false), RingRunner::new)))
-            .toList();
+    /** A heading of the top-level help, and the first command below it. */
+    private static final Pattern TASK = Pattern.compile("(?m)^(\\w.*):\\R  (\\S+)  ");
+
+    private final CommandLine root = Commands.commandLine(
+            new Shell(System.out, System.err, System.in, new Terminal(false, false, WIDTH, false), RingRunner::new));
+    private final Properties uses = new Properties();
 
     /** The shared options that have been removed from the help of the commands, by name. */
     private final Map<Group, Map<String, OptionSpec>> shared = new LinkedHashMap<>();
@@ -59,44 +70,98 @@ final class CommandReference {
     private final Map<Object, String> owners = new LinkedHashMap<>();
 
     /** Returns the page. Can be called once, because it changes the commands. */
-    StringBuilder page() {
+    StringBuilder page() throws IOException {
         var page = new StringBuilder("""
             # Commands
 
-            <!-- Generated from the commands' help by ReferencePagesTest. -->
+            <!-- Generated from the commands' help and command-uses.properties by ReferencePagesTest. -->
 
-            Each section has the help of one command, and links to the [options that it shares](#shared-options) with others.
-            `./ringsim COMMAND --help` prints both. All commands accept the [global options](#global-options). See also the [exit codes](exit-codes.md).
+            Use this page to choose a command and to look up its options. `./ringsim COMMAND --help` has more examples.
+            All commands accept the [global options](#global-options), and use the same [exit codes](exit-codes.md). A subcommand also accepts the shared options of its command.
             """);
+        uses.load(new StringReader(Repository.read(USES)));
         GROUPS.forEach(group -> shared.put(group, new LinkedHashMap<>()));
-        commands.forEach(command -> page.append(section(command)));
+        var tasks = TASK.matcher(root.getUsageMessage(Ansi.OFF))
+                .results()
+                .collect(toMap(task -> task.group(2), task -> task.group(1)));
+        List.copyOf(root.getCommandSpec().options()).forEach(option -> moveIfShared(option, root.getCommandSpec()));
+        for (var command : subcommands(root)) {
+            if (tasks.containsKey(command.getCommandName())) {
+                page.append("\n## " + tasks.get(command.getCommandName()) + "\n");
+            }
+            page.append(sections(command, List.of(GLOBAL)));
+        }
+        assertThat(uses).as("entries of %s without a command", USES).isEmpty();
         page.append("\n## Shared options\n");
         shared.forEach((group, options) -> page.append(section(group, options)));
         return page;
     }
 
-    private static Stream<CommandLine> withSubcommands(CommandLine command) {
-        return Stream.concat(
-                Stream.of(command),
-                command.getSubcommands().values().stream().distinct().flatMap(CommandReference::withSubcommands));
+    private static List<CommandLine> subcommands(CommandLine command) {
+        return command.getSubcommands().values().stream().distinct().toList();
     }
 
-    private String section(CommandLine command) {
+    /** Returns the sections of a command and its subcommands, without links to the groups that it inherits. */
+    private String sections(CommandLine command, List<Group> inherited) {
         var spec = command.getCommandSpec();
+        var name = spec.qualifiedName();
         var options = List.copyOf(spec.options());
-        var links = GROUPS.stream()
-                .filter(group -> !group.equals(GLOBAL))
+        var groups = GROUPS.stream()
                 .filter(group ->
                         options.stream().anyMatch(option -> group(option).equals(Optional.of(group))))
+                .toList();
+        assertThat(groups).as("the shared options of " + name).containsAll(inherited);
+        var links = groups.stream()
+                .filter(group -> !inherited.contains(group))
                 .map(Group::link)
                 .collect(joining(", "));
-        // The synopsis keeps the shared options that are required.
-        options.stream().filter(option -> !option.required()).forEach(option -> moveIfShared(option, spec));
-        var synopsis = command.getHelp().synopsis(0).strip();
-        spec.usageMessage().customSynopsis(synopsis + (links.isEmpty() ? "" : " [SHARED OPTIONS]"));
-        options.stream().filter(OptionSpec::required).forEach(option -> moveIfShared(option, spec));
-        return "\n## " + spec.qualifiedName() + "\n\n" + block(command)
-                + (links.isEmpty() ? "" : "\nShared options: " + links + ".\n");
+
+        var key = spec.qualifiedName(".").substring("ringsim.".length());
+        var use = uses.remove(key);
+        assertThat(use).as("the entry %s of %s", key, USES).isNotNull();
+        var details = uses.remove(key + ".details");
+
+        var synopsis = synopsis(command);
+        options.forEach(option -> moveIfShared(option, spec));
+        var text = new StringBuilder("\n### " + name + "\n\n")
+                .append(String.join(" ", spec.usageMessage().description()) + " " + use)
+                .append(details == null ? "" : " See " + details + ".")
+                .append(links.isEmpty() ? "" : " Shared options: " + links + ".")
+                .append("\n\n")
+                .append(block(synopsis + arguments(command) + footer(spec, details == null)));
+        subcommands(command).forEach(subcommand -> text.append(sections(subcommand, groups)));
+        return text.toString();
+    }
+
+    /** Returns the command with its parameters, its required options and its alternatives, unless it has none. */
+    private static String synopsis(CommandLine command) {
+        var spec = command.getCommandSpec();
+        var words = new ArrayList<String>();
+        spec.options().stream()
+                .filter(option -> option.required() && option.group() == null)
+                .forEach(option -> words.add(option.longestName() + "=" + option.paramLabel()));
+        spec.argGroups().forEach(group -> words.add(group.synopsis()));
+        var labels = command.getHelp().parameterLabelRenderer();
+        for (var parameter : spec.positionalParameters()) {
+            words.add(
+                    labels.renderParameterLabel(parameter, Ansi.OFF, List.of()).toString());
+        }
+        return words.isEmpty() ? "" : "Usage: " + spec.qualifiedName() + " " + String.join(" ", words) + "\n";
+    }
+
+    private static String arguments(CommandLine command) {
+        var help = new CommandLine.Help(command.getCommandSpec(), CommandLine.Help.defaultColorScheme(Ansi.OFF));
+        return help.parameterList() + help.optionList();
+    }
+
+    /** Returns the first example of the help, after its notes unless another page has those. */
+    private static String footer(CommandSpec spec, boolean withNotes) {
+        var parts = String.join("\n", spec.usageMessage().footer()).split("(?m)^Examples?:$", 2);
+        var example = parts[1].lines()
+                .filter(line -> line.contains(spec.qualifiedName()))
+                .findFirst()
+                .orElseThrow();
+        return (withNotes ? parts[0] : "\n") + "Example:\n" + example;
     }
 
     private static String section(Group group, Map<String, OptionSpec> options) {
@@ -104,7 +169,6 @@ final class CommandReference {
         var spec = CommandSpec.create();
         options.values().forEach(option -> spec.addOption(option.toBuilder().build()));
         var command = new CommandLine(spec).setHelpSectionKeys(List.of(UsageMessageSpec.SECTION_KEY_OPTION_LIST));
-        HelpText.wrapAt(WIDTH, command);
         return "\n### " + group.title() + "\n\n" + block(command);
     }
 
@@ -130,7 +194,14 @@ final class CommandReference {
                 .findFirst();
     }
 
+    private static String block(String text) {
+        return block(new CommandLine(CommandSpec.create())
+                .setHelpSectionKeys(List.of("text"))
+                .setHelpSectionMap(Map.of("text", help -> text.replaceFirst("^\n+", ""))));
+    }
+
     private static String block(CommandLine command) {
+        HelpText.wrapAt(WIDTH, command);
         return "```\n" + command.getUsageMessage(Ansi.OFF).replaceAll("(?m) +$", "") + "```\n";
     }
 }

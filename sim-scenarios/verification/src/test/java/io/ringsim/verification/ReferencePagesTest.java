@@ -15,11 +15,17 @@ import io.ringsim.ring.Improvement;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Generates the references of the commands and of the host configuration. */
 class ReferencePagesTest {
+    /** The metrics that begin a table of the page. */
+    private static final List<String> FIRST_METRICS = List.of(
+            "operations.duration", "streamed", "disk_used.peak", "under_replicated", "clients.requests", "cpu.peak");
+
     @Test
     void theCommandReferenceHasTheHelpOfEveryCommand() throws IOException {
         Repository.assertGenerated("docs/reference/commands.md", new CommandReference().page());
@@ -32,13 +38,15 @@ class ReferencePagesTest {
 
             <!-- Generated from Probe by ReferencePagesTest. -->
 
-            A probe marks a rare situation or a short window in a node. A sweep with `--verbose` lists the probes that no seed reached, and a step can [start at a probe](../guides/find-a-bug.md#inject-a-fault-at-a-probe).
-
-            | probe | situation |
-            |---|---|
+            A probe marks a rare situation or a short window in a node. Use one to [inject a fault at that moment](../guides/find-a-bug.md#inject-a-fault-at-a-probe), which random timing would rarely hit. A sweep with `--verbose` lists the probes that no seed reached, and so the code that it has not tested.
             """);
+        var source = Repository.read("core/node/src/main/java/io/ringsim/probe/Probe.java");
         for (var probe : Probe.values()) {
-            page.append("| `" + probe + "` | " + probe.description() + " |\n");
+            var group = Pattern.compile("// (.+)\\s+" + probe.name() + "\\(").matcher(source);
+            if (group.find()) {
+                page.append("\n## " + group.group(1) + "\n\n");
+            }
+            page.append("- `" + probe + "`: " + probe.description() + "\n");
         }
 
         Repository.assertGenerated("docs/reference/probes.md", page);
@@ -51,15 +59,19 @@ class ReferencePagesTest {
 
             <!-- Generated from Assertion by ReferencePagesTest. -->
 
-            An assertion is a rule of a protocol, which is evaluated at the event where it could break. A failure is a bug in RingSim: it [ends a simulated run](checks.md#protocol-assertions), and a host fails the request or operation, logs the failure and [counts it](metrics.md).
-            A sweep with `--verbose` lists the assertions that no seed evaluated.
-
-            | assertion | rule | design page |
-            |---|---|---|
+            Look up an assertion here when a run or a host reports its name. An assertion is a rule of a protocol, which is evaluated at the event where it could break.
+            A failure is a bug in RingSim: it [ends a simulated run](checks.md#protocol-assertions), and a host fails the request or operation, logs the failure and [counts it](metrics.md).
             """);
-        for (var rule : Assertion.values()) {
-            var link = "[" + rule.page() + "](../design/" + rule.page() + ".md)";
-            page.append("| `" + rule + "` | " + rule.sentence().replace("|", "\\|") + " | " + link + " |\n");
+        var pages =
+                Stream.of(Assertion.values()).map(Assertion::page).distinct().toList();
+        for (var design : pages) {
+            page.append("\n## Rules of " + design + "\n\nThe [design page](../design/" + design
+                    + ".md) gives the reasons.\n\n");
+            for (var rule : Assertion.values()) {
+                if (rule.page().equals(design)) {
+                    page.append("- `" + rule + "`: " + rule.sentence() + "\n");
+                }
+            }
         }
 
         Repository.assertGenerated("docs/reference/assertions.md", page);
@@ -96,19 +108,29 @@ class ReferencePagesTest {
     @Test
     void theReferenceOfRunMetricsListsTheTable() throws IOException {
         var path = "docs/reference/run-metrics.md";
-        var table = new StringBuilder("| metric | unit in CSV and JSON | value | better |\n|---|---|---|---|\n");
+        var header = "| metric | suffix | value |\n|---|---|---|\n";
+        var tables = new ArrayList<StringBuilder>();
+        var firstMetrics = new ArrayList<>(FIRST_METRICS);
         for (var row : MetricTable.BUILT_IN.rows()) {
             var metric = row.metric();
+            if (firstMetrics.remove(metric.name())) {
+                tables.add(new StringBuilder(header));
+            }
             var suffix = metric.column().substring(metric.name().length());
-            table.append("| `" + metric.name() + "` | " + (suffix.isEmpty() ? "" : "`" + suffix + "`") + " | "
-                    + metric.description() + ". | "
-                    + (metric.direction() == Metric.Direction.LOWER_IS_BETTER ? "lower" : "higher") + " |\n");
+            tables.get(tables.size() - 1)
+                    .append("| `" + metric.name() + "` | " + (suffix.isEmpty() ? "" : "`" + suffix + "`") + " | "
+                            + metric.description()
+                            + (metric.direction() == Metric.Direction.LOWER_IS_BETTER ? "" : "; higher is better")
+                            + ". |\n");
         }
-        var page = Repository.read(path);
-        int start = page.indexOf("| metric | unit in CSV");
+        var texts = Repository.read(path).split(Pattern.quote(header) + "(\\|.*\n)*", -1);
+        assertThat(texts).as("the texts around the tables").hasSize(tables.size() + 1);
 
-        Repository.assertGenerated(
-                path, page.substring(0, start) + table + page.substring(page.indexOf("\n\n", start) + 1));
+        var page = new StringBuilder(texts[0]);
+        for (int i = 0; i < tables.size(); i++) {
+            page.append(tables.get(i)).append(texts[i + 1]);
+        }
+        Repository.assertGenerated(path, page);
     }
 
     @Test

@@ -1,22 +1,54 @@
 package io.ringsim.verification;
 
+import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.joining;
+import static java.util.stream.Collectors.toList;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.ringsim.file.ScenarioSchema;
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Generates the reference of scenario keys from the JSON Schema. */
+/** Generates the reference of scenario keys from the JSON Schema. Keys that several steps share are described once. */
 class ScenarioReferenceTest {
-    private static final List<String> MAPPINGS =
-            List.of("ring", "datacenter", "import", "keyspace", "table", "model", "workload");
+    /** A definition of the schema, and when a scenario needs it. */
+    private record Section(String name, String use) {}
+
+    /** A key of a mapping. Nested keys have dotted names. */
+    private record Key(String name, String type, boolean isRequired, String description) {
+        String line() {
+            return "- `" + name + "` (" + type + (isRequired ? ", required" : "") + "): " + description + "\n";
+        }
+    }
+
+    /** An operation or fault with one meaning. {@code do: alter} has two, and so two of these. */
+    private record Step(String heading, String description) {}
+
+    private static final List<Section> MAPPINGS = List.of(
+            new Section("ring", "Use `ring` to describe a cluster by hand."),
+            new Section("datacenter", "Use several racks or datacenters to test the loss of one."),
+            new Section("import", "Use `import` to simulate your own cluster."),
+            new Section("keyspace", "Use several keyspaces if your tables differ in their replication."),
+            new Section(
+                    "table",
+                    "Give a table a size (`data_per_node` or `data`) to measure the streaming of terabytes. Give it"
+                            + " `rows` to check the data, or to run clients. A ring can have both kinds."),
+            new Section(
+                    "model",
+                    "Use `model` to match the `cassandra.yaml` and the hardware of your cluster, or to try other values."),
+            new Section(
+                    "workload",
+                    "Add a workload to see what clients would notice. They measure latencies and errors, and"
+                            + " [check every response](checks.md#what-clients-check)."));
     private static final List<String> STEP_KEYS = List.of(
             "name",
             "at",
@@ -31,15 +63,16 @@ class ScenarioReferenceTest {
             "count",
             "if_present",
             "retry");
-    private static final List<String> SECTIONS =
-            Stream.concat(MAPPINGS.stream(), Stream.of("step", "expectation")).toList();
+    private static final List<String> SECTIONS = Stream.concat(
+                    MAPPINGS.stream().map(Section::name), Stream.of("step", "expectation"))
+            .toList();
 
     private final StringBuilder page = new StringBuilder("""
         # Scenario keys
 
         <!-- Generated from the JSON Schema by ScenarioReferenceTest. Edit descriptions.properties or SettingTable instead. -->
 
-        A scenario is a YAML file. An unknown key is an error. [Write a scenario](../guides/write-a-scenario.md) has complete examples, and `./ringsim validate --schema` prints the JSON Schema for your editor.
+        Look up a key here while you [write a scenario](../guides/write-a-scenario.md). Each has its [type](#value-types) in parentheses. An unknown key is an error, and `./ringsim validate --schema` prints the JSON Schema for your editor.
 
         """);
 
@@ -48,81 +81,144 @@ class ScenarioReferenceTest {
         var schema = new ObjectMapper().readTree(ScenarioSchema.text());
         var types = schema.get("$defs");
 
-        table("## Top level", rows(List.of(schema)));
-        MAPPINGS.forEach(name -> table("## " + name, rows(List.of(types.get(name)))));
-        steps(types);
-        page.append(
-                "### fault: a plug-in\n\nAny other name selects a [fault plug-in](plugins.md#fault). The other keys of the step are its options.\n\n");
-
-        page.append("## expectation\n\nEach entry of `expect` has the keys of one of these tables.\n\n");
-        for (var expectation : types.get("expectation").get("oneOf")) {
-            table("### expect: " + expectation.get("properties").fieldNames().next(), rows(List.of(expectation)));
+        list("## Top level", keys(List.of(schema)));
+        for (var section : MAPPINGS) {
+            list("## " + section.name() + "\n\n" + section.use(), keys(List.of(types.get(section.name()))));
         }
-        page.append("## Value types\n\n| type | description |\n|---|---|\n");
+        steps(types);
+        list("""
+            ## expectation
+
+            Use `expect` for the requirements of your scenario, beyond the [checks of every run](checks.md). Each entry is a mapping, such as `{ operation: bootstrap n7, outcome: completed, within: 1h }` or `{ p99: 50ms, during: bootstrap n7 }`.""", keys(types.at("/expectation/oneOf").valueStream().toList()));
+        page.append("## Value types\n\n");
         types.properties().stream()
                 .filter(type -> !SECTIONS.contains(type.getKey()))
-                .forEach(type -> page.append(
-                        "| " + type.getKey() + " | " + description(type.getKey(), type.getValue()) + " |\n"));
+                .forEach(type ->
+                        page.append("- " + type.getKey() + ": " + description(type.getKey(), type.getValue()) + "\n"));
 
         Repository.assertGenerated("docs/reference/scenario.md", page);
     }
 
-    /** An operation can have several forms in the schema. They share one table. */
     private void steps(JsonNode types) {
-        var steps = types.get("step").get("oneOf").valueStream().toList();
-        var common = rows(steps);
-        common.keySet().retainAll(STEP_KEYS);
-        table("## step\n\nEach step of the `timeline` has an operation (`do`) or a `fault`, and these keys:", common);
-        for (var verb : List.of("do", "fault")) {
-            var name = "/properties/" + verb + "/const";
-            for (var kind : steps.stream()
-                    .map(step -> step.at(name))
-                    .filter(JsonNode::isTextual)
-                    .distinct()
-                    .toList()) {
-                var forms = steps.stream()
-                        .filter(step -> step.at(name).equals(kind))
-                        .toList();
-                var rows = rows(forms);
-                rows.keySet().removeAll(STEP_KEYS);
-                rows.remove(verb);
-                table(
-                        "### " + verb + ": " + kind.asText() + "\n\n"
-                                + description(
-                                        kind.asText(),
-                                        forms.get(0).get("properties").get(verb)),
-                        rows);
-            }
+        var forms = types.at("/step/oneOf").valueStream().toList();
+        list(
+                "## step\n\nEach step of the [`timeline`](timeline.md) has an operation (`do`) or a `fault`. These keys"
+                        + " say when and how often it runs:",
+                keys(forms).stream()
+                        .filter(key -> STEP_KEYS.contains(key.name()))
+                        .toList());
+
+        var steps = keysOfSteps(forms);
+        var shared = sharedKeys(steps.values().stream().flatMap(List::stream).toList());
+        list("### Shared keys\n\nThe steps below name the keys of this list that they accept.", shared);
+
+        var settings = keys(List.of(types.get("model")));
+        var headings = steps.keySet().stream().map(Step::heading).distinct().toList();
+        for (var heading : headings) {
+            page.append("### " + heading + "\n\n");
+            steps.forEach((step, keys) -> {
+                if (step.heading().equals(heading)) {
+                    step(step, keys, shared, settings);
+                }
+            });
         }
+        page.append("### fault: a plug-in\n\nAny other name selects a [fault plug-in](plugins.md#fault). The other keys"
+                + " of the step are its options.\n\n");
     }
 
-    private void table(String heading, Map<String, String> rows) {
-        page.append(heading).append("\n\n");
-        if (!rows.isEmpty()) {
-            page.append("| key | type | description |\n|---|---|---|\n");
-            rows.forEach((key, cells) -> page.append("| `" + key + "` | " + cells + " |\n"));
+    /** Describes the keys that only this step has, and names those that are described elsewhere. */
+    private void step(Step step, List<Key> keys, List<Key> shared, List<Key> settings) {
+        var ofShared = keys.stream().filter(key -> isDescribedIn(shared, key)).toList();
+        var ofModel = keys.stream().filter(key -> isDescribedIn(settings, key)).toList();
+        var own = new ArrayList<>(keys);
+        own.removeAll(ofShared);
+        own.removeAll(ofModel);
+        list(step.description() + names("Keys", ofShared) + names("Keys of [`model`](#model)", ofModel), own);
+    }
+
+    /** The description of a setting in {@code model} continues with its default. */
+    private static boolean isDescribedIn(List<Key> others, Key key) {
+        return others.stream()
+                .anyMatch(other ->
+                        other.name().equals(key.name()) && other.description().startsWith(key.description()));
+    }
+
+    private static String names(String label, List<Key> keys) {
+        if (keys.isEmpty()) {
+            return "";
+        }
+        return keys.stream()
+                .map(key -> "`" + key.name() + "`" + (key.isRequired() ? " (required)" : ""))
+                .collect(joining(", ", " " + label + ": ", "."));
+    }
+
+    /** Returns the keys of each operation and then of each fault, without those of all steps. */
+    private static Map<Step, List<Key>> keysOfSteps(List<JsonNode> forms) {
+        var formsOfSteps = new LinkedHashMap<Step, List<JsonNode>>();
+        for (var verb : List.of("do", "fault")) {
+            for (var form : forms) {
+                var kind = form.path("properties").path(verb);
+                if (kind.has("const")) {
+                    var heading = verb + ": " + kind.get("const").asText();
+                    formsOfSteps
+                            .computeIfAbsent(new Step(heading, description(heading, kind)), any -> new ArrayList<>())
+                            .add(form);
+                }
+            }
+        }
+        var steps = new LinkedHashMap<Step, List<Key>>();
+        formsOfSteps.forEach((step, own) -> steps.put(
+                step,
+                keys(own).stream()
+                        .filter(key ->
+                                !STEP_KEYS.contains(key.name()) && !key.name().matches("do|fault"))
+                        .toList()));
+        return steps;
+    }
+
+    /** Returns each key in its most frequent meaning, if several steps have that meaning. */
+    private static List<Key> sharedKeys(List<Key> all) {
+        var shared = new ArrayList<Key>();
+        for (var name : all.stream().map(Key::name).distinct().sorted().toList()) {
+            var meanings = all.stream()
+                    .filter(key -> key.name().equals(name))
+                    .collect(groupingBy(Key::description, LinkedHashMap::new, toList()));
+            var uses = Collections.max(meanings.values(), Comparator.comparingInt(List::size));
+            if (uses.size() > 1) {
+                var type = uses.stream().map(Key::type).distinct().collect(joining(" or "));
+                shared.add(new Key(name, type, false, uses.get(0).description()));
+            }
+        }
+        return shared;
+    }
+
+    private void list(String introduction, List<Key> keys) {
+        page.append(introduction).append("\n\n");
+        if (!keys.isEmpty()) {
+            keys.forEach(key -> page.append(key.line()));
             page.append('\n');
         }
     }
 
-    /** Returns the cells of each key, with nested keys as dotted paths. A key is required if all forms require it. */
-    private static Map<String, String> rows(List<JsonNode> forms) {
-        var rows = new LinkedHashMap<String, String>();
+    /** Returns the keys of all forms, with their nested keys. A key is required if all forms require it. */
+    private static List<Key> keys(List<JsonNode> forms) {
+        var keys = new LinkedHashMap<String, Key>();
         for (var form : forms) {
-            for (var key : form.path("properties").properties()) {
-                boolean required = forms.stream()
+            for (var property : form.path("properties").properties()) {
+                var name = property.getKey();
+                var schema = property.getValue();
+                boolean isRequired = forms.stream()
                         .allMatch(each -> each.path("required")
                                 .valueStream()
-                                .anyMatch(name -> name.asText().equals(key.getKey())));
-                rows.putIfAbsent(
-                        key.getKey(),
-                        type(key.getValue()) + (required ? ", required" : "") + " | "
-                                + description(key.getKey(), key.getValue()));
-                rows(nested(key.getValue()).toList())
-                        .forEach((inner, cells) -> rows.putIfAbsent(key.getKey() + "." + inner, cells));
+                                .anyMatch(required -> required.asText().equals(name)));
+                keys.putIfAbsent(name, new Key(name, type(schema), isRequired, description(name, schema)));
+                for (var inner : keys(nested(schema).toList())) {
+                    var path = name + "." + inner.name();
+                    keys.putIfAbsent(path, new Key(path, inner.type(), inner.isRequired(), inner.description()));
+                }
             }
         }
-        return rows;
+        return List.copyOf(keys.values());
     }
 
     private static Stream<JsonNode> nested(JsonNode schema) {
