@@ -15,6 +15,7 @@ import io.ringsim.ring.Improvement;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.Set;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
@@ -120,19 +121,27 @@ class ReferencePagesTest {
 
             A host reads these keys from `ringsim.host` in a HOCON file: `ringsim node --config host.conf`. It needs at least `name`, `seeds` and `keyspaces`.
             The same file can contain any Akka settings, except a downing provider. `--check` prints the effective values. [Deploy a ring](../guides/deploy.md) has a complete example.
+            """);
+        var defaults =
+                ConfigFactory.parseString(Repository.read("sim-scenarios/host/src/main/resources/reference.conf"));
+        var tls = defaults.getObject("ringsim.host.cql-tls");
+        addKeys("", defaults.getObject("ringsim.host"), tls.keySet(), page);
+        page.append("""
+
+            ## TLS keys
+
+            `cql-tls`, `admin.tls` and `internode-tls` each have these keys, as in `cql-tls.key-store`. The files are reloaded when they change. Clients need a certificate only if you configure trusted certificates.
 
             | key | default | description |
             |---|---|---|
             """);
-        var defaults =
-                ConfigFactory.parseString(Repository.read("sim-scenarios/host/src/main/resources/reference.conf"));
-        addKeys("", defaults.getObject("ringsim.host"), page);
+        addKeys("", tls, Set.of(), page);
         page.append("""
 
             ## Settings shared with scenarios
 
-            These are also keys of a scenario's [`model`](scenario.md#model), with `-` for `_`. A value has the syntax of scenarios or of HOCON.
-            In HOCON's syntax, a rate is a size per second, such as `24MiB`, and 0 means unlimited.
+            Use these to tune streaming, requests and compaction. To try a value first, set it in a scenario's [`model`](scenario.md#model), with `_` for `-`.
+            A rate can also be a HOCON size, such as `24MiB`, and 0 means unlimited.
 
             | key | default | description |
             |---|---|---|
@@ -146,20 +155,29 @@ class ReferencePagesTest {
         Repository.assertGenerated("docs/reference/host-configuration.md", page);
     }
 
-    private static void addKeys(String prefix, ConfigObject section, StringBuilder page) {
+    /** Adds a row for each key, except for the shared keys of a section that has all of them. */
+    private static void addKeys(String prefix, ConfigObject section, Set<String> shared, StringBuilder page) {
+        boolean hasShared = section.keySet().containsAll(shared);
         var keys = section.entrySet().stream()
+                .filter(key -> !(hasShared && shared.contains(key.getKey())))
                 .sorted(Comparator.comparing(key -> key.getValue().origin().lineNumber()));
         keys.forEach(key -> {
             var name = prefix + key.getKey();
-            var description =
-                    String.join("", key.getValue().origin().comments()).strip();
-            assertThat(description).as("the comment on " + name).isNotEmpty();
+            var description = new StringBuilder();
+            for (var comment : key.getValue().origin().comments()) {
+                if (comment.startsWith("#")) {
+                    page.append("\n#" + comment + "\n\n| key | default | description |\n|---|---|---|\n");
+                } else {
+                    description.append(comment);
+                }
+            }
+            assertThat(description).as("the comment on " + name).isNotBlank();
             if (key.getValue() instanceof ConfigObject nested && !nested.isEmpty()) {
-                page.append("| `" + name + "` | | " + description + " |\n");
-                addKeys(name + ".", nested, page);
+                page.append("| `" + name + "` | |" + description + " |\n");
+                addKeys(name + ".", nested, shared, page);
             } else {
                 var value = key.getValue().render(ConfigRenderOptions.concise());
-                page.append("| `" + name + "` | `" + value + "` | " + description + " |\n");
+                page.append("| `" + name + "` | `" + value + "` |" + description + " |\n");
             }
         });
     }
