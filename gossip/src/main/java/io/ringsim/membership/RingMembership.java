@@ -151,6 +151,10 @@ public final class RingMembership implements Extension {
      * Returns the current state as events, followed by the changes. {@link #ring()} is at least as new as each event.
      * Changes that a subscriber has not requested yet are merged, so it can miss a node that goes down and comes back.
      *
+     * <p>The current state is a {@code NodeJoined} for each node, followed by its {@code NodeUp} or {@code NodeDown}. A
+     * name that joins again with another number of tokens or location causes {@code NodeLeft}, {@code NodeJoined} and
+     * {@code NodeUp}.
+     *
      * @return a source that can be run any number of times, and completes at a coordinated shutdown
      */
     public Source<RingEvent, NotUsed> events() {

@@ -97,7 +97,11 @@ public interface Snapshots {
             return new Spec(name, node, ring.partitioner().name(), part, KeyspaceRanges.owned(keyspaces, ring, node));
         }
 
-        /** Returns the snapshot before a drop or truncation. It has the same name on all nodes. */
+        /**
+         * Returns the snapshot before a drop or truncation. It has the same name on all nodes, such as
+         * {@code auto-shop-notes-1.0}. The suffix is the schema version at which the table was created (0 for a
+         * configured table), and the number of earlier truncations.
+         */
         public static Spec automatic(NodeId node, TokenRing ring, Schema schema, TableId table) {
             var incarnation = table.incarnation();
             var name = AUTOMATIC_PREFIX + table.keyspace() + "-" + table.table() + "-" + incarnation.created() + "."

@@ -14,6 +14,19 @@ import org.jspecify.annotations.Nullable;
  * <p>A write to a field of the actor's own class is reported at once. Other {@link ActorState} may have been lent to the
  * callback, or may only collect results for the test. It is reported if two accesses are unordered, and the actor or a
  * callback also reads it. Any operation that might order two accesses is assumed to do so.
+ *
+ * <p>A write to a field is allowed if the field is volatile, the callback holds a lock, or the actor waits for it.
+ * Static fields are not state. The check does not find:
+ *
+ * <ul>
+ *   <li>a callback that only reads, or that holds any lock;
+ *   <li>a stream operator that modifies anything but a field of the actor's class;
+ *   <li>changes through an iterator, a map entry, a sublist or library code such as {@code Collections.sort}, or to
+ *       collections other than the JDK's and Scala's;
+ *   <li>a callback declared outside the actor's class, unless it assigns a field of the actor, or comes from the same
+ *       class as a lambda in one of the actor's fields and modifies a collection in another;
+ *   <li>state beyond the first 100 elements of a collection, or the first 2,000 objects of an actor.
+ * </ul>
  */
 final class CallbackCheck {
     /** An object of an actor that a callback has modified, with its variables by field name or array index. */

@@ -14,6 +14,9 @@ import org.jspecify.annotations.Nullable;
  * A run queue that applies the delays that {@link Jitter} chooses, and passes the {@link Cause} of the running code on
  * to its messages, tasks and timers. A turn is delayed when it is about to run, so the choice sees the message, the
  * pending timers and the test's current wait. A delayed actor's messages accumulate in its mailbox in order.
+ *
+ * <p>A recipient runs before its sender's next statement only if it is idle and has the default mailbox, and only for
+ * that one message.
  */
 final class DelayedTurns implements ReadyTurns {
     private static final long SPIN_NANOS = 10_000_000;

@@ -25,6 +25,10 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
  * <p>An assertion that fails, or a timeout that occurs, only if the seed pauses an actor is a
  * <em>finding</em>. Its report is printed to standard error, and the test passes, unless {@link #failOnFindings} is set.
  *
+ * <p>An actor's exception can be a finding only if it is a timeout, or if the actor throws when its own timer or ask
+ * expires, or when a message passes such a timeout on as an exception. An exception from another JUnit extension is
+ * always a failure.
+ *
  * <p>Each failing seed is reported as aborted. After the last seed, the first failing seed is rerun with fewer and
  * fewer of its delays and faults, at most 100 times ({@code -Dringsim.reruns}). The smallest failing run is reported as
  * the failure. The report lists the messages that led to the failure, and ends with the command that reruns the test

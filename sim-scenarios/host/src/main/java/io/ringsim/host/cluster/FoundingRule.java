@@ -13,7 +13,8 @@ import java.util.TreeSet;
  * Decides whether the hosts without a ring that have met may found one, and which of them do.
  *
  * <p>The founders include more than half of the seeds. Any two such groups share a host, and a host accepts only one
- * proposal, so one set of seeds founds one ring.
+ * proposal, so one set of seeds founds one ring. Hosts that are not seeds count towards
+ * {@code initialHosts} only beyond the number of seeds.
  *
  * @param initialHosts see {@link FormationSettings#initialHosts()}
  * @param written the number of entries in the seed list
